@@ -44,5 +44,5 @@ test('a class ZIP is graded, and a student who sent a PDF is listed', { tag: '@c
   await dropFiles(page, [['Homework 1.zip', zip]]);
   const table = page.getByRole('dialog', { name: 'Grade submissions' });
   await expect(table.getByText('3 submissions: 1 reached every goal, 1 did not, 1 cannot be graded.')).toBeVisible();
-  await expect(table.getByRole('row', { name: 'Cy Probe' })).toContainText('shot.pdf is a PDF');
+  await expect(table.getByRole('row', { name: 'Cy Probe' })).toContainText('shot.pdf is not a Synod run');
 });

@@ -4,7 +4,6 @@ import { readFile } from 'node:fs/promises';
 import type { Download, Locator } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { EXPORT_FORMATS } from '../../src/core/trace/exports/formats.ts';
-import { detectBinaryFormat } from '../../src/runtime/files/file-kinds.ts';
 import { expect, test, type LabPage } from '../support/lab.ts';
 
 const WORLD = `
@@ -174,7 +173,6 @@ test('WebM and GIF videos have the duration shown in the dialog', { tag: '@ci' }
   await pickOption(dialog, 'File', 'WebM');
   const webm = await downloadExport(dialog);
   expect(webm.bytes.subarray(0, 4).toString('hex')).toBe('1a45dfa3');
-  expect(detectBinaryFormat(webm.bytes)).toBe('a video');
   const metadata = await page.evaluate(
     async (bytes) => {
       const video = document.createElement('video');

@@ -69,7 +69,7 @@ const BAD_FILES: readonly BadFile[] = [
   {
     name: 'of another program',
     corrupt: () => '{"format":"something-else","version":1}\n',
-    expectedError: /format that Synod does not read/,
+    expectedError: /was not recognized/,
   },
   {
     name: 'with names that every object has',
@@ -82,7 +82,7 @@ const BAD_FILES: readonly BadFile[] = [
     expectedError: /nodes.*expected|expected.*nodes|1000000|1,000,000/i,
   },
   { name: 'of nothing', corrupt: () => '', expectedError: /empty|expected/ },
-  { name: 'of noise', corrupt: () => '\u0000\u0001\u0002 not even JSON', expectedError: /expected/ },
+  { name: 'of noise', corrupt: () => '\u0000\u0001\u0002 not even JSON', expectedError: /is not UTF-8 text/ },
 ];
 
 test('an invalid file is rejected with a message, and the open run is unchanged', { tag: ['@shared', '@ci'] }, async ({ lab }) => {

@@ -100,7 +100,7 @@ test('a decompression bomb, a truncated link and other bad pastes are rejected, 
     [`http://x/${decompressionBomb(100_000_000)}`, /limit of 32,000,000 bytes/],
     [link.replace(/.{200}&event/, '&event'), /incomplete or damaged/],
     [link.replace('trace=', 'trace=**'), /invalid characters/],
-    [`http://x/#trace=${deflateRawSync(Buffer.from('{"format":"else"}\n')).toString('base64url')}`, /format that Synod does not read/],
+    [`http://x/#trace=${deflateRawSync(Buffer.from('{"format":"else"}\n')).toString('base64url')}`, /was not recognized/],
   ];
   for (const [text, expectedError] of BAD_LINKS)
     await test.step(String(expectedError), async () => {
@@ -132,7 +132,7 @@ test('a decompression bomb, a truncated link and other bad pastes are rejected, 
     await expect(drawn).toHaveCount(0);
   });
   await paste(page, 'Paxos made simple');
-  await expect(lab.notice('Nothing was opened')).toContainText('The text is not a run, table');
+  await expect(lab.notice('Nothing was opened')).toContainText('The text was not recognized');
   expect(await lab.digest()).toEqual(before);
 });
 
@@ -191,7 +191,7 @@ test('dropping a folder, several files or a binary file is rejected', { tag: '@s
   ]);
   await expect(errorNotice).toHaveText(/^2 files were selected/);
   await drop([['cat.png', [0x89, 0x50, 0x4e, 0x47, 0xff, 0xd8]]]);
-  await expect(errorNotice.last()).toHaveText('cat.png is a picture; expected a text. Open it in a browser or an image viewer.');
+  await expect(errorNotice.last()).toHaveText(/^cat\.png is not UTF-8 text\..* Synod opens a saved run/);
   await drop([]);
   await expect(page.getByTestId('drop-zone')).toHaveCount(0);
 });

@@ -48,7 +48,7 @@ test('hostile files are rejected, and the open run is unchanged', async ({ lab, 
   const prototypeKeys = await objectPrototypeKeys(lab);
   for (const [i, { name, buffer }] of cases.entries()) {
     const message = await openExpectingError(lab, `h${i}.synod`, buffer);
-    expect(message, name).toMatch(/expected|is incomplete/i);
+    expect(message, name).toMatch(/expected|is incomplete|is not UTF-8|was not recognized/i);
     expect(message.length, name).toBeLessThan(800);
   }
   expect([await lab.digest(), (await lab.frame()).event]).toEqual(before);

@@ -68,8 +68,7 @@ test('ignores an empty paste', () => {
 test('answers unrecognized text with an example of what it reads', () => {
   for (const text of [
     'What happens if the leader crashes after Phase 1?',
-    'graph LR\n  S1[1: x] --> S2[2: y]\n  S2 --> S3',
-    '```mermaid\n---\ntitle: Roles\n---\nstateDiagram-v2\nIdle --> Waiting: send Prepare\n```',
+    'graph LR\n  A --> B',
     'Paxos',
     'try this',
     'https://example.org/#section',

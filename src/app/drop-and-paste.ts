@@ -1,8 +1,9 @@
 // Handles dropped and pasted content. Opens a run, a lesson or a link, and reports any other input. Loaded on demand.
 import { findUrlFragments, verbatim, type FragmentParams } from '../base/index.ts';
 import { SUPPORTED_FORMS_ADVICE } from '../core/syntax/detect-sequence.ts';
-import { classifyText, describeUnsupportedNotation, opensInTableEditor } from '../runtime/files/file-kinds.ts';
-import { EXPECTED_INPUT_HINT, openTraceFile, showImportError } from '../ui/state/runs/open-file.ts';
+import { classifyText, opensInTableEditor } from '../runtime/files/file-kinds.ts';
+import { OPENED_FILES_MESSAGE } from '../runtime/files/opened-files.ts';
+import { openTraceFile, showImportError } from '../ui/state/runs/open-file.ts';
 import { useReplaceRunPrompt } from '../ui/state/runs/unsaved-changes.ts';
 import { isSelfContainedLink, navigate } from './router.ts';
 import { listFeatureHooks, type DroppedFiles } from '../ui/state/feature-registry.ts';
@@ -21,7 +22,8 @@ export type ImportedText =
   | { readonly kind: 'nothing' };
 
 const UNRECOGNIZED_TEXT_MESSAGE = [
-  'The text is not a run, table, sequence diagram, scenario or lesson.',
+  'The text was not recognized.',
+  OPENED_FILES_MESSAGE,
   SUPPORTED_FORMS_ADVICE,
   'For other forms of tables, choose Scenarios > Start from a table or diagram.',
 ].join(' ');
@@ -31,7 +33,7 @@ export async function importDroppedFiles(dropped: DroppedFiles): Promise<void> {
   if (isConfirmationOpen()) return;
   for (const importDrop of listFeatureHooks('importDrop')) if (await importDrop(dropped)) return;
   const [file] = dropped.files;
-  if (file === undefined) showImportError(`The dropped or pasted item is not a file or text. ${EXPECTED_INPUT_HINT}`);
+  if (file === undefined) showImportError(`The dropped or pasted item is not a file or text. ${OPENED_FILES_MESSAGE}`);
   else await openTraceFile(file);
 }
 
@@ -51,7 +53,6 @@ export function classifyImportedText(text: string): ImportedText {
   const trimmed = text.trim();
   const kind = classifyText(trimmed);
   if (opensInTableEditor(kind)) return { kind: 'table' };
-  if (kind === 'chart') return { kind: 'refused', why: describeUnsupportedNotation(trimmed)! };
   if (trimmed.startsWith('{') || kind !== null) return { kind: 'trace', text: trimmed };
   // Look for links only after ruling out whole files, because a lesson or a run's notes may contain a link.
   const fragments = findUrlFragments(trimmed);

@@ -21,6 +21,7 @@ import { saveAsWebPage } from '../ui/state/sharing/share-actions.ts';
 import { copyShareLink, useLinkDialog } from '../ui/state/sharing/share.ts';
 import { closeDialog, useUiState } from '../ui/state/ui-state.ts';
 import { describeUnsavedChanges, useReplaceRunPrompt } from '../ui/state/runs/unsaved-changes.ts';
+import { OPENED_FILES_MESSAGE } from '../runtime/files/opened-files.ts';
 import { importDroppedFiles } from './drop-and-paste.ts';
 import { WORKER_JOB_LOADERS } from './jobs.ts';
 import { closePage, renderPage, settle } from './page-testing.tsx';
@@ -94,26 +95,26 @@ afterAll(closePage);
 interface ExpectedExport {
   /** The markers in the teacher copy, if the dialog offers one. */
   readonly teacher?: readonly string[];
-  /** Where Synod says that the file opens, or null if Synod opens it. */
-  readonly opensIn: string | null;
+  /** What Synod says if the file is dropped, or null if Synod opens it. */
+  readonly notice: string | null;
 }
 
 const EXPORTS: Readonly<Record<ExportFormatId, ExpectedExport>> = {
-  page: { teacher: RUN_MARKERS, opensIn: 'Open it in a browser' },
-  slides: { opensIn: 'slide program' },
-  video: { opensIn: 'image viewer' },
-  picture: { opensIn: 'image viewer' },
-  figure: { opensIn: 'LaTeX' },
-  lesson: { teacher: ['note'], opensIn: null },
-  messages: { opensIn: 'slide program' },
-  events: { opensIn: 'synod check' },
-  shiviz: { opensIn: null },
-  chrome: { opensIn: 'ui.perfetto.dev' },
-  mermaid: { opensIn: 'mermaid.live' },
-  history: { opensIn: 'synod check' },
-  edn: { opensIn: 'synod check' },
-  itf: { opensIn: 'Apalache' },
-  csv: { opensIn: 'spreadsheet' },
+  page: { teacher: RUN_MARKERS, notice: OPENED_FILES_MESSAGE },
+  slides: { notice: OPENED_FILES_MESSAGE },
+  video: { notice: OPENED_FILES_MESSAGE },
+  picture: { notice: OPENED_FILES_MESSAGE },
+  figure: { notice: 'No table of logs was read' },
+  lesson: { teacher: ['note'], notice: null },
+  messages: { notice: OPENED_FILES_MESSAGE },
+  events: { notice: 'synod check' },
+  shiviz: { notice: null },
+  chrome: { notice: OPENED_FILES_MESSAGE },
+  mermaid: { notice: '' },
+  history: { notice: 'synod check' },
+  edn: { notice: 'synod check' },
+  itf: { notice: OPENED_FILES_MESSAGE },
+  csv: { notice: 'No table of logs was read' },
 };
 
 it('covers every entry of the Share menu and every export format', async () => {
@@ -122,8 +123,8 @@ it('covers every entry of the Share menu and every export format', async () => {
   expect(EXPORT_ENTRIES.flatMap(({ formats }) => formats.map(({ id }) => id)).sort()).toEqual(Object.keys(EXPORTS).sort());
 });
 
-it.each(Object.keys(EXPORTS) as ExportFormatId[])('the %s export is a student copy by default, and is recognized', async (format) => {
-  const { teacher, opensIn } = EXPORTS[format];
+it.each(Object.keys(EXPORTS) as ExportFormatId[])('the %s export is a student copy by default, and is not misread', async (format) => {
+  const { teacher, notice } = EXPORTS[format];
   const file = await share(() => openExport(format));
   expect(await markersOf(file)).toEqual([]);
   expect(file.name.split('-student-copy')).toHaveLength(teacher === undefined && format !== 'slides' ? 1 : 2);
@@ -133,10 +134,10 @@ it.each(Object.keys(EXPORTS) as ExportFormatId[])('the %s export is a student co
   expect(isSaved()).toBe(false);
   act(closeDialog);
   expect(useExportState.getState().options.audience).toBe('students');
-  if (opensIn === null) return;
+  if (notice === null) return;
   await act(() => importDroppedFiles({ files: [file], folders: [] }));
   if (format === 'mermaid') expect(useUiState.getState().dialog).toBe('votes');
-  else expect(lastNotice()).toContain(opensIn);
+  else expect(lastNotice()).toContain(notice);
   act(closeDialog);
 });
 

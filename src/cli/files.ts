@@ -3,8 +3,10 @@ import { closeSync, openSync, readSync } from 'node:fs';
 import { drainGenerator } from '../core/history/searching.ts';
 import { errorMessageOf, formatInteger, MAX_TEXT_FILE_BYTES } from '../base/index.ts';
 import type { TraceOperationInput } from '../runtime/engines/engine.ts';
-import { describeBinaryFile, describeWrongKind, type FileKind } from '../runtime/files/file-kinds.ts';
-import { detectEncoding, decodeTextFile, type TextOptions } from '../runtime/files/file-text.ts';
+import type { StrictDecoder } from '../base/decode-strictly.ts';
+import { describeInvalidText, makeFileDecoder } from '../runtime/files/decode-text.ts';
+import { describeWrongKind, type FileKind } from '../runtime/files/file-kinds.ts';
+import { decodeTextFile, type TextOptions } from '../runtime/files/file-text.ts';
 import { builtInScenarioText } from '../core/scenario/built-in-scenarios.ts';
 import { UserFacingError, unwrapOrReject } from '../runtime/host/rejected-error.ts';
 import { hasErrorCode, printStderr } from './output.ts';
@@ -39,31 +41,32 @@ export function readInputBytes(path: string): Uint8Array {
 
 /** Lazily yields the lines of a file of any size, without line endings. */
 export function* readInputLines(path: string): Generator<string> {
-  let decoder: TextDecoder | null = null;
   let rest = '';
   let endedInCr = false;
-  try {
-    for (const chunk of readChunks(path)) {
-      const reason = decoder === null ? describeBinaryFile(chunk, displayNameOf(path)) : null;
-      if (reason !== null) throw new UserFacingError(reason);
-      decoder ??= new TextDecoder(detectEncoding(chunk), { fatal: true });
-      const text = decoder.decode(chunk, { stream: true });
-      // A chunk may end between the CR and the LF of one line ending.
-      const lines = text.slice(endedInCr && text.startsWith('\n') ? 1 : 0).split(/\r\n?|\n/);
-      endedInCr = text.endsWith('\r');
-      lines[0] = rest + lines[0]!;
-      rest = lines.pop()!;
-      if (rest.length > MAX_TEXT_FILE_BYTES)
-        throw new UserFacingError(
-          `${displayNameOf(path)} has a line longer than the limit of ${formatInteger(MAX_TEXT_FILE_BYTES)} characters.`,
-        );
-      yield* lines;
-    }
-    rest += decoder?.decode() ?? '';
-  } catch (error) {
-    throw toReadError(path, error);
+  for (const text of readTextChunks(path)) {
+    // A chunk may end between the CR and the LF of one line ending.
+    const lines = text.slice(endedInCr && text.startsWith('\n') ? 1 : 0).split(/\r\n?|\n/);
+    endedInCr = text.endsWith('\r');
+    lines[0] = rest + lines[0]!;
+    rest = lines.pop()!;
+    if (rest.length > MAX_TEXT_FILE_BYTES)
+      throw new UserFacingError(
+        `${displayNameOf(path)} has a line longer than the limit of ${formatInteger(MAX_TEXT_FILE_BYTES)} characters.`,
+      );
+    yield* lines;
   }
   if (rest !== '') yield rest;
+}
+
+function* readTextChunks(path: string): Generator<string> {
+  let decoder: StrictDecoder | undefined;
+  const decode = (bytes: Uint8Array, isLast: boolean): string => {
+    const text = (decoder ??= makeFileDecoder(bytes))(bytes, isLast);
+    if (text === null) throw new UserFacingError(describeInvalidText(displayNameOf(path)));
+    return text;
+  };
+  for (const chunk of readChunks(path)) yield decode(chunk, false);
+  yield decode(new Uint8Array(), true);
 }
 
 /** Yields a file in chunks. The buffer is reused, so each chunk is valid only until the next. */
@@ -96,8 +99,7 @@ function toReadError(path: string, error: unknown): Error {
   if (error instanceof UserFacingError) return error;
   if (hasErrorCode(error, 'EISDIR'))
     return new UserFacingError(`${path} is a folder; expected a file. For the files in it, use ${path.replace(/\/$/, '')}/*.`);
-  const reason = error instanceof TypeError ? 'it is not valid text' : errorMessageOf(error);
-  return new UserFacingError(`${path} cannot be read: ${reason}.`);
+  return new UserFacingError(`${path} cannot be read: ${errorMessageOf(error)}.`);
 }
 
 /** Throws if the text is evidently of another kind than those in `accepted`. The message says where it belongs. */

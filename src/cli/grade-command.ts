@@ -78,11 +78,12 @@ export async function gradeCommand(options: CommandOptions<'grade'>): Promise<Ex
   });
   const challenge = toBaseAssignment(loaded);
   const { rows, otherFiles } = await readClass(names, assignmentPaths);
-  const uploaders = rows.map(({ student }) => student);
-  const readCsv = (path: string): ReturnType<typeof readCsvArgument> => readCsvArgument(path, uploaders, options);
-  const gradebook = options.gradebook === null ? null : readGradebookWithOptions(await readCsv(options.gradebook), options);
+  const gradebook =
+    options.gradebook === null ? null : readGradebookWithOptions(await readCsvArgument(options.gradebook, options), options);
   const marksFile =
-    options.marks === null ? null : unwrapOrReject(readMarksFile(await readCsv(options.marks), challenge.answerPoints ?? 0));
+    options.marks === null
+      ? null
+      : unwrapOrReject(readMarksFile(await readCsvArgument(options.marks, options), challenge.answerPoints ?? 0));
   const isCsvGradebook = makeGradebookFormatTest(options);
   rejectInputAsOutput(out, isCsvGradebook);
   const criteria = { ...challenge, answerPoints: marksFile?.maxAnswerPoints ?? challenge.answerPoints ?? 0 };

@@ -163,3 +163,11 @@ describe('--marks', () => {
     expect(await gradeAda(`student,answer points\n${rows}\n`)).toEqual({ points: 'none', err: expect.stringContaining(error) }),
   );
 });
+
+it('asks for the encoding of a gradebook in a code page, and keeps its other bytes', async () => {
+  writeFileSync(at('latin.csv'), GRADEBOOK, 'latin1');
+  const options = ['--gradebook', at('latin.csv'), '--column', 'Essay (7)', '--out', at('latin-out.csv')];
+  expect(await grade(...options)).toMatchObject({ code: 3, err: expect.stringContaining('Choose its encoding with --encoding') as string });
+  expect((await grade(...options, '--encoding', 'windows-1252')).out).toContain('Öz, Dana');
+  expect(readFileSync(at('latin-out.csv'), 'latin1')).toBe(GRADEBOOK.replace('ada,A,', 'ada,A,6.00'));
+});

@@ -1,4 +1,5 @@
 // Applies the gradebook options of `synod grade`, writes the filled gradebook, and reports how it was read and filled in.
+import { decodeStrictly } from '../base/decode-strictly.ts';
 import { pluralize } from '../base/index.ts';
 import { cellAt, loadCsvFile, withEncoding, type CsvFile } from '../addons/classroom/homework/gradebook/csv-document.ts';
 import {
@@ -16,7 +17,12 @@ import {
   type FillReport,
   type FillPlan,
 } from '../addons/classroom/homework/gradebook/fill-gradebook.ts';
-import { readGradebook, type Gradebook, type GradebookStudent } from '../addons/classroom/homework/gradebook/read-gradebook.ts';
+import {
+  isGradebook,
+  readGradebook,
+  type Gradebook,
+  type GradebookStudent,
+} from '../addons/classroom/homework/gradebook/read-gradebook.ts';
 import type { Score } from '../addons/classroom/homework/gradebook/scores.ts';
 import { studentIdKey } from '../addons/classroom/homework/model/student-id.ts';
 import { UserFacingError, unwrapOrReject } from '../runtime/host/rejected-error.ts';
@@ -25,7 +31,7 @@ import { FILL_OPTIONS, type CommandOptions } from './commands.ts';
 import { readInputBytes } from './files.ts';
 import { printStderr, writeOutput } from './output.ts';
 import { withProgress } from './progress-reporter.ts';
-import { findBinaryFormat } from '../runtime/files/file-kinds.ts';
+import { isZip } from '../runtime/files/zip-format.ts';
 import { isSameFile, type FormatTest } from './input-protection.ts';
 
 interface GradebookResult extends FillReport, Pick<FillPlan, 'decimalSign'> {
@@ -46,12 +52,9 @@ export function checkGradebookUsage({ gradebook, out, nameColumn, match, givenKe
     throw new UsageError('--match and --name-column need --gradebook.');
 }
 
-/** `names` are those of the students who have submitted. */
-export async function readCsvArgument(path: string, names: readonly string[], { encoding }: CommandOptions<'grade'>): Promise<CsvFile> {
-  const file = withEncoding(unwrapOrReject(await loadCsvFile(readInputBytes(path), path)), names, encoding ?? undefined);
-  if (file.encoding !== 'utf-8' && encoding === null)
-    printStderr(`${path} is not UTF-8, and is read as ${file.encoding}. If names or comments look wrong, use --encoding.`);
-  return file;
+export async function readCsvArgument(path: string, { encoding }: CommandOptions<'grade'>): Promise<CsvFile> {
+  const loaded = unwrapOrReject(await loadCsvFile(readInputBytes(path), path));
+  return unwrapOrReject(withEncoding(loaded, encoding, 'with --encoding (such as windows-1252 for Western European)'));
 }
 
 function throwUnknownChoice(problem: string, option: string, choices: readonly string[], keyword?: string): never {
@@ -120,9 +123,9 @@ export function planFillWithOptions(gradebook: Gradebook, title: string, maxPoin
 export function makeGradebookFormatTest({ gradebook, marks }: CommandOptions<'grade'>): FormatTest {
   return (path) => {
     const bytes = readInputBytes(path);
-    if (findBinaryFormat(bytes) !== undefined || (marks !== null && isSameFile(path, marks))) return false;
+    if (isZip(bytes) || (marks !== null && isSameFile(path, marks))) return false;
     if (gradebook !== null && isSameFile(path, gradebook)) return true;
-    return readGradebook({ name: path, sheets: [{ name: '', bytes }], encoding: 'utf-8' }).ok;
+    return isGradebook({ name: path, sheets: [{ name: '', bytes }], encoding: decodeStrictly(bytes) === null ? null : 'utf-8' });
   };
 }
 

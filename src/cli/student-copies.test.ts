@@ -22,23 +22,24 @@ const BRANCH_MARKERS = ['branch', 'input'];
 interface ExpectedExport {
   readonly inTeacherCopy?: readonly string[];
   readonly inStudentCopy?: readonly string[];
-  readonly opensIn: string;
+  /** Absent if Synod does not open the file. */
+  readonly opensIn?: string;
 }
 
 const EXPORTS: Readonly<Record<(typeof CLI_EXPORT_FORMAT_IDS)[number], ExpectedExport>> = {
   events: { opensIn: 'synod check' },
   shiviz: { opensIn: 'open it in the page' },
-  chrome: { opensIn: 'ui.perfetto.dev' },
-  mermaid: { opensIn: 'mermaid.live' },
+  chrome: {},
+  mermaid: { opensIn: 'synod table' },
   history: { opensIn: 'synod check' },
   edn: { opensIn: 'synod check' },
-  itf: { opensIn: 'Apalache' },
-  csv: { opensIn: 'spreadsheet' },
-  svg: { opensIn: 'image viewer' },
+  itf: {},
+  csv: {},
+  svg: {},
   // The text of a PDF is encoded as glyphs. It is drawn from the same shapes as TikZ.
-  pdf: { opensIn: 'PDF viewer' },
-  tikz: { opensIn: 'LaTeX' },
-  html: { inTeacherCopy: RUN_MARKERS, inStudentCopy: BRANCH_MARKERS, opensIn: 'Open it in a browser' },
+  pdf: {},
+  tikz: {},
+  html: { inTeacherCopy: RUN_MARKERS, inStudentCopy: BRANCH_MARKERS },
   lesson: { inTeacherCopy: ['note'], opensIn: 'synod lesson' },
 };
 
@@ -57,15 +58,17 @@ async function exportFile(name: string, format: string, ...flags: string[]): Pro
   return { markers: findMarkers(readFileSync(at(format))), namesOmission: err.includes('Use --teacher-copy') };
 }
 
-it.each(CLI_EXPORT_FORMAT_IDS)('the %s export has notes only on request, and is recognized', async (format) => {
+it.each(CLI_EXPORT_FORMAT_IDS)('the %s export has notes only on request, and no command misreads it', async (format) => {
   const { inTeacherCopy = [], inStudentCopy = [], opensIn } = EXPORTS[format];
   const studentCopy = { markers: inStudentCopy, namesOmission: inTeacherCopy.includes('note') };
   expect(await exportFile('lecture.synod.json', format, '--teacher-copy')).toEqual({ markers: inTeacherCopy, namesOmission: false });
   expect(await exportFile('lecture.synod.json', format)).toEqual(studentCopy);
   for (const command of ['show', 'verify', 'run', 'table', 'check', 'lesson'].filter((name) => opensIn !== `synod ${name}`)) {
     if (command === 'table' && format === 'lesson') continue; // A lesson may contain a table.
-    const { out, err } = await runCli([command, at(format)]);
-    expect.soft(out + err, command).toContain(command === 'table' && format === 'mermaid' ? 'Is this sequence possible? Yes' : opensIn);
+    const { code, out, err } = await runCli([command, at(format)]);
+    if (opensIn === undefined) expect.soft(command === 'lesson' ? [1, 3] : [3], command).toContain(code);
+    else
+      expect.soft(out + err, command).toContain(command === 'table' && format === 'mermaid' ? 'Is this sequence possible? Yes' : opensIn);
   }
 });
 

@@ -120,7 +120,7 @@ describe('npm run synod', () => {
     writeFileSync(at('word.txt'), text.replace('title', 'Title').replace('add-node', 'Add\u2011node').replaceAll('\n', '\v'));
     writeFileSync(at('notepad.txt'), `\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le');
     for (const name of ['word.txt', 'notepad.txt']) expect(await runCli(['run', at(name)])).toMatchObject({ code: 0, out });
-    writeFileSync(at('trace.synod'), `${out.replaceAll('\n', '\r\n')}\r\n\r\n`, 'utf16le');
+    writeFileSync(at('trace.synod'), `\ufeff${out.replaceAll('\n', '\r\n')}\r\n\r\n`, 'utf16le');
     expect(await runCli(['verify', at('trace.synod')])).toMatchObject({ code: 0, out: expect.stringContaining('equal, 1 branch') });
     const [header, ...lines] = out.split('\n');
     const sorted = Object.fromEntries(Object.entries(JSON.parse(header!) as object).sort(([a], [b]) => (a < b ? -1 : 1)));

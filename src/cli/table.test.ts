@@ -156,10 +156,10 @@ it('judges a Multi-Paxos diagram', { tags: ['slow'] }, async () => {
 });
 
 it.each([
-  ['P    A  B\nX--->|->|  Prepare(1)\n|<---X--X  Promise(1)', /ASCII art.*P1 -> A1/],
-  ['C1: |-Wx1-|\nC2:    |-Rx1-|', /intervals.*:invoke/],
-  ['State 2:\n/\\ maxBal = (a1 :> 1)\n/\\ msgs = {}', /TLC states.*P1 -> A2/],
-])('shows a form that works in place of %j', async (text, error) => {
+  ['P    A  B\nX--->|->|  Prepare(1)\n|<---X--X  Promise(1)', /Line \d.*: found /],
+  ['C1: |-Wx1-|\nC2:    |-Rx1-|', /Line 1.*: found “-Wx1-”/],
+  ['State 2:\n/\\ maxBal = (a1 :> 1)\n/\\ msgs = {}', /Line 3: found /],
+])('refuses %j, which is in another notation', async (text, error) => {
   expect(await table(text)).toMatchObject({ code: 3, err: expect.stringMatching(error) as string });
 });
 

@@ -57,9 +57,13 @@ describe('synod test', () => {
     expect(await runCli(['test', '-'], source)).toEqual({ code: 3, out: '', err: expect.stringContaining(message) });
   });
 
+  it('refuses a file in a code page', async () => {
+    writeFileSync(at('latin.js'), `// é\n${MISTAKE}`, 'latin1');
+    expect(await runCli(['test', at('latin.js')])).toEqual({ code: 3, out: '', err: expect.stringContaining('is not UTF-8 text') });
+  });
+
   it.each([
     ['UTF-16 and CRLF', Buffer.from(`\ufeff// é\n${MISTAKE}`.replaceAll('\n', '\r\n'), 'utf16le')],
-    ['a comment in Windows-1252', Buffer.from(`// é\n${MISTAKE}`, 'latin1')],
     ['a code fence', Buffer.from(`\`\`\`js\n${MISTAKE}\n\`\`\`\n`)],
   ])('reads a file with %s', async (_, bytes) => {
     writeFileSync(at('saved.js'), bytes);

@@ -23,7 +23,7 @@ import { loadCodeForText } from '../../runtime/engines/load-old-runs.ts';
 import { verifyTraceDigests } from '../../runtime/traces/current-traces.ts';
 import { makeRunCursor } from '../../runtime/traces/run-walker.ts';
 import { readTraceOrThrow } from '../../runtime/traces/open-source.ts';
-import { classifyText, describeFileKind } from '../../runtime/files/file-kinds.ts';
+import { classifyText, describeFileKind, mayBeRun } from '../../runtime/files/file-kinds.ts';
 import { resolveDistFile } from '../built-page.ts';
 import type { CommandOptions } from '../commands.ts';
 import { readScenarioText, runScenarioFile } from '../files.ts';
@@ -63,7 +63,7 @@ export async function prepareMaterial(path: string, text: string, reporter: Prog
     const material = await prepareTrace(path, await challengeToTrace(path, challenge, reporter), reporter);
     return typeof material === 'string' ? material : { ...material, challenges: [...material.challenges, challenge] };
   }
-  if (kind === 'trace' || kind === 'scenario' || (kind === null && !/\.txt$/i.test(path))) {
+  if (kind === 'trace' || kind === 'scenario' || (kind === null && !/\.txt$/i.test(path) && mayBeRun(text))) {
     const material = await prepareTrace(path, (await toTrace(path, text, reporter)).trace, reporter);
     return typeof material === 'string' || isTraceText(text) ? material : { ...material, runTexts: [text] };
   }

@@ -40,17 +40,16 @@ describe('JSON', () => {
 
   it('has its line endings normalized and its strings preserved', () => {
     expect(normalizeImportedText(TRACE)).toBe(TRACE);
-    for (const end of ['\r\n', '\r', '\n\n', '\u2028', '\n\u00a0\n'])
-      expect(normalizeImportedText(`\ufeff${TRACE.replaceAll('\n', end)}${end}`)).toBe(TRACE);
+    for (const end of ['\r\n', '\r']) expect(normalizeImportedText(`\ufeff${TRACE.replaceAll('\n', end)}${end}`)).toBe(TRACE);
   });
 
   it('may be wrapped in a Markdown code fence', () => {
     expect(normalizeImportedText(`\`\`\`json\n${TRACE}\`\`\`\n`)).toBe(TRACE);
   });
 
-  it('may have word-processor quotes and spaces around its strings', () => {
-    const typed =
-      '{\n\u00a0\u00a0\u201cformat\u201d: \u201csynod-scenario\u201d,\n\u201cversion\u201d: 1, \u201esteps\u201c: [{\u201crunMicros\u201d: 5}]}';
-    expect(readScenario(normalizeImportedText(typed))).toMatchObject({ ok: true, value: { blocks: [{ source: ['run 5us'] }] } });
+  it('is not repaired', () => {
+    const typed = '{\n\u201cformat\u201d: \u201csynod-scenario\u201d, "version": 1, "steps": []\n}\n';
+    expect(normalizeImportedText(typed)).toBe(typed);
+    expect(readScenario(typed)).toMatchObject({ error: expect.stringContaining('JSON') as string });
   });
 });

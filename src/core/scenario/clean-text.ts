@@ -1,5 +1,5 @@
-// Undoes the changes that word processors, email and learning platforms make to scenarios, challenges and traces: line endings, spaces,
-// dashes, quotes and capitalization. User content (titles, notes, values) is preserved.
+// Undoes the changes that word processors, email and learning platforms make to scenarios and challenges: line endings, spaces, dashes
+// and capitalization. User content (titles, notes, values) is preserved.
 import type { MetadataFieldName } from './directive.ts';
 
 /** Normalizes the syntax characters of imported text. Clean text is returned unchanged. */
@@ -8,7 +8,7 @@ export function normalizeImportedText(input: string): string {
   return STARTS_AS_JSON.test(text) ? normalizeJson(text) : normalizeLines(text);
 }
 
-const STARTS_AS_JSON = /^[\s\u200b]*\{/;
+const STARTS_AS_JSON = /^\s*\{/;
 
 /**
  * Saved terminal output has ANSI color codes. They are stripped only if a line starts with one, since they could otherwise be part of a
@@ -76,42 +76,5 @@ function normalizeKeyPart(word: string): string {
   return end < 0 ? normalizeWord(word) : `${normalizeWord(word.slice(0, end))}${word.slice(end)}`;
 }
 
-// Normalizes a trace file or JSON scenario, except in string literals. Drops blank lines, as a trace stores its line count.
-
-function normalizeJson(text: string): string {
-  const json = text
-    .replace(/^[\s\u200b]+/, '')
-    .replace(/\r\n?/g, '\n') // A raw CR cannot occur inside a JSON string.
-    .trimEnd();
-  return `${NEEDS_NORMALIZING.test(json) ? mapOutsideStrings(json, normalizeJsonSyntax) : json}\n`;
-}
-
-/** Fast check for characters that need normalizing, so that clean JSON skips the slower normalization pass. */
-const NEEDS_NORMALIZING = /[^\S \t\n]|[“”„\u0085\u00ad\u200b-\u200f\u2060]|\n\s*\n/;
-
-/** Matches a string in typographic quotes, or whitespace that JSON does not allow. */
-const TYPOGRAPHIC = /[“”„]([^“”„"]*)[“”]|[^\S \t\n]|[\u00ad\u200b-\u200f\u2060]/g;
-
-const normalizeJsonSyntax = (piece: string): string =>
-  piece
-    .replace(NON_LF_LINE_ENDINGS, '\n')
-    .replace(TYPOGRAPHIC, (_, quoted?: string) => (quoted === undefined ? ' ' : `"${quoted}"`))
-    .replace(/\n\s*\n/g, '\n');
-
-function mapOutsideStrings(json: string, change: (piece: string) => string): string {
-  const pieces: string[] = [];
-  for (let at = 0; at < json.length;) {
-    const quote = json.indexOf('"', at);
-    const open = quote < 0 ? json.length : quote;
-    const end = endOfString(json, open);
-    pieces.push(change(json.slice(at, open)), json.slice(open, end));
-    at = end;
-  }
-  return pieces.join('');
-}
-
-function endOfString(json: string, open: number): number {
-  let at = open + 1;
-  while (at < json.length && json[at] !== '"') at += json[at] === '\\' ? 2 : 1;
-  return at + 1;
-}
+/** JSON is not repaired. A raw CR cannot occur inside one of its strings, so only line endings change. */
+const normalizeJson = (text: string): string => `${text.replace(/\r\n?/g, '\n').trim()}\n`;

@@ -3,10 +3,13 @@
 
 const SNIFF_LENGTH = 4_000;
 
-/** True for JSON with the scenario format tag, or for text whose first non-comment line is a directive of a scenario's head. */
+/**
+ * True for JSON with the scenario format tag, or for text whose first non-comment line is a directive of a scenario's head. The tag may
+ * have any quotes, so that the parser reports wrong ones.
+ */
 export function looksLikeScenario(text: string): boolean {
   const start = text.slice(0, SNIFF_LENGTH).trimStart();
-  if (start.startsWith('{')) return /"format"\s*:\s*"synod-scenario"/.test(start);
+  if (start.startsWith('{')) return /\bformat\W{1,40}synod-scenario\b/.test(start);
   return /^(title\s+\S|engine\s+\d+$|(notation|rules)\s+\w+=|cluster\s+([A-Za-z]+[01]|[1-9Aa])\b)/.test(firstContentLine(start));
 }
 

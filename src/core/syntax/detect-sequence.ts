@@ -57,16 +57,13 @@ export function surveyLines(text: string): LineSurvey {
 const CHART_HEADER =
   /^(?:(?:graph|flowchart)(?: (?:TB|TD|BT|LR|RL)\b|;?$)|(?:(?:state|class|er)Diagram(?:-v2)?|gantt|gitGraph|mindmap|[a-z]+-beta)$)/;
 
-/** True for the first line of a Mermaid diagram that is not a sequence diagram. */
-export const isChartHeader = (line: string): boolean => CHART_HEADER.test(toComparable(line));
-
-/** True if only a fence, comments and front matter precede such a line, and no sequence diagram follows. */
+/** True if the text is a Mermaid diagram of another type. Only a fence, comments and front matter may precede its first line. */
 export function startsWithChart(text: string): boolean {
   const lines = splitLines(text.slice(0, SNIFF_LENGTH))
     .map(toComparable)
     .filter((line) => !/^(?:$|%%|```|~~~)/.test(line));
   const first = lines[0] === '---' ? lines[lines.indexOf('---', 1) + 1] : lines[0];
-  return isChartHeader(first ?? '') && !lines.some((line) => MERMAID_HEADER.test(line));
+  return CHART_HEADER.test(first ?? '') && !lines.some((line) => MERMAID_HEADER.test(line));
 }
 
 export const SUPPORTED_FORMS_ADVICE =

@@ -1,13 +1,13 @@
 // Deflate (RFC 1951) and base64url (RFC 4648), for text in URL fragments. Compression and decompression are chunked so that the caller
 // stays responsive, and the size limit is enforced during decompression. The output is untrusted and must be validated.
-import { Deflate, Inflate, strFromU8, strToU8 } from 'fflate';
+import { Deflate, Inflate, strToU8 } from 'fflate';
+import { decodeStrictly } from '../../base/decode-strictly.ts';
 import { ok, errorResult, MAX_TRACE_CHARACTERS, formatInteger, type Result } from '../../base/index.ts';
 
 /** Bytes processed between yields, which takes a few milliseconds. */
 const DEFLATE_CHUNK_BYTES = 65_536;
 /** Deflate expands by at most 1,032 times, so one chunk yields at most about 1 MB. */
 const INFLATE_CHUNK_BYTES = 1_024;
-const COMPARE_CHUNK_BYTES = 4_000_000;
 const COMPRESSION_LEVEL = 9;
 
 export function* deflateText(text: string): Generator<void, Uint8Array> {
@@ -40,19 +40,8 @@ export function* inflateText(packed: Uint8Array, what: string, limit = MAX_TRACE
     if (size > limit) return errorResult(`${what} unpacks to more than the limit of ${formatInteger(limit)} bytes.`);
     yield;
   }
-  return yield* decodeUtf8(concatChunks(chunks), what);
-}
-
-// Validates UTF-8 by re-encoding, since invalid bytes do not round-trip.
-function* decodeUtf8(bytes: Uint8Array, what: string): Generator<void, Result<string>> {
-  const text = strFromU8(bytes);
-  const reencoded = strToU8(text);
-  let same = reencoded.length === bytes.length;
-  for (let at = 0; at < bytes.length && same; at++) {
-    same = reencoded[at] === bytes[at];
-    if (at % COMPARE_CHUNK_BYTES === 0) yield;
-  }
-  return same ? ok(text) : errorResult(`${what} does not unpack to UTF-8 text.`);
+  const text = decodeStrictly(concatChunks(chunks));
+  return text !== null ? ok(text) : errorResult(`${what} does not unpack to UTF-8 text.`);
 }
 
 function concatChunks(chunks: readonly Uint8Array[]): Uint8Array {

@@ -17,14 +17,11 @@ test.each([
   ['#jepsen.history.Op{:process 0, :type :invoke, :f :read}', 'history'],
   ['[{"process":0,"type":"invoke","f":"read"}]', 'history'],
   ['n1 starts\nn2 starts\nINFO jepsen.util - 0\t:invoke\t:read\tnil', 'history'],
-  ['# note\n{"nid":"1","state":{"term":2}}\n{"nid":"2","state":{"term":2}}', 'json'],
-  ['[\n  {\n    "ph": "X"\n  }\n]', 'json'],
   ['start\na {"a":1}', 'log'],
   ['Node,1,2\nS1,1,1\nS2,1,2', 'table'],
   ['| Slot | A1 | A2 |\n|---|---|---|\n| 1 | 1.1 x | |', 'table'],
   ['Vorname;Nachname;E-Mail;Aufgabe\nAda;L;ada@example.edu;-', 'gradebook'],
   ['Student,ID,Section,Homework (1)', 'gradebook'],
-  ['student,answer points,comment\nAda,2,Good\n', 'csv'],
   // Scenarios without a heading, and damaged files, are left to their parsers.
   ['# a\n## b\nrun 1s\n----\nn1 leads\nn2 follows', null],
   ['clustr n1 n2 n3', null],
@@ -42,6 +39,18 @@ test('a message names the kind, as a guess if it is one, and where the file can 
   );
   expect(describeWrongKind('S1 1\nS2 1', 't', ['trace'])).toMatch(/^t looks like a table of logs; .*synod table/);
   expect(describeWrongKind('S1 1\nS2 1', 't', ['table'])).toBeNull();
+});
+
+test.each([
+  '{"traceEvents":[]}',
+  '<!doctype html>\n<title>Log in</title>',
+  '{\\rtf1\\ansi\ncluster 3\\par}',
+  '% A figure\n\\begin{tikzpicture}',
+  'https://example.org/synod/#trace=abc',
+])('%j gets the list of files that Synod opens', (text) => {
+  expect(describeWrongKind(text, 'x', ['trace', 'scenario'])).toMatch(
+    /^x was not recognized; it begins with “.+”\. Synod opens a saved run/,
+  );
 });
 
 test('a text that starts with a directive is never refused as a scenario', () => {

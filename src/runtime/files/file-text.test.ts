@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { decodeTextFile } from './file-text.ts';
 
@@ -18,8 +19,6 @@ describe('a file', () => {
     ['UTF-8 with its mark', utf8(`\ufeff${SCENARIO}`)],
     ['UTF-16 with its mark', utf16(`\ufeff${SCENARIO}`, 'little')],
     ['UTF-16, big end first, with its mark', utf16(`\ufeff${SCENARIO}`, 'big')],
-    ['UTF-16 without a mark', utf16(SCENARIO, 'little')],
-    ['UTF-16, big end first, without a mark', utf16(SCENARIO, 'big')],
     ['CR', utf8(SCENARIO.replaceAll('\n', '\r'))],
     ['Word’s Shift+Enter', utf8(SCENARIO.replaceAll('\n', '\v'))],
   ])('decodes to the same text from %s', (_, bytes) => {
@@ -29,22 +28,22 @@ describe('a file', () => {
   it.each([
     [utf8(''), 'x is empty'],
     [utf8(' \r\n\u00a0'), 'x is empty'],
-    [latin1(SCENARIO.replace('–', '-').replace('title', '# one\r\ntitle')), 'x, line 2: found bytes that are no text in UTF-8'],
-    [utf8('cluster 3\nrun\0 1s'), 'x, line 2: found a NUL'],
     [utf8('title Mine cluster 3 run until leader'), 'x is one line, and all of it a title'],
-    [latin1(`PK\u0003\u0004${'.'.repeat(26)}[Content_Types].xml`), 'x is an Office document'],
-    [latin1('PK\u0003\u0004.........homework/a.synod.json'), 'x is a ZIP archive'],
-    [latin1('%PDF-1.7'), 'x is a PDF'],
-    [latin1('{\\rtf1\\ansi title'), 'x is formatted text (RTF)'],
-    [utf8('<!doctype html>\n<title>A</title><script type="application/x-ndjson" id="synod-run">'), 'x is a web page saved by Synod'],
-    [utf8('<!DOCTYPE html><title>Log in</title>'), 'x is a page or a picture'],
-    [utf8('https://example.org/synod/#trace=abc&event=4'), 'x holds a link'],
-    [utf8('[InternetShortcut]\r\nURL=https://example.org/#trace=abc'), 'x holds a link'],
-    [utf8('My answer: https://example.org/#trace=abc'), 'x holds a link'],
+    [zipSync({ 'xl/workbook.xml': utf8('') }), 'x is an Excel workbook'],
   ])('%#: is rejected: %s %s', (bytes, expectedError) => {
-    const read = decodeTextFile(bytes, 'x');
-    expect(read.ok ? '' : read.error).toContain(expectedError);
-    expect(read.ok ? '' : read.error).toMatch(/expected .*\.$/);
+    expect(decodeTextFile(bytes, 'x')).toMatchObject({ error: expect.stringContaining(expectedError) as string });
+  });
+
+  it.each([
+    ['Latin-1', latin1('title Élection\ncluster 3\n')],
+    ['UTF-16 without a mark', utf16('cluster 3\n', 'little')],
+    ['UTF-16, big end first, without a mark', utf16('cluster 3\n', 'big')],
+    ['UTF-32', latin1('\xff\xfe\0\0c\0\0\0')],
+    ['UTF-8 that ends within a character', utf8('title É').subarray(0, -1)],
+    ['a Word document', zipSync({ 'word/document.xml': utf8('cluster 3') })],
+  ])('is refused with the fix if it is %s', (_, bytes) => {
+    const error = /^x is not UTF-8 text\. .*save it as plain text in UTF-8\. Synod opens /;
+    expect(decodeTextFile(bytes, 'x')).toMatchObject({ error: expect.stringMatching(error) as string });
   });
 
   it('yields text or a one-line error for arbitrary bytes', { tags: ['slow'] }, () => {
@@ -56,10 +55,5 @@ describe('a file', () => {
       }),
       { numRuns: 500 },
     );
-  });
-
-  it('may contain a link in a title or comment', () => {
-    for (const text of ['title See https://example.org/#trace=abc\ncluster 3\n', '# https://example.org/#trace=abc\ncluster 3\n'])
-      expect(decodeTextFile(utf8(text), 'x')).toEqual({ ok: true, value: text });
   });
 });

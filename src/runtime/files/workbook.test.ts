@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { describeBinaryFile } from './file-kinds.ts';
 import { writeWorkbook } from './workbook-testing.ts';
-import { isWorkbook, readWorkbook, sheetToCsv, type WorkbookSheet } from './workbook.ts';
+import { readWorkbook, sheetToCsv, type WorkbookSheet } from './workbook.ts';
+import { isWorkbook } from './zip-format.ts';
 
 async function readSheets(bytes: Uint8Array): Promise<readonly WorkbookSheet[]> {
   const read = await readWorkbook(bytes, 'x.xlsx');
@@ -86,35 +86,4 @@ test('a damaged workbook is read or refused, and never throws', async () => {
     }),
     { numRuns: 30 },
   );
-});
-
-function compoundFile(stream: string): Uint8Array {
-  const bytes = Buffer.alloc(1_024);
-  bytes.write('d0cf11e0', 'hex');
-  bytes.write(stream, 640, 'utf16le');
-  bytes.set([stream.length * 2 + 2, 0, 2], 704);
-  return bytes;
-}
-const zipOf = (files: Record<string, string>): Uint8Array =>
-  zipSync(Object.fromEntries(Object.entries(files).map(([path, text]) => [path, strToU8(text)])), { level: 0 });
-
-test.each([
-  [compoundFile('Workbook'), 'x is an Excel 97–2003 workbook (.xls); expected another format. Save it as .xlsx or CSV.'],
-  [compoundFile('EncryptedPackage'), 'x is a password-protected Office file; expected a file without a password'],
-  [compoundFile('WordDocument'), 'x is a Word document;'],
-  [
-    zipOf({ mimetype: 'application/vnd.oasis.opendocument.spreadsheet' }),
-    'x is an OpenDocument spreadsheet; expected another format. Save it as .xlsx or CSV.',
-  ],
-  [
-    zipOf({ 'preview.jpg': '', 'Index/Document.iwa': '' }),
-    'x is a Numbers, Pages or Keynote file; expected another format. Export it as .xlsx',
-  ],
-  [zipOf({ 'word/document.xml': '', '[Content_Types].xml': '' }), 'x is a Word document;'],
-  [zipOf({ 'xl/workbook.xml': '', '[Content_Types].xml': '' }), 'x is an Excel workbook;'],
-  [zipOf({ 'workbook.xml': '', '[Content_Types].xml': '' }), 'save it again as .xlsx'],
-  [zipOf({ 'book.xml': '', '[Content_Types].xml': '' }), 'Save it as .xlsx, CSV or plain text'],
-  [zipOf({ 'ada/workbook.xml': '' }), 'x is a ZIP archive;'],
-])('other office formats are named, with advice: %#', (bytes, message) => {
-  expect(describeBinaryFile(bytes, 'x')).toContain(message);
 });

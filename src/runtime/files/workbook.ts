@@ -3,7 +3,6 @@ import { dsvFormat } from 'd3-dsv';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import type { CellValue, MergeRange, Sheet } from 'hucre';
 import { errorResult, ok, formatInteger, type Result } from '../../base/index.ts';
-import { findBinaryFormat, WORKBOOK_FORMAT } from './file-kinds.ts';
 
 export interface WorkbookSheet {
   readonly name: string;
@@ -49,8 +48,6 @@ const CELL_ADDRESS = /<(?:\w+:)?c\s[^<>]*?\br=["']([A-Z]+)(\d+)/g;
 const SIGNIFICANT_DIGITS = 15;
 /** A time without a date is stored as a time on the first day of the workbook's calendar, which is in 1904 at the latest. */
 const LAST_EPOCH_YEAR = 1904;
-
-export const isWorkbook = (bytes: Uint8Array): boolean => findBinaryFormat(bytes) === WORKBOOK_FORMAT;
 
 /** Returns the visible sheets that have content, in order. There is at least one. `name` is used in error messages. */
 export async function readWorkbook(bytes: Uint8Array, name: string): Promise<Result<readonly WorkbookSheet[]>> {

@@ -1,6 +1,6 @@
 // Decides from the whole text whether it is a table of logs, rows of messages or a sequence. docs/reference/tables.md has the rules.
 import { errorResult, ok, type Result } from '../../../base/index.ts';
-import { isChartHeader, splitLines, SUPPORTED_FORMS_ADVICE, surveyLines } from '../../../core/syntax/detect-sequence.ts';
+import { splitLines, startsWithChart, SUPPORTED_FORMS_ADVICE, surveyLines } from '../../../core/syntax/detect-sequence.ts';
 import { isOnlyProse } from '../../../core/table/prose.ts';
 import { readTableText, type PastedTable } from './text/table-text.ts';
 import { looksLikeMessageRows, findMessageRowLines, readMessageRows } from './messages/message-rows.ts';
@@ -26,20 +26,21 @@ const CELLS_BEFORE_MESSAGE = /^[^>→\w]*\w+[^>→\w]+[\w–-][^>→]*([\t|&;(#]
 const hasMessagesAsValues = ({ assumesBallots, grid }: PastedTable): boolean =>
   assumesBallots && grid.cells.some((row) => /\bp(repare)?\(?\d.* a(ccept)?\(?\d/i.test(row.join(' ')));
 
-/** Only the reader of tables can fail here. `readAs` overrides the choice of the reader. */
+/** The readers ignore a title, so they would take the arrows and numbers of a Mermaid chart for messages and logs. */
+export const describeChart = (text: string): string | null =>
+  startsWithChart(text) ? `The text is a Mermaid chart other than a sequenceDiagram. ${SUPPORTED_FORMS_ADVICE}` : null;
+
+/** Messages are not read yet. `readAs` overrides the choice of the reader. */
 export function readTableInput(text: string, protocol: ProtocolName, readAs: TextReader | null = null): Result<TableInput> {
+  const chart = readAs === null ? describeChart(text) : null;
+  if (chart !== null) return errorResult(chart);
   if ((readAs ?? chooseReader(text, protocol)) !== 'table') return ok({ messageText: text });
   const table = readTableText(text, protocol);
   const hasLogs = table.ok && table.value.cellError === null && !isGridEmpty(table.value.grid);
-  const otherContent = hasLogs || readAs !== null ? null : describeOtherContent(text);
-  if (otherContent !== null) return errorResult(`The text ${otherContent}, which Synod does not read. ${SUPPORTED_FORMS_ADVICE}`);
+  // An error about a row or a cell would not help with a text that has no table.
+  if (!hasLogs && readAs === null && isOnlyProse(text))
+    return errorResult(`The text looks like prose, which Synod does not read. ${SUPPORTED_FORMS_ADVICE}`);
   return table.ok ? ok({ ...table.value, tableText: text }) : table;
-}
-
-/** An error about a row or a cell would not help with a text that has no table. */
-function describeOtherContent(text: string): string | null {
-  if (splitLines(text).some(isChartHeader)) return 'has a Mermaid chart other than a sequenceDiagram';
-  return isOnlyProse(text) ? 'looks like prose' : null;
 }
 
 export function chooseReader(text: string, protocol: ProtocolName): TextReader {

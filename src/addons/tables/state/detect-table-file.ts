@@ -1,7 +1,7 @@
 // Recognizes a table or a sequence of messages without loading the table editor.
 import { MAX_SCENARIO_CHARACTERS } from '../../../base/index.ts';
 import { classifyText, opensInTableEditor } from '../../../runtime/files/file-kinds.ts';
-import { detectEncoding } from '../../../runtime/files/file-text.ts';
+import { decodeTextStart } from '../../../runtime/files/decode-text.ts';
 
 export async function isTableOrSequence(file: File): Promise<boolean> {
   // The general reader reports a file that cannot be read.
@@ -9,6 +9,5 @@ export async function isTableOrSequence(file: File): Promise<boolean> {
     .slice(0, MAX_SCENARIO_CHARACTERS)
     .arrayBuffer()
     .catch(() => new ArrayBuffer(0));
-  const bytes = new Uint8Array(start);
-  return opensInTableEditor(classifyText(new TextDecoder(detectEncoding(bytes)).decode(bytes)));
+  return opensInTableEditor(classifyText(decodeTextStart(new Uint8Array(start)) ?? ''));
 }

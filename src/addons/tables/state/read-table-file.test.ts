@@ -52,7 +52,13 @@ it.each([
   ['I have 5 nodes, and S1 is the leader.\nS2 has accepted x in ballot 3, but S3 has not.\nThanks', 'looks like prose'],
   ['Suppose that the log of S1 is [1:x 2:y]. What does\nthe new leader do with slot 3?', 'looks like prose'],
   ['领导者崩溃以后会发生什么？', 'looks like prose'],
-  ['# Logs\n\n```mermaid\nflowchart LR\nA[1: x] --> B[2: y]\nB --> C\n```', 'has a Mermaid chart'],
+  ['gantt\ntitle Leaders\nS1 : 1, 3\nS2 : 3, 5', 'is a Mermaid chart'],
+  ['```mermaid\nstateDiagram-v2\nP1 --> A1: Prepare(1)\nA1 --> P1: Promise(1)\n```', 'is a Mermaid chart'],
+  ['from_micros,events,syncs\n0,12,3\n100,20,4', 'Line 1: found the headings'],
+  ['[InternetShortcut]\r\nURL=https://example.org/#trace=abc', 'was not recognized'],
+  ['%PDF-1.4\n1 0 obj\n<< /Type /Catalog >>\nendobj\nxref\n0 1\ntrailer\n%%EOF', 'was not recognized'],
+  ['<html><body><pre>\nS1: 1 1 2\nS2: 1 1\n</pre></body></html>', 'found markup'],
+  ['{\\rtf1\\ansi\n\\pard S1: 1 1 2\\par\nS2: 1 1\\par\n}', 'Line 1: found “{\\rtf1'],
 ])('says that %j is no table', async (text, error) => {
   const result = await readTableFile(new TextEncoder().encode(text), 'notes.txt', 'raft');
   expect(result).toMatchObject({ error: expect.stringContaining(error) as string });

@@ -4,14 +4,16 @@ import { normalizeImportedText } from '../../../core/scenario/clean-text.ts';
 import { MAX_TABLE_CHARACTERS, TABLE_TOO_LONG_MESSAGE } from '../model/text/table-text.ts';
 import {
   classifyText,
-  describeBinaryFile,
+  describeUnknownText,
   describeWrongKind,
   opensInTableEditor,
   type FileKind,
 } from '../../../runtime/files/file-kinds.ts';
-import { decodeTextFile, detectEncoding } from '../../../runtime/files/file-text.ts';
-import { isWorkbook, readWorkbook, sheetToCsv, type WorkbookSheet } from '../../../runtime/files/workbook.ts';
+import { cleanImportedText, decodeRawTextFile } from '../../../runtime/files/file-text.ts';
+import { isWorkbook } from '../../../runtime/files/zip-format.ts';
+import { readWorkbook, sheetToCsv, type WorkbookSheet } from '../../../runtime/files/workbook.ts';
 import { readTableInput, type TableInput } from '../model/table-input.ts';
+import { isGridEmpty } from '../model/edit-grid.ts';
 import { readMessageRows } from '../model/messages/message-rows.ts';
 import { readVisibleCells } from './visible-cells.ts';
 import type { ProtocolName } from '../../../core/sim/protocol/protocol-registry.ts';
@@ -23,7 +25,7 @@ const SCENARIO_LINE = /^[^\S\n]*(cluster|holds|engine|run|timeout|command|step) 
 const JSON_DOCUMENT = /^\s*\{\s*(?:"(?![\p{L} ]{0,9}\d+")|\}|$)/u;
 
 /** A table with text around it can look like any of these kinds. */
-const TABLE_LIKE_KINDS: readonly (FileKind | null)[] = [null, 'table', 'csv', 'lesson', 'json', 'gradebook'];
+const TABLE_LIKE_KINDS: readonly (FileKind | null)[] = [null, 'table', 'lesson', 'gradebook'];
 
 const isValid = (read: Result<TableInput>): boolean => read.ok && ('messageText' in read.value || read.value.cellError === null);
 
@@ -38,19 +40,22 @@ export async function readTableFile(
   readAs: TextReader | null = null,
 ): Promise<TableFileResult | null> {
   if (isWorkbook(bytes)) return readFirstSheet(bytes, name, protocol, readAs);
-  const binary = describeBinaryFile(bytes, name);
-  if (binary !== null) return errorResult(binary);
-  const text = new TextDecoder(detectEncoding(bytes)).decode(bytes);
+  const decoded = decodeRawTextFile(bytes, name);
+  if (!decoded.ok) return decoded;
+  const text = decoded.value;
   const start = normalizeImportedText(text.slice(0, MAX_TABLE_CHARACTERS));
   const kind = classifyText(text);
   const isOtherKind = JSON_DOCUMENT.test(start) || SCENARIO_LINE.test(start) || !TABLE_LIKE_KINDS.includes(kind);
   if (readAs === null && isOtherKind && !opensInTableEditor(kind)) return null;
   if (text.length > MAX_TABLE_CHARACTERS) return errorResult(`${name}: ${TABLE_TOO_LONG_MESSAGE}`);
   // The cleaned text is for scenarios: it changes case and indentation, which matter in a table.
-  const cleaned = decodeTextFile(bytes, name);
+  const cleaned = cleanImportedText(text, name);
   if (!cleaned.ok) return cleaned;
   const read = readTableInput(text, protocol, readAs);
-  if (readAs === null && (kind === 'json' || kind === 'gradebook') && !isValid(read)) return null;
+  if (readAs === null && kind === 'gradebook' && !isValid(read)) return null;
+  // Any word on a line of its own passes for a node with an empty log.
+  const isEmpty = read.ok && 'grid' in read.value && isGridEmpty(read.value.grid);
+  if (readAs === null && kind === null && isEmpty) return { ...errorResult(describeUnknownText(text, name)), refusedText: text };
   return read.ok ? read : { ...errorResult(`${name}: ${read.error}`), refusedText: text };
 }
 

@@ -5,7 +5,6 @@ import { errorMessageOf, NOTATION_CHOICES } from '../../../base/index.ts';
 import { MAX_TABLE_NODES, MAX_TABLE_SLOTS, type LogTable } from '../../../core/table/log-table.ts';
 import { notateCells, tableToGrid, toEditableNotation, type TableGrid } from '../model/table-grid.ts';
 import { describeAssumedProtocol, type TableReading } from '../model/text/table-text.ts';
-import { describeUnsupportedNotation } from '../../../runtime/files/file-kinds.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { engine } from '../../../ui/state/engine/engine-client.ts';
 import { persistDraft } from '../../../ui/state/persistence/form-drafts.ts';
@@ -181,8 +180,6 @@ export function adoptRunProtocol(): void {
 
 /** Replaces the table with the one in the text. Returns an error message, or '' on success. */
 export function importTableText(text: string, readAs: TextReader | null = null): string {
-  const unsupported = readAs === null ? describeUnsupportedNotation(text) : null;
-  if (unsupported !== null) return unsupported;
   const read = readTableInput(text, useTableEditor.getState().grid.protocol, readAs);
   if (!read.ok) return read.error;
   showTableInput(read.value, readAs);

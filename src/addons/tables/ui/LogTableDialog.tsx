@@ -13,7 +13,7 @@ import { Status } from '../../../ui/kit/Status.tsx';
 import { isAssignmentOpen, requestSolver } from '../../../ui/state/controls/solver-access.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { isGridEmpty, changeGridProtocol, maxSlotCountOf, resizeGrid, slotCountOf } from '../model/edit-grid.ts';
-import { describeUnsupportedNotation } from '../../../runtime/files/file-kinds.ts';
+import { describeChart } from '../model/table-input.ts';
 import { printMessages, readMessageText, chooseMessageReader, type ParsedMessages, type ReadMessages } from '../model/message-text.ts';
 import { playFinding, saveMarkdown, saveScenario, saveTableFigure, tableScenarioText } from '../state/table-actions.ts';
 import { useTableRequest } from '../state/table-request.ts';
@@ -156,8 +156,8 @@ function readTypedMessages(text: string | null, readAs: TextReader | null, choic
   if (text === null) return { reader: 'table', read: null };
   const reader = chooseMessageReader(text, readAs);
   if (text.trim() === '') return { reader, read: null };
-  const unsupported = readAs === null ? describeUnsupportedNotation(text) : null;
-  return { reader, read: unsupported === null ? readMessageText(text, reader, choices) : errorResult(unsupported) };
+  const chart = readAs === null ? describeChart(text) : null;
+  return { reader, read: chart === null ? readMessageText(text, reader, choices) : errorResult(chart) };
 }
 
 const UnreadTextNote = () => (

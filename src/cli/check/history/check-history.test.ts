@@ -230,7 +230,7 @@ it.each([
 
 it.each([
   ['time,host\n1,a\n', 'has an unknown format'],
-  ['{"name":"synod"}', 'is JSON in a format that Synod does not read'],
+  ['{"name":"synod"}', 'has an unknown format'],
   ['{"format":"synod-trace","version":4}', 'is a saved run'],
   [`[${edn(done('write', '1'))}`, 'line 1: [ is never closed'],
   [edn(done('write', '1', '[1')), 'line 2: found }; expected ] to close the [ of line 2'],

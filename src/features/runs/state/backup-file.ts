@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { jsonChecksum, ok, errorResult, type Result } from '../../../base/index.ts';
 import { isValidContentItem } from '../../../ui/state/content/content-items.ts';
-import { detectEncoding } from '../../../runtime/files/file-text.ts';
+import { decodeText, decodeTextStart, describeInvalidText } from '../../../runtime/files/decode-text.ts';
 import { parsePreferences, pickCrossTabPreferences, type StoredPreferences } from '../../../ui/state/persistence/preferences.ts';
 
 const FORMAT = 'synod-backup';
@@ -34,14 +34,11 @@ export function writeBackup({ runs, items, preferences }: BackupFileContents): B
 const asciiJson = (value: unknown): string =>
   JSON.stringify(value).replace(/[^ -~]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
-async function decode(file: Blob): Promise<string> {
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  return new TextDecoder(detectEncoding(bytes)).decode(bytes);
-}
+const readBytes = async (file: Blob): Promise<Uint8Array> => new Uint8Array(await file.arrayBuffer());
 
 /** Looks for the format name only at the start and end of the file. It may be at the end if a tool reordered the JSON keys. */
 export async function isBackupFile(file: Blob): Promise<boolean> {
-  const ends = await decode(new Blob([file.slice(0, SNIFF_BYTES), file.slice(-SNIFF_BYTES)]));
+  const ends = decodeTextStart(await readBytes(new Blob([file.slice(0, SNIFF_BYTES), file.slice(SNIFF_BYTES).slice(-SNIFF_BYTES)]))) ?? '';
   return /^\s*\{[^]*"format"\s*:\s*"synod-backup"/.test(ends);
 }
 
@@ -54,7 +51,9 @@ const DAMAGED = 'The backup is incomplete or damaged. Copy or download it again.
 export async function readBackup(file: Blob): Promise<Result<ParsedBackup>> {
   if (file.size > MAX_BACKUP_BYTES) return errorResult(`The backup is larger than the limit of ${MAX_BACKUP_BYTES / 1e6} MB.`);
   try {
-    const found: unknown = JSON.parse(await decode(file));
+    const text = decodeText(await readBytes(file));
+    if (text === null) return errorResult(describeInvalidText('The backup'));
+    const found: unknown = JSON.parse(text);
     if (!v.is(HeaderSchema, found)) return errorResult(DAMAGED);
     if (found.version > VERSION) return errorResult('The backup was made by a newer version of Synod. Update Synod and try again.');
     if (!v.is(BodySchema, found)) return errorResult(DAMAGED);

@@ -1,10 +1,11 @@
 // Edits cells of a CSV file in place. A gradebook goes back to its platform, so every other byte has to stay as it is. CSV libraries
 // rewrite the quoting and need to know the encoding, so this module records the byte range of each cell instead.
 import { errorResult, ok, formatInteger, type Result } from '../../../../base/index.ts';
-import { detectBinaryFormat } from '../../../../runtime/files/file-kinds.ts';
-import { detectEncoding } from '../../../../runtime/files/file-text.ts';
-import { isWorkbook, readWorkbook, sheetToCsv } from '../../../../runtime/files/workbook.ts';
-import { guessLegacyEncoding, decodeStrictly, type LegacyEncoding } from './legacy-encodings.ts';
+import { decodeStrictly, makeStrictDecoder } from '../../../../base/decode-strictly.ts';
+import { decodeText, readByteOrderMark } from '../../../../runtime/files/decode-text.ts';
+import { readWorkbook, sheetToCsv } from '../../../../runtime/files/workbook.ts';
+import { isWorkbook } from '../../../../runtime/files/zip-format.ts';
+import type { LegacyEncoding } from './legacy-encodings.ts';
 import { toOutputBytes } from '../../../../runtime/files/write-text.ts';
 
 export const MAX_CSV_BYTES = 10_000_000;
@@ -15,11 +16,16 @@ const SEPARATORS = [',', ';', '\t', ':'];
 const MAX_ROWS_ABOVE_HEADER = 5;
 
 /** A CSV file, or a workbook whose sheets have been converted to CSV. */
-export interface CsvFile {
+export interface LoadedCsvFile {
   readonly name: string;
   /** A CSV file has one sheet, whose name is ''. */
   readonly sheets: readonly { readonly name: string; readonly bytes: Uint8Array }[];
-  /** Only ASCII may be written into a file that is not UTF-8, because its encoding is never certain. */
+  /** Null for a file in a code page, which only the user can name. */
+  readonly encoding: 'utf-8' | LegacyEncoding | null;
+}
+
+export interface CsvFile extends LoadedCsvFile {
+  /** Only ASCII may be written into a file that is not UTF-8, because `TextEncoder` writes no code page. */
   readonly encoding: 'utf-8' | LegacyEncoding;
 }
 
@@ -50,7 +56,7 @@ const [QUOTE, CR, LF, SPACE] = [0x22, 0x0d, 0x0a, 0x20];
 const encode = (text: string): Uint8Array => new TextEncoder().encode(text);
 
 /** UTF-16 is converted to UTF-8, which both platforms read by default. */
-export async function loadCsvFile(bytes: Uint8Array, name: string): Promise<Result<CsvFile>> {
+export async function loadCsvFile(bytes: Uint8Array, name: string): Promise<Result<LoadedCsvFile>> {
   if (bytes.length > MAX_CSV_BYTES) return errorResult(`${name} is larger than the limit of ${formatInteger(MAX_CSV_BYTES)} bytes.`);
   if (isWorkbook(bytes)) {
     const workbook = await readWorkbook(bytes, name);
@@ -60,17 +66,22 @@ export async function loadCsvFile(bytes: Uint8Array, name: string): Promise<Resu
     if (isTooLarge) return errorResult(`${name} has more text than the limit of ${formatInteger(MAX_CSV_BYTES)} bytes.`);
     return ok({ name, sheets, encoding: 'utf-8' });
   }
-  const binaryFormat = detectBinaryFormat(bytes);
-  if (binaryFormat !== null) return errorResult(`${name} is ${binaryFormat}; expected a CSV file or an .xlsx workbook. Export it as CSV.`);
   if (bytes.length === 0) return errorResult(`${name} is empty.`);
-  const unicode = detectEncoding(bytes);
-  const text = unicode === 'utf-8' ? bytes : encode(`\uFEFF${new TextDecoder(unicode).decode(bytes)}`);
-  return ok({ name, sheets: [{ name: '', bytes: text }], encoding: decodeStrictly(text, 'utf-8') === null ? 'windows-1252' : 'utf-8' });
+  const text = decodeText(bytes);
+  const mark = readByteOrderMark(bytes);
+  // Text in a code page has no byte-order mark and no NUL.
+  if (text === null && (mark !== null || bytes.includes(0)))
+    return errorResult(`${name} is neither UTF-8 text nor an .xlsx workbook. Save it as CSV in UTF-8, or as .xlsx without a password.`);
+  const utf8 = mark === null || mark === 'utf-8' ? bytes : encode(`\uFEFF${text}`);
+  return ok({ name, sheets: [{ name: '', bytes: utf8 }], encoding: text === null ? null : 'utf-8' });
 }
 
-/** Sets the encoding of a file that is not UTF-8. Unless one is `chosen`, it is inferred from the students' `names`. */
-export const withEncoding = (file: CsvFile, names: readonly string[], chosen?: LegacyEncoding): CsvFile =>
-  file.encoding === 'utf-8' ? file : { ...file, encoding: chosen ?? guessLegacyEncoding(file.sheets[0]!.bytes, names) };
+/** Applies the `chosen` encoding to a file in a code page. `control` tells the user where to choose it, as in “with --encoding”. */
+export function withEncoding(file: LoadedCsvFile, chosen: LegacyEncoding | null, control: string): Result<CsvFile> {
+  if (file.encoding !== null) return ok({ ...file, encoding: file.encoding });
+  if (chosen !== null && decodeStrictly(file.sheets[0]!.bytes, chosen) !== null) return ok({ ...file, encoding: chosen });
+  return errorResult(`${file.name} is not ${chosen ?? 'UTF-8'} text. Choose its encoding ${control}, or save it as CSV in UTF-8.`);
+}
 
 /**
  * Calls `read` with each sheet, separator and header row, until it returns something other than null. A string from `read` is a problem.
@@ -97,14 +108,14 @@ export function findCsvTable<T extends object>(
   return errorResult(`${name} ${problem ?? notFound}.`);
 }
 
-/** Stops at the first row or cell past a limit. A string result is an error message that follows the file's name. */
+/** Stops at the first row or cell past a limit. A string result is an error message that follows the file's name. The bytes must be valid. */
 function parseCsv(bytes: Uint8Array, encoding: string, separator: string): readonly CsvRow[] | string {
-  const decoder = new TextDecoder(encoding);
+  const decode = makeStrictDecoder(encoding);
   // This string has one character for each byte. Slicing it is much faster than decoding each cell.
   const ascii = new TextDecoder('latin1').decode(bytes);
   const readCell = (start: number, end: number): string => {
     const text = ascii.slice(start, end);
-    return /[^ !#-~]/.test(text) ? unquote(decoder.decode(bytes.subarray(start, end))) : text.trim();
+    return /[^ !#-~]/.test(text) ? unquote(decode(bytes.subarray(start, end), true)!) : text.trim();
   };
   const separatorByte = separator.charCodeAt(0);
   const rows: CsvRow[] = [];

@@ -5,7 +5,8 @@ import { expect, it } from 'vitest';
 import { UserFacingError } from '../../../../runtime/host/rejected-error.ts';
 import { breakdownHtml, encode, fill, load, submission } from './gradebook-testing.ts';
 import { readMarksFile } from './read-marks.ts';
-import { loadCsvFile } from './csv-document.ts';
+import { loadCsvFile, withEncoding } from './csv-document.ts';
+import type { LegacyEncoding } from './legacy-encodings.ts';
 import { NO_MARK, type ScoreInput } from './scores.ts';
 
 const words = (text: string): readonly string[] => text.split('|');
@@ -86,7 +87,7 @@ function buildExport({ format, language, max, decimals, options, students }: Exp
     const [id, email] = [String(11 + i), `u${i}@example.edu`];
     const moodleFolder = format === 'moodle-worksheet' && isAnonymous ? folderWord! : fullName(first, last).replace("'", '');
     const uploader = format === 'canvas' ? `${last}${first}`.toLowerCase().replace(/\P{L}/gu, '') : moodleFolder;
-    // The first student always submits. The name is all that tells the encoding.
+    // The first student always submits.
     const isGraded = i === 0 || submits;
     if (isGraded) inputs.push(submission(uploader, id, { name: id, mark: { ...NO_MARK, points, comment: `Good, ${id}` } }));
     const isFilled = isGraded && !(format === 'moodle-worksheet' && isLocked && i > 0);
@@ -150,6 +151,8 @@ function buildExport({ format, language, max, decimals, options, students }: Exp
   return { rows: [...heads[format], ...body], inputs };
 }
 
+const codePageOf = ({ language }: Export): LegacyEncoding => language.values[5] as LegacyEncoding;
+
 function encodeLegacy(text: string, encoding: string): Uint8Array {
   const characters = new TextDecoder(encoding).decode(Uint8Array.from({ length: 256 }, (_, byte) => byte));
   return Uint8Array.from(text, (character) => characters.indexOf(character));
@@ -168,7 +171,7 @@ it('fills in every export as written, or names what it cannot know', { tags: ['s
   fc.assert(
     fc.asyncProperty(exports, async (source) => {
       const { rows, inputs } = buildExport(source);
-      const gradebook = await load(writeExport(source, rows, 0), inputs);
+      const gradebook = await load(writeExport(source, rows, 0), codePageOf(source));
       const choices = source.format === 'moodle-gradebook' ? { maxGrade: source.max } : {};
       const { plan, bytes, commentsNotWritten } = fill(gradebook, inputs, choices);
       // An unknown word for “no” is asked for.
@@ -192,8 +195,9 @@ it('reads or refuses a damaged file, and filling in nothing changes nothing', ()
       const bytes = [...writeExport(source, rows, 0)];
       for (const [at, length, text] of edits) bytes.splice(at % bytes.length, length, ...encode(text));
       const file = await loadCsvFile(Uint8Array.from(bytes), 'g.csv');
-      if (file.ok) readMarksFile(file.value, 4);
-      const gradebook = await load(Uint8Array.from(bytes), inputs).catch(
+      const marks = file.ok ? withEncoding(file.value, codePageOf(source), '') : file;
+      if (marks.ok) readMarksFile(marks.value, 4);
+      const gradebook = await load(Uint8Array.from(bytes), codePageOf(source)).catch(
         (error: unknown) => void expect(error).toBeInstanceOf(UserFacingError),
       );
       if (gradebook === undefined) return;

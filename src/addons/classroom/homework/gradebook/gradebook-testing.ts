@@ -8,6 +8,7 @@ import {
   type FillChoices,
   type FillPlan,
 } from './fill-gradebook.ts';
+import type { LegacyEncoding } from './legacy-encodings.ts';
 import { readGradebook, type Gradebook } from './read-gradebook.ts';
 import { maxPointsOf, NO_MARK, scoreClass, type ScoreInput } from './scores.ts';
 import { unwrapOrReject } from '../../../../runtime/host/rejected-error.ts';
@@ -41,9 +42,9 @@ export const csvFile = (text: string, name = 'g.csv'): CsvFile => ({
 });
 export const read = (text: string): Gradebook => unwrapOrReject(readGradebook(csvFile(text)));
 
-export async function load(bytes: Uint8Array, inputs: readonly ScoreInput[] = []): Promise<Gradebook> {
-  const names = inputs.map(({ student }) => student);
-  return unwrapOrReject(readGradebook(withEncoding(unwrapOrReject(await loadCsvFile(bytes, 'g.csv')), names)));
+export async function load(bytes: Uint8Array, encoding: LegacyEncoding | null = null): Promise<Gradebook> {
+  const loaded = unwrapOrReject(await loadCsvFile(bytes, 'g.csv'));
+  return unwrapOrReject(readGradebook(unwrapOrReject(withEncoding(loaded, encoding, 'here'))));
 }
 
 interface FillOutcome extends FillReport {

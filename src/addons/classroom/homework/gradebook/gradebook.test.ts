@@ -65,10 +65,17 @@ describe('a Moodle grading worksheet', () => {
       'AM",-,',
       `AM",-,"${breakdownHtml(2, '')}<br>=Gut, aber a &#60; b<br>&#214;"`,
     );
-    expect(fill(await load(legacy(WORKSHEET)), [ADA])).toMatchObject({
+    expect(fill(await load(legacy(WORKSHEET), 'windows-1252'), [ADA])).toMatchObject({
       bytes: legacy(expected),
       withoutSubmission: ['Ben Müller', 'Cem Kaya', 'Dana Öz'],
     });
+  });
+
+  it('is read in a code page only if that is chosen and fits', async () => {
+    const bytes = Buffer.from(WORKSHEET.slice(1).replace('Ben', '\x8aimon'), 'latin1');
+    await expect(load(bytes)).rejects.toThrow('g.csv is not UTF-8 text. Choose its encoding');
+    await expect(load(bytes, 'euc-kr')).rejects.toThrow('g.csv is not euc-kr text. Choose its encoding');
+    expect(fill(await load(bytes, 'windows-1252'), [ADA]).withoutSubmission).toContain('Šimon Müller');
   });
 
   it('is converted from UTF-16', async () =>
@@ -214,7 +221,7 @@ describe('the reader', () => {
     [WORKSHEET.slice(0, 200), 'not closed'],
     [WORKSHEET.replaceAll('100.00', '"Fail\nPass"'), 'not with a scale'],
     [WORKSHEET.replaceAll('100.00', '0.00'), 'graded with points'],
-    ['PK\x03\x04', 'Export it as CSV'],
+    ['PK\x03\x04\x14\0', 'Save it as CSV in UTF-8, or as .xlsx'],
     ['a;'.repeat(2_000), 'more columns than the limit of 2,000'],
   ])('names the cause of an unusable file (%#)', (text, cause) => expect(load(encode(text))).rejects.toThrow(cause));
 

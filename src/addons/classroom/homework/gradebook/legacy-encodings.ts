@@ -20,29 +20,3 @@ export const LEGACY_ENCODINGS = {
 } as const;
 export type LegacyEncoding = keyof typeof LEGACY_ENCODINGS;
 export const LEGACY_ENCODING_NAMES = Object.keys(LEGACY_ENCODINGS) as readonly LegacyEncoding[];
-
-/** Returns null if the bytes are not valid in the encoding. */
-export function decodeStrictly(bytes: Uint8Array, encoding: string): string | null {
-  try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
-  } catch {
-    return null;
-  }
-}
-
-const SAMPLE_BYTES = 1_000_000;
-
-/** Chinese and Korean names are written without spaces, but a gradebook has the family name in a cell of its own. */
-const WORD = /[\p{sc=Han}\p{sc=Hangul}]|[\p{L}\p{M}]{1,8}/gu;
-/** Long words are split, because the word for “participant” may end differently in a folder name and in the file. */
-const wordsOf = (text: string): readonly string[] => text.normalize().match(WORD) ?? [];
-
-/** Returns the first encoding in which the file spells the most of the students' `names`. */
-export function guessLegacyEncoding(bytes: Uint8Array, names: readonly string[]): LegacyEncoding {
-  const wanted = wordsOf(names.join(' ')).filter((word) => /\P{ASCII}/u.test(word));
-  const counts = LEGACY_ENCODING_NAMES.map((encoding) => {
-    const words = new Set(wordsOf(new TextDecoder(encoding).decode(bytes.subarray(0, SAMPLE_BYTES))));
-    return wanted.filter((word) => words.has(word)).length;
-  });
-  return LEGACY_ENCODING_NAMES[counts.indexOf(Math.max(...counts))]!;
-}

@@ -8,6 +8,7 @@ import {
   splitColumnHeaderSuffix,
   type CsvDocument,
   type CsvFile,
+  type LoadedCsvFile,
   type CsvRow,
   type DecimalSign,
 } from './csv-document.ts';
@@ -330,3 +331,6 @@ function deriveMax(body: readonly CsvRow[], gradeIndex: number, percentageIndex:
   const max = Math.round(estimates[0] ?? 0);
   return max > 0 && estimates.every((estimate) => Math.abs(estimate - max) < 0.05) ? max : null;
 }
+
+/** The layout does not depend on the code page, so for a file without an encoding, one in which every byte is valid stands in. */
+export const isGradebook = (file: LoadedCsvFile): boolean => readGradebook({ ...file, encoding: file.encoding ?? 'windows-1252' }).ok;

@@ -1,10 +1,10 @@
 // Page state for grading a class. Submissions are graded in a worker and can be opened one at a time. The state exists only in this tab.
 import { create } from 'zustand';
-import { verbatim, jsonChecksum } from '../../../../base/index.ts';
+import { verbatim, jsonChecksum, type Result } from '../../../../base/index.ts';
 import { pickBookmarkFields } from '../../../../core/history/run-annotations.ts';
 import { openTraceFile } from '../../../../ui/state/runs/open-file.ts';
 import type { GradedSubmission, GradingCriteria, GradingUpdate } from '../job/grading.ts';
-import { withEncoding, type CsvFile } from '../gradebook/csv-document.ts';
+import { withEncoding, type LoadedCsvFile } from '../gradebook/csv-document.ts';
 import type { FillChoices } from '../gradebook/fill-gradebook.ts';
 import { readGradebook, type Gradebook } from '../gradebook/read-gradebook.ts';
 import type { LegacyEncoding } from '../gradebook/legacy-encodings.ts';
@@ -24,8 +24,8 @@ import { makeThrottle } from '../../../../ui/state/page/throttle.ts';
 /** The teacher's corrections of what Synod has inferred from the gradebook. */
 interface GradebookChoices extends FillChoices {
   readonly columnIndex?: number;
-  readonly encoding?: LegacyEncoding;
-  readonly nameFields?: readonly string[];
+  readonly encoding?: LegacyEncoding | undefined;
+  readonly nameFields?: readonly string[] | undefined;
 }
 
 export interface GradingState {
@@ -43,7 +43,8 @@ export interface GradingState {
   readonly answers: readonly LessonAnswersFile[];
   /** The gradebook to fill in. It also tells which student IDs belong to which student. */
   readonly gradebook: Gradebook | null;
-  readonly gradebookFile: CsvFile | null;
+  /** A file in a code page has no `gradebook` until the teacher has chosen its encoding. */
+  readonly gradebookFile: LoadedCsvFile | null;
   readonly gradebookChoices: GradebookChoices;
   readonly gradebookError: string;
   /** Fraction of the current submission that has been replayed, from 0 to 1. */
@@ -98,24 +99,30 @@ export async function importSubmissionFiles(files: readonly File[]): Promise<voi
 
 /** Uses the file as the gradebook, or shows why it is not a gradebook. */
 export async function importGradebook(file: File): Promise<void> {
-  const { readGradebookFile } = await import('../submissions/dropped-files.ts');
-  const found = await readGradebookFile(file);
-  if (!found.ok) return useGrading.setState({ gradebookError: found.error });
-  useGrading.setState({ ...found.value, gradebookChoices: {}, gradebookError: '' });
-  rereadGradebook();
+  const { loadSpreadsheet } = await import('../submissions/dropped-files.ts');
+  const loaded = await loadSpreadsheet(file);
+  if (!loaded.ok) return useGrading.setState({ gradebookError: loaded.error });
+  const found = readWithChoices(loaded.value, {});
+  if (!found.ok && loaded.value.encoding !== null) return useGrading.setState({ gradebookError: found.error });
+  useGrading.setState({
+    gradebookFile: loaded.value,
+    gradebook: found.ok ? found.value : null,
+    gradebookChoices: {},
+    gradebookError: found.ok ? '' : found.error,
+  });
 }
 
-/** Applies the teacher's choices. The encoding of a file that is not UTF-8 also depends on the names of the submissions. */
+function readWithChoices(loaded: LoadedCsvFile, { encoding, nameFields }: GradebookChoices): Result<Gradebook> {
+  const file = withEncoding(loaded, encoding ?? null, 'below');
+  return file.ok ? readGradebook(file.value, nameFields) : file;
+}
+
 function rereadGradebook(): void {
-  const { gradebook, gradebookFile, gradebookChoices, submissionFiles } = useGrading.getState();
-  if (gradebook === null || gradebookFile === null) return;
-  const { encoding, nameFields } = gradebookChoices;
-  const names = submissionFiles.map(({ student }) => student);
-  const file = withEncoding(gradebookFile, names, encoding);
-  if (file.encoding === gradebook.document.encoding && nameFields === undefined) return;
-  const found = readGradebook(file, nameFields);
-  if (!found.ok) return useGrading.setState({ gradebookError: found.error });
-  useGrading.setState({ gradebook: { ...found.value, assignedRows: gradebook.assignedRows }, gradebookError: '' });
+  const { gradebook, gradebookFile, gradebookChoices } = useGrading.getState();
+  if (gradebookFile === null) return;
+  const found = readWithChoices(gradebookFile, gradebookChoices);
+  if (!found.ok) return useGrading.setState({ gradebook: null, gradebookError: found.error });
+  useGrading.setState({ gradebook: { ...found.value, assignedRows: (gradebook ?? found.value).assignedRows }, gradebookError: '' });
 }
 
 export function updateGradebookChoices(change: GradebookChoices): void {
@@ -173,7 +180,6 @@ function add(added: readonly SubmissionFile[], teacherFile = useGrading.getState
   const openId = before.open === null ? -1 : submissionFiles.indexOf(before.submissionFiles[before.open.id]!);
   const open = openId < 0 ? null : { ...before.open!, id: openId };
   useGrading.setState({ teacherFile, submissionFiles, answers: answersIn(submissionFiles), open });
-  rereadGradebook();
   startGrading();
 }
 

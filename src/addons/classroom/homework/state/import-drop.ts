@@ -1,6 +1,7 @@
 // Handles dropped files as student submissions. Loaded for every file drop, so it imports the grading code lazily.
 import type { DroppedFiles } from '../../../../ui/state/feature-registry.ts';
-import { EXPECTED_INPUT_HINT, openTraceFile, showImportError } from '../../../../ui/state/runs/open-file.ts';
+import { OPENED_FILES_MESSAGE } from '../../../../runtime/files/opened-files.ts';
+import { showImportError } from '../../../../ui/state/runs/open-file.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { SPREADSHEET_NAME } from '../submissions/submission-names.ts';
 import { verbatim } from '../../../../base/index.ts';
@@ -28,14 +29,6 @@ async function importMultipleFiles({ files, folders }: DroppedFiles): Promise<vo
   const all = await collectDroppedFiles(files, folders);
   const isLarge = all.reduce((bytes, { size }) => bytes + size, 0) > LARGE_DROP_BYTES;
   if (isLarge || useUiState.getState().dialog === 'grades' || (await hasGradebook(all))) return importSubmissionFiles(all);
-  const { isPictureArchive } = await import('../../../../runtime/files/file-kinds.ts');
-  // The general reader says where exported slides open.
-  if (
-    all.length === 1 &&
-    files.length === 1 &&
-    isPictureArchive(new Uint8Array(await files[0]!.arrayBuffer().catch(() => new ArrayBuffer(0))))
-  )
-    return void (await openTraceFile(files[0]!));
   const read = await readSubmissionFiles(all);
   if (containsSubmissions(read)) return addSubmissions(read);
   const [folder] = folders;
@@ -46,5 +39,5 @@ async function importMultipleFiles({ files, folders }: DroppedFiles): Promise<vo
         ? `${all.length} files were selected, but only one run can be open at a time.`
         : `${verbatim(all[0]?.name ?? 'The file')} is an archive without submissions.`;
   const action = all.length === 0 ? undefined : { label: 'Grade as submissions', run: () => void addSubmissions(read) };
-  showImportError(`${problem} ${EXPECTED_INPUT_HINT}`, action);
+  showImportError(`${problem} ${OPENED_FILES_MESSAGE}`, action);
 }

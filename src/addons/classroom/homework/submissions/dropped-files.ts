@@ -1,7 +1,7 @@
 // Collects dropped files, including those in folders, and detects class submissions.
-import { appendAll, errorResult, ok, type Result } from '../../../../base/index.ts';
-import { loadCsvFile, MAX_CSV_BYTES, type CsvFile } from '../gradebook/csv-document.ts';
-import { readGradebook, type Gradebook } from '../gradebook/read-gradebook.ts';
+import { appendAll, errorResult, type Result } from '../../../../base/index.ts';
+import { loadCsvFile, MAX_CSV_BYTES, type LoadedCsvFile } from '../gradebook/csv-document.ts';
+import { isGradebook } from '../gradebook/read-gradebook.ts';
 import { isUnstartedHomework } from '../../../../core/scenario/assignment.ts';
 import { readTrace } from '../../../../core/trace/trace-file.ts';
 import { readSubmissions, splitPath, type SubmissionFile } from './read-submissions.ts';
@@ -35,14 +35,11 @@ async function entriesIn(reader: FileSystemDirectoryReader): Promise<readonly Fi
 export const readSubmissionFiles = (files: readonly File[]): Promise<readonly SubmissionFile[]> =>
   readSubmissions(files.map((file) => ({ path: paths.get(file) ?? (file.webkitRelativePath || file.name), source: blobSource(file) })));
 
-export async function readGradebookFile(file: File): Promise<Result<{ readonly gradebookFile: CsvFile; readonly gradebook: Gradebook }>> {
+export async function loadSpreadsheet(file: File): Promise<Result<LoadedCsvFile>> {
   const bytes = await blobSource(file)
     .read(0, MAX_CSV_BYTES + 1)
     .catch(() => null);
-  const loaded = bytes === null ? errorResult(`${file.name} cannot be read.`) : await loadCsvFile(bytes, file.name);
-  if (!loaded.ok) return loaded;
-  const gradebook = readGradebook(loaded.value);
-  return gradebook.ok ? ok({ gradebookFile: loaded.value, gradebook: gradebook.value }) : gradebook;
+  return bytes === null ? errorResult(`${file.name} cannot be read.`) : loadCsvFile(bytes, file.name);
 }
 
 const isTopLevelSpreadsheet = (file: File): boolean => SPREADSHEET_NAME.test(file.name) && !paths.has(file) && !file.webkitRelativePath;
@@ -52,7 +49,10 @@ export const isTeacherSpreadsheet = (file: File): boolean =>
   isTopLevelSpreadsheet(file) && (parseLmsFileName(file.name) ?? parseCanvasLmsFileName(file.name)) === null;
 
 export async function findGradebookFile(files: readonly File[]): Promise<File | undefined> {
-  for (const file of files.filter(isTopLevelSpreadsheet)) if ((await readGradebookFile(file)).ok) return file;
+  for (const file of files.filter(isTopLevelSpreadsheet)) {
+    const loaded = await loadSpreadsheet(file);
+    if (loaded.ok && isGradebook(loaded.value)) return file;
+  }
   return undefined;
 }
 

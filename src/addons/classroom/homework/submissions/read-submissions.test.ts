@@ -13,7 +13,7 @@ type Files = Readonly<Record<string, string | Uint8Array>>;
 
 const run = (author = ''): string => `{"format":"synod-trace","version":4,"author":"${author}"}\n{"type":"end"}\n`;
 const RUN = run();
-const PDF = '%PDF-1.7';
+const PDF = '%PDF-1.\0';
 const ANSWERS = writeAnswersFile({
   author: 'Ada',
   lesson: 'Quorums',
@@ -117,7 +117,7 @@ describe('archives', () => {
     expect(submissions).toMatchObject([
       { student: 'Ada', text: RUN, refusal: '' },
       { student: 'Ben', text: RUN, refusal: '' },
-      { student: 'Cy', text: null, refusal: 'run.pdf is a PDF; expected a .synod.json file from “Save submission”.' },
+      { student: 'Cy', text: null, refusal: expect.stringContaining('run.pdf is not UTF-8 text; expected a .synod.json file') },
     ]);
     expect(otherFiles).toMatchObject([
       { refusal: 'essay.txt is not a Synod run; expected a .synod.json file from “Save submission”.' },
@@ -127,25 +127,17 @@ describe('archives', () => {
   });
 
   it.each([
-    ['cp850', 'Søren Weiß', '539b72656e20576569e1', false],
-    ['cp437', 'Jürgen Peña', '4a817267656e205065a461', false],
-    ['cp1252', 'José Müller', '4a6f73e9204dfc6c6c6572', false],
-    ['cp852', 'Jiří Dvořák', '4a69fda12044766ffda06b', false],
-    ['cp866', 'Иван Петров', '88a2a0ad208fa5e2e0aea2', false],
-    ['shift_jis', '山田 能子', '8e52936320945c8e71', false],
-    ['gbk', '王小明', 'cdf5d0a1c3f7', false],
-    ['euc_kr', '김민준', 'b1e8b9cec1d8', false],
-    ['utf-8', 'Zoë 李', '5a6fc3ab20e69d8e', false],
-    ['cp852', 'Łukasz Nowak', '9d756b61737a204e6f77616b', true],
-    ['cp1250', 'Jiří Dvořák', '4a69f8ed2044766ff8e16b', true],
-    ['cp1251', 'Ольга Петрова', 'ceebfce3e020cfe5f2f0eee2e0', false],
-    ['cp857', 'Emre Yıldız', '456d726520598d6c648d7a', true],
-    ['big5', '陳大文', 'b3afa46aa4e5', true],
-  ])('decodes a name in %s: %s', async (_, name, hex, isInRun) => {
+    ['UTF-8', 'Zoë 李', '5a6fc3ab20e69d8e'],
+    ['code page 850', 'S%9Bren Wei%E1', '539b72656e20576569e1'],
+    ['Shift JIS', '%8ER%93c %94%5C%8Eq', '8e52936320945c8e71'],
+  ])('reads a name in %s as %s', async (_, name, hex) => {
     const placeholder = 'Q'.repeat(hex.length / 2);
-    const archive = zip({ [`${placeholder}_1_assignsubmission_file\\run`]: run(isInRun ? name : '') });
+    const archive = zip({ [`${placeholder}_1_assignsubmission_file/run`]: RUN });
     expect(await students({ 'all.zip': replaceBytes(archive, placeholder, Buffer.from(hex, 'hex')) })).toEqual([name]);
   });
+
+  it('takes a backslash in a path for a slash', async () =>
+    expect(await students({ 'all.zip': zip({ 'Zoë_1_assignsubmission_file\\run': RUN }) })).toEqual(['Zoë']));
 
   it('prefers the Unicode Path field', async () => {
     const nameCrc = [0x80, 0xd4, 0x18, 0x4e];
@@ -185,7 +177,7 @@ describe('archives', () => {
       if (archive.readUInt32LE(at + 24) > RUN.length) archive.writeUInt32LE(10_000_000, at + 24);
     const { submissions, otherFiles } = buildRoster(await read({ 'all.zip': archive }));
     expect(submissions.map((h) => h.text)).toEqual(Array(30).fill(RUN));
-    expect(otherFiles.filter((h) => h.refusal.includes('is a PDF'))).toHaveLength(30);
+    expect(otherFiles.filter((h) => h.refusal.includes('is not UTF-8 text'))).toHaveLength(30);
   });
 });
 

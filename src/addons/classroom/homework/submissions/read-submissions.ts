@@ -1,16 +1,18 @@
 // Reads student submissions from files, folders and archives, for the page and the CLI. Every file yields either its text or an error
 // message.
 import { errorMessageOf, formatInteger } from '../../../../base/index.ts';
-import { detectBinaryFormat, findBinaryFormat } from '../../../../runtime/files/file-kinds.ts';
+import { decodeTextStart } from '../../../../runtime/files/decode-text.ts';
+import { isZip } from '../../../../runtime/files/zip-format.ts';
 import {
   submissionAuthorOf,
   EXPECTED_SUBMISSION_MESSAGE,
   readSubmissionContent,
   makeUnusableSubmission,
+  refuseInvalidText,
   type SubmissionContent,
 } from './submission-content.ts';
 import { findSubmissionOwners, type SubmissionOwner, type SubmissionPathSegment } from './submission-owners.ts';
-import { FILE_HEADER_BYTES, isZip, openZip, type ByteSource } from './zip-reader.ts';
+import { FILE_HEADER_BYTES, openZip, type ByteSource } from './zip-reader.ts';
 
 export interface SubmissionInputFile {
   /** File path, including folders. */
@@ -111,8 +113,7 @@ class SubmissionReader {
   private async contentsOf(location: FileLocation, name: string, source: ByteSource): Promise<readonly SubmissionContent[]> {
     const head = await source.read(0, FILE_HEADER_BYTES);
     if (isZip(head)) return this.readArchive(location, name, source);
-    const binaryKind = detectBinaryFormat(head);
-    if (binaryKind !== null) return [makeUnusableSubmission(`${name} is ${binaryKind}; ${EXPECTED_SUBMISSION_MESSAGE}`)];
+    if (decodeTextStart(head) === null) return [refuseInvalidText(name)];
     const sizeError = this.checkSize(name, source.size, this.limits.fileBytes);
     if (sizeError !== null) return [sizeError];
     const contents = readSubmissionContent(source.size <= FILE_HEADER_BYTES ? head : await source.read(0, source.size), name);
@@ -131,10 +132,7 @@ class SubmissionReader {
     if (archive === null) return [damagedFileError(name)];
     const { paths } = archive;
     if (paths.length === 0) return [makeUnusableSubmission(`${name} is an empty archive; expected submissions in it.`)];
-    if (isOfficeDocument(name, paths)) {
-      const label = findBinaryFormat(await source.read(0, FILE_HEADER_BYTES), paths)?.label ?? 'an Office document';
-      return [makeUnusableSubmission(`${name} is ${label}; ${EXPECTED_SUBMISSION_MESSAGE}`)];
-    }
+    if (isOfficeDocument(name, paths)) return [makeUnusableSubmission(`${name} is an Office document; ${EXPECTED_SUBMISSION_MESSAGE}`)];
     if (!this.reserve('files', paths.length)) return [overLimitError(name, `${formatInteger(this.limits.files)} files`)];
     const outer = parts.with(-1, { name, kind: 'archive' });
     for (const file of archive.files())

@@ -7,7 +7,8 @@ import { looksLikeScenario } from '../../../../core/syntax/detect-format.ts';
 import { fromBase64url, inflateText } from '../../../../core/trace/compression.ts';
 import { EMBEDDED_RUN_ELEMENT_ID } from '../../../../core/trace/standalone-page.ts';
 import { readAnswersFile } from '../../lessons/state/answers.ts';
-import { detectEncoding, cleanImportedText, decodeTextFile } from '../../../../runtime/files/file-text.ts';
+import { decodeText } from '../../../../runtime/files/decode-text.ts';
+import { cleanImportedText } from '../../../../runtime/files/file-text.ts';
 
 export interface SubmissionContent {
   /** `embedded` is a trace found in a text or link submission. `system` files are added by an operating system or a platform. */
@@ -26,15 +27,21 @@ const EXCERPT_LENGTH = 200;
 
 export const makeUnusableSubmission = (refusal: string): SubmissionContent => ({ kind: 'unusable', text: null, refusal });
 
+export const refuseInvalidText = (name: string): SubmissionContent =>
+  makeUnusableSubmission(
+    `${name} is not UTF-8 text; ${EXPECTED_SUBMISSION_MESSAGE} If it has a run or its link, save it as plain text in UTF-8.`,
+  );
+
 /** Whether the text is a file of lesson answers. Its fields may be in any order. */
 export const isAnswersFile = (text: string): boolean => !isTraceText(text) && /^\s*\{[^]*"format"\s*:\s*"synod-answers"/.test(text);
 
 /** Returns one result, or one per run if the file has links to several runs. */
 export function readSubmissionContent(bytes: Uint8Array, name: string): readonly SubmissionContent[] {
-  const read = decodeTextFile(bytes, name);
+  const raw = decodeText(bytes);
+  if (raw === null) return [refuseInvalidText(name)];
+  const read = cleanImportedText(raw, name);
   const known = read.ok ? classify(read.value, name) : null;
   if (known !== null) return [known];
-  const raw = new TextDecoder(detectEncoding(bytes)).decode(bytes);
   const embedded = raw.includes(`id="${EMBEDDED_RUN_ELEMENT_ID}"`) ? [] : readEmbedded(raw, name);
   return embedded.length > 0
     ? embedded

@@ -25,7 +25,7 @@ function View() {
   return <GradebookView grading={{ ...grading, assignment: ASSIGNMENT, stage: 'done' }} rows={rows} />;
 }
 
-async function show(text: string): Promise<void> {
+async function show(text: BlobPart): Promise<void> {
   render(<View />);
   await act(() => importGradebook(new File([text], 'grades.csv')));
 }
@@ -58,6 +58,13 @@ it('shows what it inferred, and fills in a grade only after the teacher has said
   expect(screen.getByRole('region', { name: 'Filled in' }).textContent).toContain('Hùng Nguyễn: 6Ada Lovelace: 6');
   choose('Feedback column', 'None');
   expect(screen.getByRole('region', { name: 'Comments not written' }).textContent).toContain('Ada King');
+});
+
+it('reads a file in a code page only after the teacher has chosen its encoding', async () => {
+  await show(Uint8Array.from(Buffer.from(GRADEBOOK.replace('Nguyễn', 'Nguyen'), 'latin1')));
+  expect([screen.getByRole('alert').textContent, useGrading.getState().gradebook]).toEqual([expect.stringContaining('is not UTF-8'), null]);
+  choose('Encoding', 'Western European (windows-1252)');
+  expect(select('Feedback column').textContent).toBe('Aufgabe: Homework 1 (Rückmeldung)');
 });
 
 it('cannot save before the teacher has chosen a column', async () => {

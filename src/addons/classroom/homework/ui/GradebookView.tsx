@@ -52,10 +52,27 @@ export function GradebookView({ grading, rows }: { readonly grading: GradingStat
         </p>
       </div>
       <ErrorMessage text={verbatim(gradebookError)} />
+      {gradebookFile?.encoding === null && <EncodingMenu />}
       {gradebook !== null && rows.length === 0 && <p>Now drop the submissions.</p>}
       {gradebook !== null && assignment !== null && scores.length > 0 && stage === 'done' && (
         <FillForm key={fileName} gradebook={gradebook} title={assignment.title} scores={scores} />
       )}
+    </div>
+  );
+}
+
+function EncodingMenu() {
+  const chosen = useGrading((state) => state.gradebookChoices.encoding);
+  return (
+    <div className="assign-settings">
+      <Select
+        label="Encoding"
+        sentence="If names look wrong, choose another."
+        placeholder="Choose an encoding"
+        value={chosen ?? ''}
+        options={LEGACY_ENCODING_NAMES.map((value) => ({ value, label: `${LEGACY_ENCODINGS[value]} (${value})` }))}
+        onChange={(encoding) => updateGradebookChoices({ encoding: encoding || undefined, lockedValue: undefined, nameFields: undefined })}
+      />
     </div>
   );
 }
@@ -209,7 +226,7 @@ interface GradebookSettingsProps {
 
 /** Shows what Synod has inferred about a gradebook, in controls with which the teacher can correct it. */
 function GradebookSettings({ gradebook, columns, plan }: GradebookSettingsProps) {
-  const { userFields = [], nameFields = [], document } = gradebook;
+  const { userFields = [], nameFields = [] } = gradebook;
   const columnOptions = columns.map((column) => ({ value: String(column.index), label: describeColumn(gradebook, column) }));
   const chooseNameField = (position: number, field: string): void =>
     updateGradebookChoices({ nameFields: [nameFields[0]!, nameFields[1] ?? NONE].with(position, field) });
@@ -233,15 +250,6 @@ function GradebookSettings({ gradebook, columns, plan }: GradebookSettingsProps)
             onChange={(field) => chooseNameField(position, field)}
           />
         ))}
-      {document.encoding !== 'utf-8' && (
-        <Select
-          label="Encoding"
-          sentence="The file is not UTF-8. Change this if names look wrong."
-          value={document.encoding}
-          options={LEGACY_ENCODING_NAMES.map((value) => ({ value, label: `${LEGACY_ENCODINGS[value]} (${value})` }))}
-          onChange={(encoding) => updateGradebookChoices({ encoding, lockedValue: undefined })}
-        />
-      )}
       {plan !== null && (
         <ToggleSwitch
           label="Replace existing grades and feedback"

@@ -87,9 +87,15 @@ interface FoundColumns {
   readonly aligned: Rows | null;
 }
 
+/** True for aligned words, and for a word in each of several cells, as in the CSV of other data. */
+function looksLikeHeadings(row: TextRow, width: number): boolean {
+  if (row.spans !== undefined) return /^[\p{L}\s]+$/u.test(row.text) && (isPadded(row) || row.cells.length === width);
+  return width > 2 && row.cells.length === width && !/[,;] /.test(row.text) && row.cells.every((cell) => /^[\p{L}_]+$/u.test(cell));
+}
+
 /** Without headings, the columns are slots. `above` is the ignored row before the nodes, which must not look like headings. */
 function numberColumns(nodes: Rows, hasNames: boolean, above: TextRow | undefined): FoundColumns {
-  if (above?.spans !== undefined && /^[\p{L}\s]+$/u.test(above.text) && (isPadded(above) || above.cells.length === widthOf(nodes)))
+  if (above !== undefined && looksLikeHeadings(above, widthOf(nodes)))
     refuse(above.line, `the headings ${quote(above.text)}`, EXPECTED_HEADING);
   const joined = nodes.map(withValuesJoined);
   const longest = joined.find(({ cells }) => cells.length === widthOf(joined));
