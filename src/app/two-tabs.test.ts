@@ -293,7 +293,7 @@ describe('user lessons', () => {
     }
     tab.events.dispatchEvent(new Event('focus'));
     await tab.contentStore.sync();
-    expect(tab.lessons().map(({ text }) => text)).toEqual(['# A b c']);
+    expect(tab.lessons().map(({ text }) => text)).toEqual([expect.stringMatching(/# A b c$/)]);
   });
 
   it('are not limited in number', async () => {

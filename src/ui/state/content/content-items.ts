@@ -141,6 +141,12 @@ export function applyContentImport(items: Map<string, unknown>, key: string, val
   }
 }
 
+/** Changes the text of every lesson that has the text `before`. The keys stay, and so the progress does. */
+export function replaceLessonText(items: Map<string, unknown>, before: string, after: string): void {
+  for (const [id, lesson] of contentItemsOfKind(items, 'lesson'))
+    if (lesson.text === before) items.set(`lesson/${id}`, { ...lesson, text: after });
+}
+
 /** The key of a version of a draft that an edit conflict, a backup or a reset would otherwise lose. */
 export const codeVersionKey = (key: string, source: unknown): string => `${key}~${jsonChecksum(source)}`;
 

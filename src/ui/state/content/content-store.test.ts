@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { jsonChecksum } from '../../../base/index.ts';
 import { contentItemsOfKind } from './content-items.ts';
 import { ContentStore } from './content-store.ts';
 import { resetBrowserProfile } from '../persistence/storage-testing.ts';
@@ -65,6 +66,8 @@ describe('concurrent changes', () => {
 });
 
 describe('migration from localStorage', () => {
+  const onEngine4 = (text: string): string => `---\nEngine: 4\n---\n\n${text}`;
+
   it('imports every valid item, regardless of its size or invalid neighbors', async () => {
     const lessons = Array.from({ length: 60 }, (_, i) => ({ id: `own-${i}`, ...lesson('x'.repeat(i === 0 ? 1_100_000 : i)) }));
     storeLegacy('synod.lessons', { lessons: [null, { id: 'own-99' }, ...lessons], writing: '' });
@@ -91,11 +94,42 @@ describe('migration from localStorage', () => {
   it('does not bring back a deleted lesson, but takes later edits by the earlier release', async () => {
     storeLegacy('synod.lessons', { lessons: [{ id: 'own-1', ...lesson('old') }] });
     const [tab] = await Promise.all([openTab(), openTab()]);
-    expect(textsIn(tab)).toEqual(['old']);
-    tab.edit(KEY, lesson('old'), null);
+    expect(textsIn(tab)).toEqual([onEngine4('old')]);
+    tab.edit(KEY, tab.items.get(KEY), null);
     expect(textsIn(await openTab())).toEqual([]);
     storeLegacy('synod.lessons', { lessons: [{ id: 'own-1', ...lesson('newer') }] });
-    expect(textsIn(await openTab())).toEqual(['newer']);
+    expect(textsIn(await openTab())).toEqual([onEngine4('newer')]);
+  });
+
+  it('names the engine in the unedited lessons that a later release has imported, and keeps their progress', async () => {
+    const legacy = { 'own-1': lesson('unedited'), 'own-2': lesson('edited'), 'own-3': lesson('deleted'), 'own-4': lesson('copied') };
+    const progress = { stop: 1, answers: { 0: 1 }, done: false };
+    // The rows that releases up to 0.5.0 leave behind.
+    await (
+      await openTab()
+    ).import([
+      [KEY, lesson('unedited')],
+      ['progress/own-1', progress],
+      ['lesson/own-2', lesson('edited later')],
+      ['lesson/own-a', { ...lesson('copied'), copy: 'backup' }],
+      ...Object.entries(legacy).map(([id, item]) => [`applied/legacy-${jsonChecksum([`lesson/${id}`, item])}`, 1] as const),
+    ]);
+    storeLegacy('synod.lessons', { lessons: Object.entries(legacy).map(([id, item]) => ({ id, ...item })) });
+    const { items } = await openTab();
+    expect(Object.fromEntries(contentItemsOfKind(items, 'lesson'))).toEqual({
+      'own-1': lesson(onEngine4('unedited')),
+      'own-2': lesson('edited later'),
+      'own-a': { ...lesson(onEngine4('copied')), copy: 'backup' },
+    });
+    expect(items.get('progress/own-1')).toEqual(progress);
+  });
+
+  it('does not name the engine again after the user has removed it', async () => {
+    storeLegacy('synod.lessons', { lessons: [{ id: 'own-1', ...lesson('old') }] });
+    const tab = await openTab();
+    tab.edit(KEY, tab.items.get(KEY), lesson('old'));
+    await tab.sync();
+    expect(textsIn(await openTab())).toEqual(['old']);
   });
 });
 
@@ -114,7 +148,7 @@ describe('failing storage', () => {
   it('loses nothing when the browser discards IndexedDB', async () => {
     storeLegacy('synod.lessons', { lessons: [{ id: 'own-1', ...lesson('deleted') }] });
     const tab = await openTab();
-    tab.edit(KEY, lesson('deleted'), null);
+    tab.edit(KEY, tab.items.get(KEY), null);
     tab.edit('lesson/own-2', null, lesson('kept'));
     await tab.sync();
     vi.stubGlobal('indexedDB', new IDBFactory());

@@ -5,7 +5,16 @@
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
 import * as v from 'valibot';
 import { jsonChecksum } from '../../../base/index.ts';
-import { applyContentEdit, applyContentImport, isValidContentItem, CONTENT_STATE_FIELDS, type ContentItemMap } from './content-items.ts';
+import {
+  applyContentEdit,
+  applyContentImport,
+  contentKindFromKey,
+  isValidContentItem,
+  replaceLessonText,
+  CONTENT_STATE_FIELDS,
+  type ContentItem,
+  type ContentItemMap,
+} from './content-items.ts';
 import { PREFERENCES_KEY, LEGACY_LESSONS_KEY } from '../persistence/preferences.ts';
 import {
   listLocalKeys,
@@ -61,13 +70,19 @@ function readLegacyUserContent(): readonly (readonly [key: string, value: unknow
   return [...lessons, ...progress].filter(([key, value]) => isValidContentItem(key, value));
 }
 
+/**
+ * Only release 5eccacf used `LEGACY_LESSONS_KEY`. Its lessons ran on engine 4, and could not name an engine. Front matter fits before any of
+ * its texts, so they need no parsing here.
+ */
+const LEGACY_LESSON_FRONT_MATTER = '---\nEngine: 4\n---\n\n';
+
 const DATABASE = 'synod.content';
 const LOG_PREFIX = 'synod.pending.';
 /** Some browsers never answer while a sleeping tab holds the database. */
 const TIMEOUT_MS = 5_000;
 
 const ChangeSchema = v.object({
-  type: v.picklist(['edit', 'import']),
+  type: v.picklist(['edit', 'import', 'replace-text']),
   writer: v.string(),
   /** Increases with each change by the same tab. Based on the clock, so it also orders changes by different tabs. */
   sequence: v.number(),
@@ -120,8 +135,14 @@ export class ContentStore {
 
   /** Loads the user content, and migrates each item stored by an earlier release exactly once. */
   load(): Promise<boolean> {
-    for (const [key, after] of readLegacyUserContent())
-      this.enqueue({ type: 'import', writer: `legacy-${jsonChecksum([key, after])}`, sequence: 1, key, before: null, after });
+    for (const [key, after] of readLegacyUserContent()) {
+      const writer = `legacy-${jsonChecksum([key, after])}`;
+      this.enqueue({ type: 'import', writer, sequence: 1, key, before: null, after });
+      if (contentKindFromKey(key) !== 'lesson') continue;
+      // A separate change, because releases up to 0.5.0 may have applied the import already.
+      const { text } = after as ContentItem<'lesson'>;
+      this.enqueue({ type: 'replace-text', writer, sequence: 2, key, before: text, after: LEGACY_LESSON_FRONT_MATTER + text });
+    }
     return this.sync();
   }
 
@@ -240,7 +261,8 @@ function applyChanges(items: ContentItemMap, changes: ReadonlyMap<string, Change
   for (const { type, writer, sequence, key, before, after } of [...changes.values()].sort((a, b) => a.sequence - b.sequence)) {
     if (sequence <= Number(next.get(`applied/${writer}`) ?? 0)) continue;
     if (type === 'edit') applyContentEdit(next, key, before, after);
-    else applyContentImport(next, key, after);
+    else if (type === 'import') applyContentImport(next, key, after);
+    else replaceLessonText(next, before as string, after as string);
     next.set(`applied/${writer}`, sequence);
   }
   return next;
