@@ -14,7 +14,7 @@ const read = (...path: string[]): string => readFileSync(join(...path), 'utf8');
 const words = (line: string): string[] => line.split(' ');
 
 const PACKAGE = JSON.parse(read(PROJECT, 'package.json')) as { version: string; scripts: Record<string, string> };
-const releasedRun = (name: string): string => join(PROJECT, `compat/released/engine-${ENGINE_VERSION}/${name}.synod`);
+const releasedRun = (name: string): string => join(PROJECT, `src/core/trace/testdata/engine-${ENGINE_VERSION}/${name}.synod`);
 
 type Job = (script: ScriptSession, browser: Browser) => Promise<void>;
 
@@ -191,23 +191,6 @@ test.describe('releasing', () => {
         equal: true,
       });
     }
-  });
-
-  testJob('compat/save-corpus.ts', 'saves a corpus, and does not replace it', async (script) => {
-    const folder = join(script.tempFolder, 'corpus');
-    expect(await script.run(folder)).toMatch(/^Saved \d{3,} files/);
-    expect(readdirSync(folder)).toEqual(expect.arrayContaining(['assignments', 'lessons', 'world-failover.txt']));
-    const lastDigest = (trace: string): string => trace.match(/"digest":"\w+"/g)!.at(-1)!;
-    expect(lastDigest(read(folder, 'raft-seed-1.synod'))).toBe(lastDigest(read(releasedRun('raft-seed-1'))));
-    expect((await script.runWithExitCode(1, folder)).stderr).toContain('already exists');
-  });
-
-  testJob('compat/pins/record.ts', 'records a command, a seed and the library', async (script) => {
-    const records = join(script.copyProject(), 'compat/pins/testdata/releases/trial');
-    await script.run(PROJECT, '--trial');
-    expect(JSON.parse(read(records, 'cli.jsonl'))).toMatchObject({ code: 0, values: [expect.anything()] });
-    expect(JSON.parse(read(records, 'seeds.jsonl'))).toHaveProperty('facts');
-    expect(read(records, 'library.d.ts.txt')).toContain('makeWorld');
   });
 });
 

@@ -1,15 +1,16 @@
 // Lessons written for release 5eccacf keep their meaning, also after Prettier or another editor has saved them.
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { format } from 'prettier';
 import { describe, expect, it } from 'vitest';
-import { eachByTier } from '../src/base/tier-testing.ts';
-import { digestText, formatDigest } from '../src/base/digest.ts';
-import { renderInlineHtml, renderBlocksHtml } from '../src/addons/classroom/handouts/model/markup.ts';
-import { getCourseLesson } from '../src/addons/classroom/lessons/model/course-testing.ts';
-import type { Lesson, LessonQuestion } from '../src/addons/classroom/lessons/model/lesson.ts';
-import { parseLesson } from '../src/addons/classroom/lessons/model/parse-lesson.ts';
-import { hasStopsLeft, scoreLesson } from '../src/addons/classroom/lessons/state/progress.ts';
-import { cleanImportedText } from '../src/runtime/files/file-text.ts';
+import { eachByTier } from '../../../../base/tier-testing.ts';
+import { digestText, formatDigest } from '../../../../base/digest.ts';
+import { runCli } from '../../../../cli/testing.ts';
+import { renderInlineHtml, renderBlocksHtml } from '../../handouts/model/markup.ts';
+import { getCourseLesson } from './course-testing.ts';
+import type { LessonQuestion } from './lesson.ts';
+import { parseLesson } from './parse-lesson.ts';
+import { hasStopsLeft, scoreLesson } from '../state/progress.ts';
+import { cleanImportedText } from '../../../../runtime/files/file-text.ts';
 
 /** Expected digests of `meaningOf`, computed with the parser and HTML renderer of release 5eccacf. */
 const RELEASED: Readonly<Record<string, string>> = {
@@ -69,8 +70,7 @@ function meaningOf(text: string): unknown {
 }
 
 const digestOf = (text: string): string => formatDigest(digestText(JSON.stringify(meaningOf(text))));
-const read = (name: string): string =>
-  readFileSync(new URL(`released/engine-4/lessons/${name}`, import.meta.url), 'utf8').replaceAll('\r\n', '\n');
+const read = (name: string): string => readFileSync(new URL(`testdata/5eccacf/${name}`, import.meta.url), 'utf8').replaceAll('\r\n', '\n');
 
 eachByTier(
   it,
@@ -81,35 +81,38 @@ eachByTier(
   expect(digestOf(read(name).replaceAll('\n', '\r\n'))).toBe(digest);
 });
 
-const RELEASED_LESSONS = readdirSync(new URL('released', import.meta.url), { recursive: true, encoding: 'utf8' }).filter((path) =>
-  /lessons.[\w-]+\.md$/.test(path),
-);
-
-const readReleasedLesson = (path: string): Lesson =>
-  parseLesson(readFileSync(new URL(`released/${path}`, import.meta.url), 'utf8')).lesson!;
-
-// Stored progress and `#lesson=ID&step=N` refer to stops, options and review questions by position.
 eachByTier(
   it,
-  { quick: 1, slow: 'all' },
-  RELEASED_LESSONS,
-)('the course keeps the ID and the positions of %s', (path) => {
-  const released = readReleasedLesson(path);
-  const verdictsOf = (question: LessonQuestion | null): unknown => question?.options.map(({ right }) => right);
-  const positionsOf = ({ stops, reviewQuestions = [] }: Lesson): unknown => [
-    stops.slice(0, released.stops.length).map(({ id, question }) => [id, verdictsOf(question)]),
-    reviewQuestions.slice(0, released.reviewQuestions?.length ?? 0).map(verdictsOf),
-  ];
-  expect(positionsOf(getCourseLesson(released.id))).toEqual(positionsOf(released));
+  { slow: (name) => name === 'membership.md' },
+  Object.keys(RELEASED),
+)('%s runs with the front matter that its import adds', async (name) => {
+  const { code, out, err } = await runCli(['lesson', '-'], `---\nEngine: 4\n---\n\n${read(name)}`);
+  expect(code, out + err).toBe(0);
+});
+
+/** The ID of each stop of release 0.5.0, and the options of each question, with `x` for a right one. Earlier releases had fewer. */
+const POSITIONS = JSON.parse(readFileSync(new URL('testdata/positions.json', import.meta.url), 'utf8')) as Record<
+  string,
+  { readonly stops: readonly string[]; readonly review: readonly string[] }
+>;
+
+// Stored progress and `#lesson=ID&step=N` refer to stops, options and review questions by position.
+it.each(Object.entries(POSITIONS))('the course keeps the positions of %s', (id, released) => {
+  const verdictsOf = (question: LessonQuestion | null): string => question?.options.map(({ right }) => (right ? 'x' : '-')).join('') ?? '';
+  const { stops, reviewQuestions = [] } = getCourseLesson(id);
+  expect({
+    stops: stops.slice(0, released.stops.length).map((stop) => `${stop.id} ${verdictsOf(stop.question)}`.trim()),
+    review: reviewQuestions.slice(0, released.review.length).map(verdictsOf),
+  }).toEqual(released);
 });
 
 // Opening a finished lesson restarts it and clears the answers, unless it has stops left.
 eachByTier(
   it,
   { quick: 1, slow: 'all' },
-  RELEASED_LESSONS,
-)('a student who has finished %s keeps the score, and continues with any added stops', (path) => {
-  const released = readReleasedLesson(path);
+  Object.keys(RELEASED),
+)('a student who has finished %s keeps the score, and continues with any added stops', (name) => {
+  const released = parseLesson(read(name)).lesson!;
   const current = getCourseLesson(released.id);
   const answers = Object.fromEntries(released.stops.map(({ question }, i) => [i, question?.options.findIndex(({ right }) => right) ?? 0]));
   const progress = { stop: released.stops.length - 1, answers, done: true };
