@@ -1,7 +1,9 @@
-// With REWRITE=1, records a browser profile and a backup under the package's version (docs/development/releasing.md). Without that
+// With REWRITE=1, records what this release stores, under the package's version (docs/development/releasing.md). Without that
 // variable, it goes through the same steps, and writes nothing.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { contentOf, RELEASED_FILES_FOLDER, type ReleasedContent, type RunContent } from '../../src/app/released-files-testing.ts';
+import type { LabPage } from '../support/lab.ts';
 import { answerLesson, elect, expectHomework, visit, writeAnswer } from '../support/course-work.ts';
 import { dropFiles } from '../support/drop-files.ts';
 import { expect, test as base } from '../support/new-user.ts';
@@ -15,8 +17,8 @@ import {
   RECORDED_COURSE_ID,
   RECORDS_FOLDER,
 } from './released-work.ts';
-import { COURSE_FIXTURES, LESSON, type CourseFixtures } from '../support/sample-course.ts';
-import { addBookmark, buildFailoverLecture, FAILOVER_LECTURE } from '../support/sample-lecture.ts';
+import { COURSE_FIXTURES, LESSON, START, type CourseFixtures } from '../support/sample-course.ts';
+import { addBookmark, buildFailoverLecture, FAILOVER_LECTURE, SAMPLE_STOPS } from '../support/sample-lecture.ts';
 
 const RELEASE = (JSON.parse(readFileSync('package.json', 'utf8')) as { version: string }).version;
 
@@ -127,4 +129,63 @@ test('records a profile and a backup', async ({ lab, page, context, server, publ
   record(backupPath(RELEASE), backup.text);
   record(`${RECORDS_FOLDER}/${RELEASE}/profile.json`, profile);
   record(`${RECORDS_FOLDER}/${RELEASE}/course.json`, server.files.get('course.json')!.toString());
+});
+
+const readContent = async (lab: LabPage): Promise<RunContent> => contentOf(await lab.run(), await lab.digest());
+
+test('records the files of a trace format', async ({ lab, page, context }) => {
+  const recordFile = (name: string, text: string): void => record(`${RELEASED_FILES_FOLDER}/${RELEASE}/${name}`, text);
+  const save = async (button: string): Promise<string> => (await lab.download(() => lab.button(button).click())).text;
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await lab.openWorld(`title A new leader\n${START}`);
+
+  await addBookmark(page, SAMPLE_STOPS[0]);
+  const start = await lab.digest();
+  await elect(lab, 2);
+  await addBookmark(page, { title: 'n2 leads', notes: 'Name its quorum.' });
+  await page.evaluate((event) => window.synod.seek(event), start.event);
+  await elect(lab, 3);
+  await addBookmark(page, SAMPLE_STOPS[2]);
+  const run = await readContent(lab);
+  expect(run.branches).toHaveLength(2);
+  recordFile('run.synod', (await page.evaluate(() => window.synod.save())).text);
+
+  await page.keyboard.press('Shift+L');
+  await page.getByRole('radio', { name: 'Teacher copy' }).click();
+  const link = await lab.copyLink(lab.button('Copy the link'));
+  recordFile('link.txt', `${new URL(link).hash}\n`);
+
+  await page.keyboard.press('Shift+S');
+  await page.getByRole('dialog', { name: 'Export' }).getByText('Lesson', { exact: true }).click();
+  recordFile('lesson.md', await save('Export'));
+  await page.keyboard.press('Escape');
+  const lesson = [
+    { title: SAMPLE_STOPS[0].title, event: start.event, digest: start.digest },
+    { title: SAMPLE_STOPS[2].title, event: run.event, digest: run.digest },
+  ];
+
+  await lab.choose('Teach', 'Make an assignment');
+  await page.getByRole('dialog').getByLabel('Question').fill('Make n5 the leader. Why does it win?');
+  await page.getByRole('combobox', { name: 'Goal type' }).click();
+  await page.getByRole('option', { name: 'Custom condition' }).click();
+  await page.getByLabel('Condition').fill('leader n5');
+  await page.keyboard.press('Enter');
+  const assignmentText = await save('Save as a file');
+  recordFile('assignment.synod', assignmentText);
+  await page.keyboard.press('Escape');
+
+  await dropFiles(page, [['assignment.synod', assignmentText]]);
+  await page.getByLabel('Student ID').fill('ada@example.edu');
+  const assignment = await readContent(lab);
+  await lab.button('Start my variant').click();
+  await writeAnswer(lab);
+  await elect(lab, 5);
+  await page.getByLabel('Your name').fill('Ada');
+  recordFile('submission.synod', await save('Save submission'));
+  const submission = await readContent(lab);
+
+  await visit(lab, link);
+  await expect.poll(async () => (await lab.run()).title).toBe(run.title);
+  const content: ReleasedContent = { run, link: await readContent(lab), lesson, assignment, submission };
+  recordFile('content.json', `${JSON.stringify(content)}\n`);
 });

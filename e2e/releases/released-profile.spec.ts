@@ -48,7 +48,8 @@ async function expectLecture(lab: LabPage, { title, bookmarks }: RunAnnotations)
   }
 }
 
-// Earlier profiles have other work. That of 0.2.0 has only course work, which `course-corrections.spec.ts` checks.
+// `early-profiles.spec.ts` checks the releases that are named by commit. The profile of 0.2.0 has only course work, which
+// `course-corrections.spec.ts` checks.
 for (const release of readdirSync(RECORDS_FOLDER).filter((name) => /^\d+\./.test(name) && name !== '0.2.0'))
   test(`a profile of release ${release} opens whole`, { tag: '@ci' }, async ({ browser, server, publish }) => {
     const course = readRecord(release, 'course.json');
