@@ -1,7 +1,5 @@
-// Each action on the board works by keyboard and by touch. On a released engine, it works or says why not.
-import { readFileSync } from 'node:fs';
+// Each action on the board works by keyboard and by touch.
 import type { Locator } from '@playwright/test';
-import { dropFiles } from '../support/drop-files.ts';
 import { expect, HEALTHY_SCENARIO, test, type LabPage } from '../support/lab.ts';
 
 test.use({ storageState: { cookies: [], origins: [] }, viewport: { width: 1366, height: 650 } });
@@ -72,37 +70,21 @@ class BoardUser {
   }
 }
 
-// Engine 3 is frozen. Engines 4 and 5 share their algorithms and offer the same actions.
-for (const engine of [3, 4, 5]) {
-  test(`the keyboard reaches each action on a run of engine ${engine}`, { tag: engine === 3 ? '@ci' : [] }, async ({ lab, page }) => {
-    await lab.open();
-    await dropFiles(page, [
-      ['old.synod', readFileSync(new URL(`../../compat/released/engine-${engine}/world-calm.synod`, import.meta.url))],
-    ]);
-    await expect.poll(async () => (await lab.frame()).config.engine).toBe(engine);
-    await page.evaluate(() => window.synod.toTip());
-    await lab.next();
-    const user = new BoardUser(lab, pressEnter);
-    await user.press('Crash the leader');
-    await lab.until('leader');
-    await user.tryMenus();
-    await user.press('Partition');
-    await user.apply('fsync', () => page.getByRole('slider', { name: 'fsync' }).press('PageUp'));
-    if (engine > 3) {
-      await pressEnter(lab.button('Make a gap'));
-      await user.press('Repair and continue');
-    }
-    await lab.command('Take a checkpoint and transfer it');
-    await pressEnter(lab.button(`Dismiss: This run’s engine ${engine} cannot do that`));
-    for (const name of engine > 3 ? [] : ['Make a gap', 'Show the rule']) {
-      // An episode of the step bar can have the same name.
-      await pressEnter(lab.button(name).and(page.locator('.kit-button')));
-      await pressEnter(lab.button(`Dismiss: This run’s engine ${engine} cannot do that`));
-    }
-    await pressEnter(lab.button('More nodes'));
-    await expect(lab.notice('New cluster of')).toBeVisible();
-  });
-}
+test('the keyboard reaches each action', { tag: '@ci' }, async ({ lab, page }) => {
+  await lab.open('#world=calm');
+  await lab.until('leader');
+  await lab.next();
+  const user = new BoardUser(lab, pressEnter);
+  await user.press('Crash the leader');
+  await lab.until('leader');
+  await user.tryMenus();
+  await user.press('Partition');
+  await user.apply('fsync', () => page.getByRole('slider', { name: 'fsync' }).press('PageUp'));
+  await pressEnter(lab.button('Make a gap'));
+  await user.press('Repair and continue');
+  await pressEnter(lab.button('More nodes'));
+  await expect(lab.notice('New cluster of')).toBeVisible();
+});
 
 test('an action says why it starts with another event, until it comes to its point', async ({ lab }) => {
   await lab.open('#world=story&event=0');

@@ -133,7 +133,8 @@ export const PLAYBACK_COMMANDS = {
     label: 'Undo the last action',
     icon: Undo2,
     shortcut: { key: 'Control+Z', group: 'Time' },
-    isEnabled: ({ run }) => run !== null && run.canUndo && !run.readOnly,
+    isEnabled: ({ run }) => run?.canUndo === true,
+    needs: 'editing',
     run: undoLastAction,
   },
 } satisfies Record<string, AppCommand>;

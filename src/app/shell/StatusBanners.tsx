@@ -1,12 +1,12 @@
-// Full-width banners for disabled protocol rules, a short timeout, a violation and its cause, a halted engine and a read-only run.
-import { Lock, OctagonAlert } from 'lucide-react';
+// Full-width banners for disabled protocol rules, a short timeout, a violation, a halted engine and a read-only run.
+import { History, Lock, OctagonAlert } from 'lucide-react';
 import { violatedInvariantName } from '../../core/view/labels.ts';
 import { NoticeBoundary } from '../../ui/kit/Boundaries.tsx';
 import { lazyComponent } from '../../ui/state/page/lazy-component.ts';
 import { takeOverRun, useOtherTabs } from '../../ui/state/runs/other-tabs.ts';
 import { saveRunAsFile } from '../../ui/state/runs/save-run.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
-import { useRunState, selectOriginalRun } from '../../ui/state/engine/run-state.ts';
+import { useRunState, selectOriginalRun, isOldRun } from '../../ui/state/engine/run-state.ts';
 import { formatEventNumber } from '../../base/index.ts';
 import { isBrokenOnPurpose } from '../../core/sim/config/unsafe-config.ts';
 import { Banner } from './Banner.tsx';
@@ -15,6 +15,7 @@ import { isViolationAhead } from '../../core/view/board/board-frame.ts';
 import { goToViolation } from '../../ui/state/playback/step-playback.ts';
 import { useBannerPlace, useReservesBannerRow } from './banner-place.ts';
 import { isElectionTimeoutTooShort } from '../../core/sim/config/election-time.ts';
+import { CONTINUE_OLD_RUN, OLD_RUN_EXPLANATION, OLD_RUN_TITLE } from '../../ui/state/runs/old-run.ts';
 
 // These banners need the settings table and the help texts, which the first step does not.
 const BrokenWorldBanner = lazyComponent(async () => (await import('./BrokenWorldBanner.tsx')).BrokenWorldBanner);
@@ -34,6 +35,7 @@ export function StatusBanners({ guided = false }: { readonly guided?: boolean })
       <HaltedBanner />
       <ViolationBanner guided={guided} />
       <ReadOnlyBanner />
+      <OldRunBanner />
     </div>
   );
 }
@@ -53,7 +55,7 @@ function ViolationBanner({ guided }: { readonly guided: boolean }) {
   const violation = useRunState((s) => (isViolationAhead(s.frame) ? null : (s.frame?.violation ?? null)));
   const event = useRunState((s) => s.frame?.event ?? 0);
   const continued = useRunState((s) => s.frame?.wentOn === true);
-  const stopped = useRunState((s) => s.live && !s.run?.readOnly && !continued);
+  const stopped = useRunState((s) => s.live && !s.run?.readOnly && !isOldRun(s) && !continued);
   const invariant = useRunState((s) => violatedInvariantName(s.frame));
   const expectedByLesson = useUiState((c) => c.isViolationExpected);
   // A lesson for beginners tells what went wrong in its own words.
@@ -79,6 +81,15 @@ function ViolationBanner({ guided }: { readonly guided: boolean }) {
       action={isAtViolation ? stopped && 'goOn' : { label: 'Go to the violation', run: () => void goToViolation(violation) }}
     >
       {hasStep ? undefined : `${violation.says} ${continued ? 'Later events show the consequences.' : violation.facts.join(' ')}`}
+    </Banner>
+  );
+}
+
+function OldRunBanner() {
+  if (!useRunState(isOldRun)) return null;
+  return (
+    <Banner tone="warn" icon={History} title={`${OLD_RUN_TITLE}.`} shortTitle="Read-only" action={CONTINUE_OLD_RUN}>
+      {OLD_RUN_EXPLANATION}
     </Banner>
   );
 }

@@ -2,7 +2,7 @@
 import { create } from 'zustand';
 import { isUnsafeConfig } from '../../core/sim/config/unsafe-config.ts';
 import { useEditorNavigation } from '../../addons/build-paxos/state/editor-navigation.ts';
-import { useRunState } from '../../ui/state/engine/run-state.ts';
+import { useRunState, isOldRun } from '../../ui/state/engine/run-state.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
 import { isElectionTimeoutTooShort } from '../../core/sim/config/election-time.ts';
 
@@ -20,7 +20,11 @@ const useOpenedRun = create<OpenedRun>(() => ({ session: null, hadBanner: false 
 useRunState.subscribe(({ run, frame }, before) => {
   if (run === null || frame === null || frame === before.frame || run.session === useOpenedRun.getState().session) return;
   const hadBanner =
-    run.readOnly || isUnsafeConfig(frame.config) || isElectionTimeoutTooShort(frame) || run.marks.some(({ kind }) => kind === 'violation');
+    run.readOnly ||
+    isOldRun({ run }) ||
+    isUnsafeConfig(frame.config) ||
+    isElectionTimeoutTooShort(frame) ||
+    run.marks.some(({ kind }) => kind === 'violation');
   useOpenedRun.setState({ session: run.session, hadBanner });
 });
 

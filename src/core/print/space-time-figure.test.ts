@@ -17,7 +17,7 @@ const ELECTION = 'timeout n1\nrun until leader n1';
 function frameOf(text: string, extent: DiagramExtent = { from: 0 }, end?: StepPosition): Frame {
   const cursor = makeRunCursor({ name: 'test', text });
   cursor.to(end?.event ?? cursor.end, () => undefined);
-  return { ...cursor.frame(), board: { ...cursor.board!('space-time', end?.index ?? LAST_STEP_INDEX), history: cursor.diagram!(extent) } };
+  return { ...cursor.frame(), board: { ...cursor.board('space-time', end?.index ?? LAST_STEP_INDEX), history: cursor.diagram(extent) } };
 }
 
 const rowsOf = ({ description }: VectorImage): string[] => /Events: (.*?)\. (Page|Time)/.exec(description)![1]!.split('; ');
@@ -59,7 +59,7 @@ describe('a five-node failover with a gap', () => {
     });
 
   const text = failover(1);
-  const steps = [...makeRunCursor({ name: 'test', text }).steps!(0, Infinity)];
+  const steps = [...makeRunCursor({ name: 'test', text }).steps(0, Infinity)];
 
   it('starts with all messages of its first step', () => {
     const from = steps.find(({ messages }) => messages?.some(({ fate }) => fate === 'lost'))!.event;

@@ -1,6 +1,7 @@
 // The manifest type of a feature (features/*/feature.ts), and the registry through which src/ui uses features without importing them.
 import type { ComponentType, ReactNode } from 'react';
 import type { FragmentParams, Micros } from '../../base/index.ts';
+import type { RunViewModel } from '../../runtime/host/protocol.ts';
 import type { AppCommand } from './controls/commands.ts';
 import type { EngineListener } from './engine/engine-client.ts';
 import type { OpenRunResult } from './runs/open-run.ts';
@@ -143,6 +144,8 @@ export interface FeatureHooks {
   /** URL parameters whose handlers open a run themselves. If one is present, `trace`, `world` and `event` are ignored. */
   readonly routesWithOwnRun?: readonly string[];
   readonly onEngineMessage?: EngineListener['onMessage'];
+  /** Called when the continuation of a read-only old run has opened. */
+  readonly onOldRunContinued?: (original: RunViewModel) => Promise<void>;
 
   /** Tried in this order: `importDrop`, `importFile`, `importText`. Each returns false or null for input it does not handle. */
   readonly importDrop?: (dropped: DroppedFiles) => Promise<boolean>;

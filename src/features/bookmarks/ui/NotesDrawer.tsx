@@ -3,7 +3,6 @@ import { useRunState } from '../../../ui/state/engine/run-state.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { Section } from '../../../ui/kit/Panel.tsx';
 import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
-import { MigrateRunPrompt } from '../../../ui/panels/start/MigrateRunPrompt.tsx';
 import { useStorageStatus, type StorageStatus } from '../../../ui/state/persistence/storage-status.ts';
 import { StepSelection } from './StepSelection.tsx';
 import { useRunMetadataForm, type RunMetadataFields } from './use-run-metadata-form.ts';
@@ -24,7 +23,6 @@ export function NotesDrawer() {
 }
 
 function LectureForm({ run }: { readonly run: RunViewModel }) {
-  const hasEarlierEngine = useRunState((s) => s.earlierEngine !== null);
   const { values, change, commit } = useRunMetadataForm(run);
   const storageStatus = useStorageStatus();
   const { readOnly } = run;
@@ -49,11 +47,6 @@ function LectureForm({ run }: { readonly run: RunViewModel }) {
         />
         {values.privateNotes !== undefined && <TextArea label="Private notes" rows={3} maxLength={20_000} {...field('privateNotes')} />}
       </Section>
-      {hasEarlierEngine && (
-        <Section title="An earlier engine">
-          <MigrateRunPrompt />
-        </Section>
-      )}
     </div>
   );
 }

@@ -7,7 +7,7 @@ import { listPauses, seekToPause } from './lecture-pauses.ts';
 
 it('words a load caption as the page does, which leaves the figures to the chart if the view has one', () => {
   const start = makeRunCursor({ name: 'test', text: FOUR_PHASES.slice(0, FOUR_PHASES.indexOf('set sync-policy')) });
-  const overload = [...start.steps!(0, Infinity)].find(({ label }) => label === 'Overload')!;
+  const overload = [...start.steps(0, Infinity)].find(({ label }) => label === 'Overload')!;
   expect(overload.sentencesBesideChart).not.toEqual(overload.sentences);
   start.to(overload.event, () => undefined);
   for (const view of BOARD_VIEWS) {

@@ -43,13 +43,13 @@ function wordForView(step: Step, view: BoardView): Step {
 
 function readBookmarkedSteps(cursor: RunCursor, bookmarks: readonly Bookmark[]): Step[] {
   const events = new Set(bookmarks.filter(({ step }) => step !== undefined).map(({ event }) => event));
-  return [...events].flatMap((event) => [...cursor.steps!(event, event)]);
+  return [...events].flatMap((event) => [...cursor.steps(event, event)]);
 }
 
 function readSteps(cursor: RunCursor, range: StepRange): Step[] {
   const steps: Step[] = [];
   let steppedCount = 0;
-  for (const step of cursor.steps!(range.first.event, range.last.event)) {
+  for (const step of cursor.steps(range.first.event, range.last.event)) {
     if (!isInRange(range, step)) continue;
     steps.push(step);
     if (isSteppedStep(step) && ++steppedCount > MAX_EXPORTED_STEPS) throw new UserFacingError(TOO_MANY_STEPS_MESSAGE);
@@ -60,7 +60,7 @@ function readSteps(cursor: RunCursor, range: StepRange): Step[] {
 /** Advances the cursor to the pause, and returns its frame. As on the projector, the plain state keeps the event's step as `recentStep`. */
 export function seekToPause(cursor: RunCursor, { event, stepIndex, view, slots }: PauseOnBoard, report: ProgressCallback): Frame {
   cursor.to(event, report);
-  const board = cursor.board!(view, stepIndex ?? 0, slots);
+  const board = cursor.board(view, stepIndex ?? 0, slots);
   return { ...cursor.frame(), board: stepIndex === null ? { ...board, step: null } : board };
 }
 

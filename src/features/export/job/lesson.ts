@@ -24,10 +24,10 @@ export function traceToLessonText(source: TraceOperationInput, range: StepRange 
   const branch = findLessonBranch(run);
   const cursor = makeRunCursor({ ...source, branch });
   const lecture = { ...run, current: branch };
-  const selected = range === null ? lecture : selectAllSteps(lecture, range, [...cursor.steps!(range.first.event, range.last.event)]);
+  const selected = range === null ? lecture : selectAllSteps(lecture, range, [...cursor.steps(range.first.event, range.last.event)]);
   const text = convertRunToLessonText(selected, ({ event, step = 0 }) => {
     cursor.to(event, () => undefined);
-    return { ...cursor.frame(), board: cursor.board!('log', step) };
+    return { ...cursor.frame(), board: cursor.board('log', step) };
   });
   if (!text.ok) throw new UserFacingError(text.error);
   return text.value;

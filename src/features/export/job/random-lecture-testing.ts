@@ -116,7 +116,7 @@ function listSecrets(trace: string, steps: readonly Step[], stops: readonly Book
 export function makeRandomLecture(seed: number): RandomLecture {
   const stream = makeRandomStream(seed, 'lecture');
   const cursor = makeRunCursor({ name: 'The lecture', text: SCENARIO_WRITERS[seed % SCENARIO_WRITERS.length]!(stream).join('\n') });
-  const steps = [...cursor.steps!(0, Infinity)];
+  const steps = [...cursor.steps(0, Infinity)];
   const selectable = steps.filter((step) => isSteppedStep(step) && step.foldedInto === undefined && step.event > 0);
   const election = selectable.findLast(({ kind }) => kind === 'elected' || kind === 'value-selected')!;
   const atElection = pickRandom(

@@ -14,7 +14,7 @@ import { makeRunCursor } from '../../../runtime/traces/run-walker.ts';
 import { exportLectureSlides } from './slides-job.ts';
 
 const openFailover = (): RunCursor => makeRunCursor({ name: 'test', text: `${DEFAULT_SCENARIO.text}\nrun 150ms` });
-const noOp = [...openFailover().steps!(0, Infinity)].findLast(({ kind }) => kind === 'fill')!;
+const noOp = [...openFailover().steps(0, Infinity)].findLast(({ kind }) => kind === 'fill')!;
 const question = { ask: 'Which value goes into slot 8?', answers: [], why: 'Nobody reported a vote.' };
 const AT_ELECTION: Bookmark = { branch: 0, event: noOp.event, title: 'A new leader', text: 'A private note', question };
 const ANSWER = /no-op|∅|global view|proposes|Accepted 8 to n1/i;
@@ -110,7 +110,7 @@ it.each([2, 4])('shows a reason of %i long sentences in full', (count) => {
 });
 
 describe('edited slides', () => {
-  const steps = [...openFailover().steps!(noOp.event - 12, noOp.event + 12)];
+  const steps = [...openFailover().steps(noOp.event - 12, noOp.event + 12)];
   async function exportEdited(options: object, more = {}, stops: Bookmark[] = []): Promise<string[]> {
     const source = { first: { event: noOp.event - 12, index: 0 }, last: { event: noOp.event + 12, index: Infinity }, stops, ...options };
     const job = { kind: 'slides', as: 'svg', theme: 'light', source, audience: 'teacher', ...more } as const;

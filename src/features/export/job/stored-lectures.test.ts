@@ -90,7 +90,7 @@ function listDisplacedSteps(released: readonly RecordedStep[], current: readonly
 
 describe('the step under a stored stop', () => {
   it.each(RELEASED_LECTURES)('is the released one in $name', ({ name, trace, steps }) => {
-    const current = [...makeRunCursor({ name, text: trace }).steps!(0, Infinity)].map((step) => ({ ...step, claim: step.claims[0]!.kind }));
+    const current = [...makeRunCursor({ name, text: trace }).steps(0, Infinity)].map((step) => ({ ...step, claim: step.claims[0]!.kind }));
     expect(listDisplacedSteps(steps, current), 'Bookmarks store step indexes, so add a step after the other steps of its event.').toEqual(
       [],
     );

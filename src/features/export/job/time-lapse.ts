@@ -19,6 +19,6 @@ export function* generateTimeLapse(
   for (let k = 0; k < count; k++) {
     const timeMicros = from + Math.floor(((destination.at - from) * k) / count);
     while (cursor.event < destination.event - 1 && cursor.nextAt()! <= timeMicros) cursor.on();
-    yield { frame: { ...cursor.frame(), board: cursor.board!(destination.board!.view, null) }, timeMicros };
+    yield { frame: { ...cursor.frame(), board: cursor.board(destination.board!.view, null) }, timeMicros };
   }
 }

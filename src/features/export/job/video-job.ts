@@ -167,6 +167,6 @@ function skipsSteps({ board }: Frame, destination: StepPosition): boolean {
 
 /** Returns the motion from the event `from` to `frame`, at which the cursor is. Without `from`, the motion is empty. */
 function scheduleArrival(cursor: RunCursor, from: number | undefined, frame: Frame): MotionSchedule {
-  const motion = from === undefined || frame.board === undefined ? undefined : cursor.motion!(from, frame.board);
+  const motion = from === undefined || frame.board === undefined ? undefined : cursor.motion(from, frame.board);
   return scheduleMotion(motion ?? { from: frame.event, to: frame.event, frames: [] }, frame);
 }

@@ -11,7 +11,7 @@ import { HiddenByQuestion } from '../../kit/HiddenByQuestion.tsx';
 import { closeDrawerOnPhone } from '../../kit/layout-mode.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { selectItem } from '../../state/controls/actions.ts';
-import { useRunState } from '../../state/engine/run-state.ts';
+import { useRunState, isOldRun } from '../../state/engine/run-state.ts';
 import { goToViolation } from '../../state/playback/step-playback.ts';
 import { HistoryCheck } from './HistoryCheck.tsx';
 import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
@@ -21,6 +21,7 @@ import './checks.css';
 
 export function ChecksPanel() {
   const frame = useRunState((s) => s.frame);
+  const isOld = useRunState(isOldRun);
   if (frame === null || frame.checks.length === 0)
     return (
       <EmptyState
@@ -38,7 +39,8 @@ export function ChecksPanel() {
       {modeOf(frame.config).hasClients && <HistoryCheck at={frame.event} />}
       <Section title={violation === null ? `All ${checks.length} invariants hold` : 'All invariants'} note={pluralize(tried, 'check')}>
         <p className="kit-sentence">
-          The checks read messages, disks and replies, not a node’s memory. The run stops at the first event that violates an invariant.
+          The checks read messages, disks and replies, not a node’s memory.
+          {!isOld && ' The run stops at the first event that violates an invariant.'}
         </p>
         {/* Focusable, so that the drawer can be scrolled by keyboard. */}
         <ul className="checks" aria-label="Invariants" tabIndex={0}>

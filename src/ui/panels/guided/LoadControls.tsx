@@ -10,18 +10,19 @@ import { startPlayback } from '../../state/playback/playback.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
 import { runScript } from '../../state/controls/scripts.ts';
 import { isUnguided } from '../../state/playback/sequence-guide.ts';
+import { findLockReason } from '../../state/controls/locks.ts';
 
 const zoom = (to: BoardZoom): Promise<unknown> => requestOrShowError('Could not change the view', () => engine.request('zoom', { to }));
 
 /** A write of the user's own has steps up to its reply. Where it would spoil a lesson or an assignment, the board only zooms in. */
 async function followOneWrite(): Promise<void> {
-  const { run, locks, playing } = useRunState.getState();
-  if (!isUnguided() || run?.readOnly !== false || locks?.commands !== undefined || assignedBookmark(run) !== undefined) {
+  const state = useRunState.getState();
+  if (!isUnguided() || findLockReason(state, 'commands') !== undefined || assignedBookmark(state.run) !== undefined) {
     await zoom('in');
     return;
   }
   await runScript('send');
-  if (playing) await startPlayback();
+  if (state.playing) await startPlayback();
 }
 
 export function LoadControls({ board }: { readonly board: BoardFrame }) {

@@ -13,6 +13,7 @@ import { useRunState } from '../../state/engine/run-state.ts';
 import { captionKeyOf } from './explain-frame.ts';
 import { observeSize } from '../../kit/observe-size.ts';
 import { lazyComponent } from '../../state/page/lazy-component.ts';
+import { offerToContinueOldRun } from '../../state/runs/old-run.ts';
 
 const CodeRule = lazyComponent(async () => (await import('./CodeRule.tsx')).CodeRule);
 
@@ -47,6 +48,7 @@ function keepInView(element: HTMLElement | null): (() => void) | undefined {
 function RuleLines({ rule: { title, codes, heading, lines }, isReadOnly }: { readonly rule: StepRule; readonly isReadOnly: boolean }) {
   const [broken, setBroken] = useState<AnyRuleSwitch | null>(null);
   const toggleLine = async (ruleSwitch: AnyRuleSwitch): Promise<void> => {
+    if (offerToContinueOldRun()) return;
     // The search starts from the playhead, and the next step would close its result.
     if (useRunState.getState().playing) await pausePlayback();
     setBroken(ruleSwitch === broken ? null : ruleSwitch);

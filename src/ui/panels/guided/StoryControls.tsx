@@ -2,7 +2,7 @@
 import { Suspense } from 'react';
 import { assignedBookmark } from '../../state/lecture/bookmark-queries.ts';
 import { lazyComponent } from '../../state/page/lazy-component.ts';
-import { selectOriginalRun, useRunState } from '../../state/engine/run-state.ts';
+import { selectOriginalRun, useRunState, isOldRun } from '../../state/engine/run-state.ts';
 import { useSequenceGuide } from '../../state/playback/sequence-guide.ts';
 import { CommandButton } from '../../kit/CommandButton.tsx';
 import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
@@ -14,7 +14,8 @@ export function StoryControls() {
   const isAssignment = useRunState((state) => assignedBookmark(state.run) !== undefined);
   const hasGuide = useSequenceGuide((state) => state.guide !== null);
   const canReturnToOriginal = useRunState((state) => selectOriginalRun(state) !== undefined);
-  if (frame?.board === undefined || isAssignment || hasGuide) return null;
+  const isOld = useRunState(isOldRun);
+  if (frame?.board === undefined || isOld || isAssignment || hasGuide) return null;
   const { story, step, recentStep, later, omitsLaterSteps } = frame.board;
   const { hasScriptedStory } = modeOf(frame.config);
   if (story?.status === 'playing') return null;

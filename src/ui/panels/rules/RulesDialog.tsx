@@ -7,14 +7,14 @@ import { RuleText } from './RuleText.tsx';
 export function RulesDialog() {
   const codes = useUiState((c) => c.rules);
   const protocol = useRunState((s) => s.frame?.config.protocol);
-  const legacyEngine = useRunState((s) => s.earlierEngine);
+  const oldEngine = useRunState((s) => s.run?.oldEngine);
   return (
     <Dialog
       title={codes.length === 1 ? 'The rule behind this event' : 'The rules behind this event'}
       text={
-        legacyEngine === null
+        oldEngine === undefined
           ? undefined
-          : `This run uses engine ${legacyEngine}, which has slightly different rules. The rules below are from the current engine.`
+          : `This run uses engine ${oldEngine}, which has slightly different rules. The rules below are from the current engine.`
       }
     >
       {codes.map((code) => (

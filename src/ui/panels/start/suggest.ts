@@ -21,10 +21,10 @@ export interface NextActionSuggestion {
   readonly keys?: CommandId;
 }
 
-type RunHistory = Pick<RunViewModel, 'marks' | 'readOnly' | 'canUndo'>;
+type RunHistory = Pick<RunViewModel, 'marks' | 'readOnly' | 'oldEngine' | 'canUndo'>;
 
 export function suggestNextAction(frame: Frame, run: RunHistory, live: boolean): NextActionSuggestion | null {
-  if (run.readOnly) return null;
+  if (run.readOnly || run.oldEngine !== undefined) return null;
   if (frame.violation !== null) return INSPECT_VIOLATION;
   const isHealthy = !hasNetworkFault(frame) && frame.nodes.every(({ status }) => status === 'up');
   return suggestRepair(frame) ?? (live && isHealthy && modeOf(frame.config).hasLeader ? suggestUntried(frame, run) : null);

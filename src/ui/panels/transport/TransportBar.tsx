@@ -14,6 +14,7 @@ import { Menu } from '../../kit/Menu.tsx';
 import './transport.css';
 import { PlaybackControls } from './PlaybackControls.tsx';
 import { mayHaveNextStep } from '../../../core/view/board/sequence.ts';
+import { useLockReason } from '../../state/controls/locks.ts';
 
 /**
  * Shows whether the playhead is at the end of the branch. If not, warns that an action would create a new branch, and offers to jump to the
@@ -21,12 +22,12 @@ import { mayHaveNextStep } from '../../../core/view/board/sequence.ts';
  */
 function LiveIndicator({ short }: { readonly short: boolean }) {
   const live = useRunState((s) => s.live);
-  const readOnly = useRunState((s) => s.run?.readOnly ?? false);
+  const readOnly = useLockReason('editing') !== undefined;
   const shown = useRunState((s) => s.frame !== null);
   if (!shown) return null;
   if (live)
     return (
-      <Tooltip text="You are at the latest event. Playing simulates new events.">
+      <Tooltip text={`You are at the latest event.${readOnly ? '' : ' Playing simulates new events.'}`}>
         <span className="moment" tabIndex={0}>
           <span className="moment-dot" aria-hidden />
           now

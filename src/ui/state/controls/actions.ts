@@ -9,6 +9,7 @@ import { dismissNotice, showNotice } from '../page/notices.ts';
 import { useRunState } from '../engine/run-state.ts';
 import { coalesceCalls } from '../page/throttle.ts';
 import { setPanelOpen, useUiState, type SelectedItem } from '../ui-state.ts';
+import { offerAtEndOfOldRun, offerToContinueOldRun } from '../runs/old-run.ts';
 
 /** Limits pending steps, so that holding down a key does not build a long queue. */
 const MAX_STEPS_WAITING = 2;
@@ -24,6 +25,15 @@ export async function requestOrShowError<T>(title: string, request: () => Promis
   }
 }
 
+/** Like `requestOrShowError`, for a request that moves the playhead. At the end of an old run, the offer to continue replaces the error. */
+export function requestAdvance<T>(title: string, request: () => Promise<T>): Promise<T | null> {
+  const orOffer = (error: unknown): null => {
+    if (error instanceof EngineLostError || !offerAtEndOfOldRun()) throw error;
+    return null;
+  };
+  return requestOrShowError(title, () => request().catch(orOffer), 'info');
+}
+
 const steps = { waiting: 0 };
 
 export async function stepPlayhead(unit: StepGranularity, direction: 1 | -1): Promise<void> {
@@ -31,7 +41,7 @@ export async function stepPlayhead(unit: StepGranularity, direction: 1 | -1): Pr
   steps.waiting++;
   try {
     if (direction === -1) stepHistory.length = 0;
-    const from = await requestOrShowError('Cannot step any further', () => engine.request('step', { unit, direction }), 'info');
+    const from = await requestAdvance('Cannot step any further', () => engine.request('step', { unit, direction }));
     if (direction === 1 && from !== null) stepHistory.push(from);
     if (stepHistory.length > MAX_STEP_HISTORY) stepHistory.shift();
   } finally {
@@ -69,24 +79,24 @@ export const sendSimInput = (input: SimulationInput): Promise<void> =>
 
 /** Applies an input, and keeps the run's later inputs. An action on a message that has arrived goes back to just before its arrival. */
 export async function spliceInput(input: SimulationInput): Promise<void> {
-  if (!refuseBeforeAssignment()) await requestInput({ input, splices: true });
+  if (!refuseAction()) await requestInput({ input, splices: true });
 }
 
 /** Applies an input. A paused run then continues through the fsync of the node that the input reaches. */
 export async function sendInputAndSettle(input: SimulationInput): Promise<void> {
-  if (!refuseBeforeAssignment()) await requestInput({ input, settles: true });
+  if (!refuseAction()) await requestInput({ input, settles: true });
 }
 
 /** Applies several inputs as one action, so that one undo reverts them all. */
 export async function sendSimInputs(batch: readonly SimulationInput[]): Promise<void> {
-  if (refuseBeforeAssignment()) return;
+  if (refuseAction()) return;
   let joined = false;
   for (const input of batch) if (await requestInput({ input, ...(joined ? { joined } : {}) })) joined = true;
 }
 
 /** Applies the inputs as one action at one instant, even during playback. Returns whether they were applied. */
 export async function sendSimultaneousInputs([input, ...followedBy]: readonly SimulationInput[]): Promise<boolean> {
-  return input !== undefined && !refuseBeforeAssignment() && requestInput({ input, followedBy });
+  return input !== undefined && !refuseAction() && requestInput({ input, followedBy });
 }
 
 /** Applies an input exactly at the playhead, even before an assignment's start. The console object offers this. */
@@ -94,8 +104,12 @@ export async function sendExactInput(input: SimulationInput): Promise<void> {
   await requestInput({ input });
 }
 
-/** Shows a notice and returns true if an action would fork before the assignment's start. Such a branch could not be handed in. */
-export function refuseBeforeAssignment(): boolean {
+/**
+ * Shows a notice and returns true if the run is an old run, or if an action would fork before the assignment's start. Such a branch could
+ * not be handed in.
+ */
+export function refuseAction(): boolean {
+  if (offerToContinueOldRun()) return true;
   const { run, frame } = useRunState.getState();
   const start = assignedBookmark(run);
   if (start === undefined || frame === null || frame.event >= start.event) return false;
@@ -134,6 +148,7 @@ export const requestElection = (node: NodeId): Promise<void> => sendSimInput({ k
 export const takeCheckpoint = (node: NodeId): Promise<void> => sendSimInput({ kind: 'checkpoint', node });
 /** Delivers an in-flight message now. If paused, also steps to its arrival. */
 export async function deliverInFlightMessage(flight: number): Promise<void> {
+  if (offerToContinueOldRun()) return;
   await sendSimInput({ kind: 'deliver', flight });
   if (!useRunState.getState().playing) await stepPlayhead('message', 1);
 }

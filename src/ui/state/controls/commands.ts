@@ -8,6 +8,7 @@ import { showNotice } from '../page/notices.ts';
 import { type Capability, LOG_MODE, modeSupports } from '../../../core/sim/protocol/mode.ts';
 import { currentMode } from '../engine/run-mode.ts';
 import type { Terms } from '../../../base/index.ts';
+import { offerToContinueOldRun } from '../runs/old-run.ts';
 
 /** A fixed string, or a function that builds the string from the terminology of the open run's protocol. */
 export type AppCommandText = string | ((terms: Terms) => string);
@@ -76,7 +77,8 @@ export const describeRequirement = (required: Capability): string =>
 
 /** Resolves when the command has finished. */
 export function executeCommand(id: CommandId, target?: number): void | Promise<unknown> {
-  if (isCommandOffered(id)) return getCommand(id).run(target);
+  const { needs, run } = getCommand(id);
+  if (isCommandOffered(id)) return needs !== undefined && offerToContinueOldRun() ? undefined : run(target);
   showNotice({
     id: 'key',
     title: 'Not available in this run',

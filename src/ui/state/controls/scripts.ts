@@ -5,7 +5,7 @@ import type { DirectedCommand } from '../../../core/scripts/single-action.ts';
 import type { Repair } from '../../../core/scripts/user-faults.ts';
 import type { EngineReplies, EngineRequest } from '../../../runtime/host/protocol.ts';
 import type { ScriptId } from '../../../core/sim/script-mark.ts';
-import { notifyForked, refuseBeforeAssignment, requestOrShowError } from './actions.ts';
+import { notifyForked, refuseAction, requestOrShowError } from './actions.ts';
 import { engine } from '../engine/engine-client.ts';
 import { latestSimFrame } from '../engine/frame-source.ts';
 import { dismissNotice, showNotice } from '../page/notices.ts';
@@ -14,6 +14,7 @@ import { useRunState } from '../engine/run-state.ts';
 import { afterTransitions } from '../playback/transitions.ts';
 import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import { findChapterScenario, openChapterScenario } from '../playback/chapter-scenarios.ts';
+import { offerToContinueOldRun } from '../runs/old-run.ts';
 
 export type { ScriptId };
 
@@ -27,7 +28,7 @@ type ScriptRequest = Omit<Extract<EngineRequest, { type: 'run-script' }>, 'type'
 
 function requestScript(request: ScriptRequest): Promise<void> {
   return afterTransitions(async () => {
-    if (refuseBeforeAssignment()) return;
+    if (refuseAction()) return;
     const reply = await requestOrShowError(FAILURE_TITLE, () => engine.request('run-script', request), 'info');
     if (reply !== null) showScriptReply(reply, (approved) => requestScript({ ...request, approved }));
   });
@@ -86,6 +87,7 @@ export function continueStory(approved: Repair[] = []): Promise<void> {
       if (latestSimFrame()?.board?.story?.status !== 'playing') await openChapterScenario(scenario);
       return;
     }
+    if (offerToContinueOldRun()) return;
     const reply = await requestOrShowError('The story cannot continue here', () => engine.request('continue-story', { approved }), 'info');
     if (reply !== null) showScriptReply(reply, continueStory);
   });

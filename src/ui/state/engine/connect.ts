@@ -92,8 +92,7 @@ const listener: EngineListener = {
   onMessage(message) {
     if (message.type === 'frame') handleFrame(message);
     else if (message.type === 'run') {
-      const { run } = message;
-      useRunState.setState({ run, earlierEngine: run.oldEngine ?? null });
+      useRunState.setState({ run: message.run });
       rememberOpenRun(message.run);
     } else if (message.type === 'opening') updateOpeningProgress(message.progress);
     else if (message.type === 'taken') handleRunTakenOver();

@@ -33,8 +33,6 @@ export interface RunState {
   /** View of the simulation at the playhead. Null until the engine sends its first update. */
   readonly frame: Frame | null;
   readonly run: RunViewModel | null;
-  /** Version of the earlier engine that executes the run. Null for the current engine, or if not known yet. */
-  readonly earlierEngine: number | null;
   readonly playing: boolean;
   /** Playback speed in virtual seconds per real second. 0.05 is 1/20 of real time. */
   readonly speed: number;
@@ -65,7 +63,6 @@ export const DEFAULT_PLAYBACK_SPEED = 0.05;
 export const useRunState = create<RunState>()(() => ({
   frame: null,
   run: null,
-  earlierEngine: null,
   playing: false,
   speed: DEFAULT_PLAYBACK_SPEED,
   tempo: null,
@@ -77,6 +74,9 @@ export const useRunState = create<RunState>()(() => ({
   engine: 'starting',
   engineError: '',
 }));
+
+/** Whether the run is read-only because its events differ on the current engine. `run.readOnly` is about other tabs. */
+export const isOldRun = ({ run }: Pick<RunState, 'run'>): boolean => run?.oldEngine !== undefined;
 
 export const currentBranchKey = (run: Pick<RunViewModel, 'session' | 'branches'> | null): string =>
   run === null ? '' : `${run.session} ${run.branches.find((b) => b.current)?.id ?? ''}`;

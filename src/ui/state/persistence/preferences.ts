@@ -15,6 +15,8 @@ const RunPosition = v.object({
   branch: v.pipe(v.number(), v.integer()),
   event: v.pipe(v.number(), v.integer()),
   acts: v.pipe(v.number(), v.integer()),
+  /** Set in the continuation of a read-only old run. `event` then counts the events of the original. */
+  isContinued: v.optional(v.boolean()),
 });
 export type RunPosition = v.InferOutput<typeof RunPosition>;
 

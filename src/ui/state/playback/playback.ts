@@ -1,7 +1,7 @@
 // Play and Pause, and where playback stops by itself.
 import type { StepPosition } from '../../../core/view/board/step.ts';
 import { positionOfStop } from '../../../core/view/board/sequence.ts';
-import { requestOrShowError } from '../controls/actions.ts';
+import { requestOrShowError, requestAdvance } from '../controls/actions.ts';
 import { findAdjacentBookmark } from '../lecture/bookmark-queries.ts';
 import { engine } from '../engine/engine-client.ts';
 import { latestSimFrame } from '../engine/frame-source.ts';
@@ -26,7 +26,7 @@ export const isPlayingForProgram = (): boolean => isForProgram;
 
 async function requestPlay(speed: SpeedChoice, stop: StepPosition | undefined, toTip: boolean, pastSummary = false): Promise<void> {
   const request = { ...speed, toTip, pastSummary, ...(stop && { until: stop.event, untilStep: stop.index }) };
-  await requestOrShowError('Could not start playback', () => engine.request('play', request), 'info');
+  await requestAdvance('Could not start playback', () => engine.request('play', request));
 }
 
 /** Plays at the selected speed. It pauses at the end of a saved run and, except in All panels, at the next bookmark or a diagram's end. */

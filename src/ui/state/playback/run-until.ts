@@ -6,6 +6,7 @@ import { crashNode } from '../controls/actions.ts';
 import { engine, EngineLostError } from '../engine/engine-client.ts';
 import { showNotice } from '../page/notices.ts';
 import { useRunState } from '../engine/run-state.ts';
+import { offerAtEndOfOldRun } from '../runs/old-run.ts';
 
 /** Evaluates a condition at the playhead, or returns the error message if the condition is invalid. */
 export async function checkConditionAtPlayhead(condition: string): Promise<EngineReplies['holds'] & { readonly refusal: string }> {
@@ -24,7 +25,7 @@ export async function runUntilCondition(condition: string, watch: boolean): Prom
   const speed = watch ? useRunState.getState().speed : null;
   try {
     const { reached } = await engine.request('run-until', { condition, speed });
-    if (!reached) await notifyNotReached(condition);
+    if (!reached && !offerAtEndOfOldRun()) await notifyNotReached(condition);
     return reached;
   } catch (error) {
     if (!(error instanceof EngineLostError))

@@ -26,6 +26,7 @@ import { afterTransitions } from './transitions.ts';
 import { pausePlayback } from './playback.ts';
 import { isFollowingSelection } from '../lecture/lecture-mode.ts';
 import { findFollowingChapter, openChapterScenario } from './chapter-scenarios.ts';
+import { offerToContinueOldRun, OLD_RUN_END_TITLE } from '../runs/old-run.ts';
 
 /** `hasControls` is true while the page shows the step controls, so that the arrow keys move by steps. */
 export const useStepPlayback = create<{ readonly hasControls: boolean }>()(() => ({ hasControls: false }));
@@ -68,6 +69,7 @@ async function moveToTarget(to: StepTarget): Promise<boolean> {
 }
 
 function notifyLectureEnd(): void {
+  if (offerToContinueOldRun('End of the lecture')) return;
   showNotice({
     id: 'lecture-end',
     title: 'End of the lecture',
@@ -79,8 +81,11 @@ function notifyLectureEnd(): void {
 async function moveTo(to: StepTarget): Promise<boolean> {
   const reply = await requestOrShowError('Could not show that step', () => engine.request('show-step', { to }), 'info');
   if (reply?.chapter !== undefined) showScriptReply(reply.chapter, continueStory);
-  const chapter = to === 'next' && reply?.moved === false ? findFollowingChapter() : undefined;
-  return chapter === undefined ? reply?.moved === true : openChapterScenario(chapter, { paused: true });
+  if (to !== 'next' || reply?.moved !== false) return reply?.moved === true;
+  const chapter = findFollowingChapter();
+  if (chapter !== undefined) return openChapterScenario(chapter, { paused: true });
+  if (useSequenceGuide.getState().guide === null) offerToContinueOldRun(OLD_RUN_END_TITLE);
+  return false;
 }
 
 /** Does what Next, Back or a marker of the step bar does. Resolves to false if there is nowhere to go. */

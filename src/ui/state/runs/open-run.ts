@@ -130,16 +130,3 @@ export async function openNewCluster(
     await playOrPause(playOptions);
   });
 }
-
-/** Migrates the open run to the current engine as a new run, keeping the original. */
-export async function migrateToCurrentEngine(): Promise<OpenRunResult> {
-  const title = useRunState.getState().run?.title ?? '';
-  return replaceRun(`“${verbatim(title)}” on the current engine`, async () => {
-    const { says } = await engine.request('move-run');
-    showNotice({
-      id: 'moved',
-      title: 'The run now uses the current engine',
-      text: `${says} The original stays in My runs.`,
-    });
-  });
-}

@@ -5,6 +5,7 @@ import { readLocalJson, writeLocalJson } from '../persistence/local-storage.ts';
 import { dismissNotice, showNotice } from '../page/notices.ts';
 import { useRunState } from '../engine/run-state.ts';
 import { useUiState } from '../ui-state.ts';
+import { offerAtEndOfOldRun } from './old-run.ts';
 
 const STORAGE_KEY = 'synod.viewed-run';
 
@@ -28,7 +29,7 @@ export function watchSavedRun(keepPlaying: () => void): void {
   let isOpeningSavedRun = false;
   engine.requestListeners.add((type) => {
     if (type === 'open-trace' || type === 'open-run') isOpeningSavedRun = true;
-    else if (type === 'open-scenario' || type === 'open-config' || type === 'start') isOpeningSavedRun = false;
+    else if (type === 'open-scenario' || type === 'open-config' || type === 'move-run' || type === 'start') isOpeningSavedRun = false;
   });
   useRunState.subscribe((now, before) => {
     const { run } = now;
@@ -51,6 +52,7 @@ export function watchSavedRun(keepPlaying: () => void): void {
       !useUiState.getState().embed
     ) {
       dismissNotice('alone');
+      if (offerAtEndOfOldRun()) return;
       showNotice({
         id: 'recorded-end',
         title: 'End of the recorded run',

@@ -11,9 +11,9 @@ import { Select } from '../../../../ui/kit/ChoiceControls.tsx';
 import { TextArea, TextField } from '../../../../ui/kit/Field.tsx';
 import { Dialog } from '../../../../ui/kit/Dialog.tsx';
 import { Status } from '../../../../ui/kit/Status.tsx';
-import { MigrateRunPrompt } from '../../../../ui/panels/start/MigrateRunPrompt.tsx';
+import { OldRunPrompt } from '../../../../ui/panels/OldRunPrompt.tsx';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
-import { useRunState } from '../../../../ui/state/engine/run-state.ts';
+import { useRunState, isOldRun } from '../../../../ui/state/engine/run-state.ts';
 import { saveAsWebPage } from '../../../../ui/state/sharing/share-actions.ts';
 import { copyShareLink } from '../../../../ui/state/sharing/share.ts';
 import { closeDialog } from '../../../../ui/state/ui-state.ts';
@@ -50,7 +50,7 @@ export function CreateAssignmentDialog() {
   const edited = useAssignmentDraft();
   const event = useRunState((s) => s.frame?.event ?? 0);
   const at = useRunState((s) => s.frame?.at ?? 0);
-  const isOldRun = useRunState((s) => s.earlierEngine !== null);
+  const isOld = useRunState(isOldRun);
   useEffect(() => void startAssignmentDraft(), []);
   const check = useDraftCheck(taskKeyOf(edited, event), runBlindCheck);
   const variantCheck = useDraftCheck(edited.hasVariants ? taskKeyOf(edited, event) : '', runVariantCheck);
@@ -65,10 +65,10 @@ export function CreateAssignmentDialog() {
         : '';
   // The result of the variant check is part of the assignment.
   const ready = problem === '' && (hasLevels || !draft.hasVariants || variantCheck !== null);
-  if (isOldRun)
+  if (isOld)
     return (
-      <Dialog title="Make an assignment" text="First replay this run on the current engine.">
-        <MigrateRunPrompt />
+      <Dialog title="Make an assignment">
+        <OldRunPrompt />
       </Dialog>
     );
   return (

@@ -184,11 +184,24 @@ async function makeRun(lesson: Lesson, stop: number): Promise<OpenRunResult> {
   return opened;
 }
 
-function hasUserChanges({ author, notes, bookmarks, branches }: RunViewModel): boolean {
+function hasUserChanges(run: RunViewModel): boolean {
+  const { author, notes, bookmarks, branches } = run;
   const { place, left } = useLesson.getState();
   const expected = left ?? place;
   const hasOwnBranch = branches.length > 1 || branches[0]?.name !== FIRST_BRANCH_NAME;
-  return expected === null || hasRunChangedSince(expected) || author !== '' || notes !== '' || bookmarks.length > 0 || hasOwnBranch;
+  return expected === null || hasRunChangedSince(expected, run) || author !== '' || notes !== '' || bookmarks.length > 0 || hasOwnBranch;
+}
+
+/**
+ * Lets the continuation of a read-only old run take its place, so that the student can do the stop's task. Between two stops, it counts
+ * as the student's own run.
+ */
+export function adoptContinuedRun(original: RunViewModel): void {
+  const { phase, place } = useLesson.getState();
+  transition.number++;
+  if (!original.readOnly && !hasUserChanges(original)) engine.request('remove-run', { run: original.id }).catch(() => undefined);
+  if (phase !== 'there' || place === null) return;
+  useLesson.setState({ place: { ...identityOf(useRunState.getState().run)!, event: place.event, isContinued: true }, passage: null });
 }
 
 function showLesson(lesson: Lesson): void {
@@ -217,7 +230,7 @@ async function reopenLessonRun(lesson: Lesson): Promise<void> {
   useLesson.setState(toLessonState(lesson, stored.at));
   const { place, left } = stored.at;
   const now = await fetchRunPosition();
-  if (left !== null || place === null || now === null || hasRunChangedSince(place)) return;
+  if (left !== null || place === null || now === null || hasRunChangedSince(place) || place.isContinued) return;
   if (now.event !== place.event) await seekToEvent(place.event);
   await showBoardStep(lesson, stored.at.stop, place);
 }
@@ -324,8 +337,8 @@ async function completePassage(lesson: Lesson, passage: Passage): Promise<void> 
 }
 
 /** Whether another run or branch was opened, or the user applied or undid an input, since `place` was recorded. */
-function hasRunChangedSince(place: RunPosition): boolean {
-  const now = currentRunIdentity();
+function hasRunChangedSince(place: RunPosition, run = useRunState.getState().run): boolean {
+  const now = identityOf(run);
   return now !== null && (now.session !== place.session || now.branch !== place.branch || now.acts !== place.acts);
 }
 
@@ -380,12 +393,11 @@ function arriveAtStop(
 /** Asks the engine for the position in the run, since the displayed view data may be stale. Null if the engine has crashed. */
 async function fetchRunPosition(): Promise<RunPosition | null> {
   const shown = await engine.request('digest').catch(() => null);
-  const run = currentRunIdentity();
+  const run = identityOf(useRunState.getState().run);
   return shown === null || run === null ? null : { ...run, event: shown.event };
 }
 
-function currentRunIdentity(): Omit<RunPosition, 'event'> | null {
-  const { run } = useRunState.getState();
+function identityOf(run: RunViewModel | null): Omit<RunPosition, 'event'> | null {
   return run === null ? null : { session: run.session, branch: run.branches.find((b) => b.current)!.id, acts: run.acts };
 }
 

@@ -9,3 +9,11 @@ export function findRunOrigin(run: string | undefined): ContentItem<'origin'> | 
 
 export const setRunOrigin = (run: string, origin: ContentItem<'origin'> | null): void =>
   contentStore.edit(`origin/${run}`, findRunOrigin(run), origin);
+
+/** Makes another run the student's copy of the item, if the first run was one. */
+export function moveRunOrigin(from: string, to: string): void {
+  const origin = findRunOrigin(from);
+  if (origin === null) return;
+  setRunOrigin(to, origin);
+  setRunOrigin(from, null);
+}

@@ -4,11 +4,13 @@ import { useEffect, useRef, useState } from 'react';
 import { FittedText } from '../../../../ui/kit/FittedText.tsx';
 import { Status } from '../../../../ui/kit/Status.tsx';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
-import { useRunState } from '../../../../ui/state/engine/run-state.ts';
+import { useRunState, isOldRun } from '../../../../ui/state/engine/run-state.ts';
 import { watchRun } from '../../../../ui/state/engine/watch-run.ts';
 import { taskWithinStopOf, type Lesson, type LessonTask } from '../model/lesson.ts';
 import { completeLessonTurn, isOnOwnRun, useLesson } from '../state/player.ts';
 import { InlineMarkdown } from './LessonProse.tsx';
+import { CONTINUE_OLD_RUN } from '../../../../ui/state/runs/old-run.ts';
+import { Button } from '../../../../ui/kit/Button.tsx';
 
 /** A failed request counts as false, because the next change of the run causes another check. */
 const checkGoal = (condition: string): Promise<boolean> =>
@@ -79,6 +81,7 @@ export function LessonTurnLine({ lesson, turn }: TurnProps) {
 
 export function LessonTurnCaption({ lesson, turn }: TurnProps) {
   const heading = useRef<HTMLHeadingElement>(null);
+  const isOld = useRunState(isOldRun);
   // This caption replaces the answer that had the focus.
   useEffect(() => void (document.activeElement === document.body && heading.current?.focus({ preventScroll: true })), []);
   return (
@@ -87,6 +90,11 @@ export function LessonTurnCaption({ lesson, turn }: TurnProps) {
         <InlineMarkdown source={turn.ask} />
       </h2>
       <p>It is your turn. If you press Next instead, the lesson does it for you.</p>
+      {isOld && (
+        <Button size="sm" onClick={CONTINUE_OLD_RUN.run}>
+          {CONTINUE_OLD_RUN.label}
+        </Button>
+      )}
     </FittedText>
   );
 }

@@ -6,8 +6,8 @@ import { Button } from '../../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../../ui/kit/Dialog.tsx';
 import { useLayoutMode, usePhoneLayout } from '../../../../ui/kit/layout-mode.ts';
 import { Status } from '../../../../ui/kit/Status.tsx';
-import { MigrateRunPrompt } from '../../../../ui/panels/start/MigrateRunPrompt.tsx';
-import { useRunState } from '../../../../ui/state/engine/run-state.ts';
+import { OldRunPrompt } from '../../../../ui/panels/OldRunPrompt.tsx';
+import { useRunState, isOldRun } from '../../../../ui/state/engine/run-state.ts';
 import { copyRunLink } from '../../../../ui/state/sharing/share.ts';
 import { seekBothRuns, stepBothRuns, toggleDualPlayback, useDualPlayback } from '../state/dual-playback.ts';
 import {
@@ -26,10 +26,10 @@ import './what-if.css';
 const DIALOG_TEXT = 'Replays the actions of this run with other settings, and compares the two runs.';
 
 export function WhatIfDialog() {
-  if (useRunState((s) => s.earlierEngine !== null))
+  if (useRunState(isOldRun))
     return (
       <Dialog onClose={dismissWhatIfDialog} title="What if…" text={DIALOG_TEXT}>
-        <MigrateRunPrompt />
+        <OldRunPrompt />
       </Dialog>
     );
   return <WhatIfDialogContent />;

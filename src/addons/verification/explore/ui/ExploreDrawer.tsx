@@ -6,8 +6,8 @@ import { Button } from '../../../../ui/kit/Button.tsx';
 import { Segmented } from '../../../../ui/kit/ChoiceControls.tsx';
 import { TextField } from '../../../../ui/kit/Field.tsx';
 import { Status } from '../../../../ui/kit/Status.tsx';
-import { MigrateRunPrompt } from '../../../../ui/panels/start/MigrateRunPrompt.tsx';
-import { useRunState } from '../../../../ui/state/engine/run-state.ts';
+import { OldRunPrompt } from '../../../../ui/panels/OldRunPrompt.tsx';
+import { useRunState, isOldRun } from '../../../../ui/state/engine/run-state.ts';
 import {
   BASIC_FAULTS,
   copyExplorationLink,
@@ -88,7 +88,7 @@ function ExploreForm({ exploring }: { readonly exploring: ExplorationState }) {
 
 export function ExploreDrawer() {
   const exploring = useExploration();
-  if (useRunState((s) => s.earlierEngine !== null)) return <MigrateRunPrompt />;
+  if (useRunState(isOldRun)) return <OldRunPrompt />;
   return (
     <div className="kit-form explore">
       <ExploreForm exploring={exploring} />

@@ -1,0 +1,28 @@
+// Repeats the inputs of a read-only old run on the current engine, as a new run.
+import { verbatim } from '../../../base/index.ts';
+import { ENGINE_VERSION } from '../../../core/sim/engines.ts';
+import { engine } from '../engine/engine-client.ts';
+import { isOldRun, useRunState } from '../engine/run-state.ts';
+import { listFeatureHooks } from '../feature-registry.ts';
+import { showNotice } from '../page/notices.ts';
+import { afterTransitions, runTransition } from '../playback/transitions.ts';
+import { useUiState } from '../ui-state.ts';
+import { replaceRun } from './open-run.ts';
+
+/** The second press of a double click waits for the first, and then finds an ordinary run. */
+export const continueOldRun = (): Promise<void> => afterTransitions(() => runTransition(moveOpenRun));
+
+async function moveOpenRun(): Promise<void> {
+  const state = useRunState.getState();
+  if (!isOldRun(state)) return;
+  const original = state.run!;
+  const forLesson = useUiState.getState().lesson !== '';
+  const move = async (): Promise<void> => {
+    const { says } = await engine.request('move-run');
+    for (const onOldRunContinued of listFeatureHooks('onOldRunContinued')) await onOldRunContinued(original);
+    const isKept = original.storage.kind === 'indexeddb' && !forLesson;
+    const text = isKept ? `${says} The original stays in My runs.` : says;
+    showNotice({ id: 'continued', tone: 'warning', title: `This is a new run on engine ${ENGINE_VERSION}`, text });
+  };
+  await replaceRun(`“${verbatim(original.title)}” on engine ${ENGINE_VERSION}`, move, { forLesson, confirm: !forLesson });
+}
