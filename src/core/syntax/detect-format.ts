@@ -3,13 +3,17 @@
 
 const SNIFF_LENGTH = 4_000;
 
-/**
- * True for JSON with the scenario format tag, or for text whose first non-comment line is a directive of a scenario's head. The tag may
- * have any quotes, so that the parser reports wrong ones.
- */
+/** Typographic quotes count, so that the parser of the format reports them. Escaped quotes do not, because they are inside a string. */
+const FORMAT_TAG = /["“”]format["“”]\s*:\s*["“”]synod-(trace|scenario|backup|answers|events)["“”]/;
+
+type FormatTag = 'trace' | 'scenario' | 'backup' | 'answers' | 'events';
+
+export const findFormatTag = (json: string): FormatTag | undefined => FORMAT_TAG.exec(json)?.[1] as FormatTag | undefined;
+
+/** True for JSON with the scenario format tag, or for text whose first non-comment line is a directive of a scenario's head. */
 export function looksLikeScenario(text: string): boolean {
   const start = text.slice(0, SNIFF_LENGTH).trimStart();
-  if (start.startsWith('{')) return /\bformat\W{1,40}synod-scenario\b/.test(start);
+  if (start.startsWith('{')) return findFormatTag(start) === 'scenario';
   return /^(title\s+\S|engine\s+\d+$|(notation|rules)\s+\w+=|cluster\s+([A-Za-z]+[01]|[1-9Aa])\b)/.test(firstContentLine(start));
 }
 

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/built-in-scenarios.ts';
+import { isScenarioFile } from '../../core/syntax/detect-format.ts';
 import { classifyText, describeWrongKind } from './file-kinds.ts';
 
 test.each([
@@ -26,6 +27,7 @@ test.each([
   ['# a\n## b\nrun 1s\n----\nn1 leads\nn2 follows', null],
   ['clustr n1 n2 n3', null],
   ['{"version":1,"steps":[]}', null],
+  [JSON.stringify({ notes: '{"format":"synod-scenario"}' }), null],
   ['Dear all,\nsee below.', null],
 ])('%j is %s', (text, kind) => expect(classifyText(text)).toBe(kind));
 
@@ -60,4 +62,9 @@ test('a text that starts with a directive is never refused as a scenario', () =>
       expect(describeWrongKind([first, '----', ...rest].join('\n'), 'x', ['scenario'])).toBeNull();
     }),
   );
+});
+
+test('a trace whose notes quote the tag of a scenario is not run as one', () => {
+  for (const notes of ['"format": "synod-scenario"', '“format”: “synod-scenario”'])
+    expect(isScenarioFile(JSON.stringify({ format: 'synod-trace', notes }))).toBe(false);
 });

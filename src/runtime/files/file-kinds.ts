@@ -4,7 +4,7 @@ import { MAX_SCENARIO_CHARACTERS } from '../../base/index.ts';
 import { isChallengeFileText } from '../../core/scenario/challenge.ts';
 import { normalizeImportedText, stripAnsiColors } from '../../core/scenario/clean-text.ts';
 import { isDirective } from '../../core/scenario/directive.ts';
-import { firstContentLine, isScenarioFile, looksLikeLesson, looksLikeScenario } from '../../core/syntax/detect-format.ts';
+import { findFormatTag, firstContentLine, isScenarioFile, looksLikeLesson, looksLikeScenario } from '../../core/syntax/detect-format.ts';
 import { surveyLines } from '../../core/syntax/detect-sequence.ts';
 import { looksLikeVectorClockLog } from '../../core/trace/external-log.ts';
 import { quoteForError } from '../../core/trace/read-lines.ts';
@@ -39,7 +39,6 @@ const GUESSED_KINDS: readonly FileKind[] = ['lesson', 'log', 'table', 'gradebook
 
 /** The size of the cluster is not known yet, so a first directive may name any node. */
 const ANY_NODE_COUNT = 99;
-const FORMAT_TAG = /\bformat\W{1,40}synod-(trace|scenario|backup|answers|events)\b/;
 const RULE_DECLARATION = new RegExp(`^(export )?(function|const) (${RULE_FUNCTION_NAMES.join('|')}) ?[(=]`, 'm');
 const SCENARIO_FENCE = /^[ \t]*(`{3,9}|~{3,9}) ?scenario/im;
 /** The heading of a lesson's question, and an option below it. */
@@ -68,8 +67,7 @@ export function classifyText(text: string): FileKind | null {
   // The comments of a scenario or challenge can look like Markdown headings.
   if (looksLikeLesson(start) && (/^ *(```|~~~)/m.test(start) || !(isScenario || isChallengeFileText(cleaned)))) return 'lesson';
   const head = cleaned.replace(LEADING_COMMENTS, '');
-  if (/^(\{|\[\s*\{)/.test(head))
-    return (FORMAT_TAG.exec(text)?.[1] as FileKind | undefined) ?? (HISTORY_INVOCATION_PATTERN.test(head) ? 'history' : null);
+  if (/^(\{|\[\s*\{)/.test(head)) return findFormatTag(text) ?? (HISTORY_INVOCATION_PATTERN.test(head) ? 'history' : null);
   if (isChallengeFileText(head) || (isScenario && /^[^\S\n]*(from|goal|question) /m.test(head))) return 'challenge';
   // A sentence can be a directive too, such as "try this", so only a heading is evidence.
   if (isScenario) return looksLikeScenario(head) ? 'scenario' : null;
