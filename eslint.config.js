@@ -7,7 +7,7 @@ const TESTS = ['**/*.{test,spec}.{ts,tsx}'];
 const TEST_SUPPORT = ['**/testing.{ts,tsx}', '**/*-testing.{ts,tsx}', '**/testing/**'];
 
 /** Code that must give the same result on every platform. tsconfig.pure.json also compiles it, except api, without DOM and Node types. */
-const DETERMINISTIC = ['src/{base,consensus,core,protocols,api}/**/*.ts', 'src/{features,addons}/**/model/**/*.ts'];
+const DETERMINISTIC = ['src/{base,consensus,core,protocols,old-runs,api}/**/*.ts', 'src/{features,addons}/**/model/**/*.ts'];
 
 const forbid = (importers, imported, message) => ({ target: `src/${importers}/**`, from: `src/${imported}`, message });
 
@@ -97,25 +97,23 @@ const IMPORT_ZONES = [
     message: 'The four roles reach the extensions only through hooks.ts.',
   },
   ...PROTOCOLS.map((name) =>
-    forbid(`protocols/!(${name}|register|released)`, `protocols/${name}/**`, 'A protocol imports no other protocol.'),
+    forbid(`protocols/!(${name}|register)`, `protocols/${name}/**`, 'A protocol imports no other protocol.'),
   ),
   {
-    target: 'src/protocols/released/**',
-    from: 'src/{!(base|consensus|protocols)/**,protocols/*.ts,protocols/!(released)/**}',
+    target: 'src/old-runs/{paxos,raft}/**',
+    from: 'src/!(base|consensus|old-runs)/**',
     except: ['**/algorithm/log.ts'],
-    message: 'A released algorithm depends only on base, consensus and the log classes that snapshots name.',
+    message: 'An old algorithm depends only on base, consensus and the log classes that snapshots name.',
   },
+  forbid('old-runs', '{ui,features,api}/**', 'old-runs depends on no higher layer.'),
   {
-    target: [
-      'src/{!(protocols|runtime),protocols/!(register|released),runtime/!(engines)}/**/*',
-      'src/{protocols/!(released-algorithms),protocols/register/!(all),runtime/engines/!(load-released)}.ts',
-    ],
-    from: 'src/protocols/released/**',
-    message: 'The page loads the released algorithms on demand. Use paxosAlgorithmOf or raftAlgorithmOf.',
+    target: ['src/{!(old-runs|runtime),runtime/!(engines)}/**/*', 'src/runtime/engines/!(load-old-runs).ts'],
+    from: 'src/old-runs/**',
+    message: 'The earlier engines load on demand. Use loadOldRuns (runtime/engines/load-old-runs.ts).',
   },
   forbid(
-    '{!(protocols|addons),addons/!(classroom|experiments|verification),addons/*/!(practice|compare|model),addons/*/model/!(paxos|raft)}',
-    'protocols/!(register|released)/**/*',
+    '{!(protocols|old-runs|addons),addons/!(classroom|experiments|verification),addons/*/!(practice|compare|model),addons/*/model/!(paxos|raft)}',
+    'protocols/!(register)/**/*',
     'Only src/protocols names a protocol. The exercises, the comparison and the adapters of the searches are about specific protocols.',
   ),
   forbid('core', '!(base|consensus|core)/**', 'core depends on no higher layer. Entry points register the protocols.'),
@@ -208,11 +206,11 @@ const MODE_FLAG_RULE = {
   }),
 };
 
-const FROZEN_ENGINE_TESTS =
-  'Identifier[name="isFrozenEngine"], [right.value=3]:matches([left.name=/engine$/i], [left.property.name=/engine$/i])';
-const ENGINE_CAPABILITY_RULE = {
+const ENGINE_ON_THE_LEFT = 'BinaryExpression:matches([left.name=/engine$/i], [left.property.name=/engine$/i])';
+const ENGINE_VERSION_RULE = {
   create: (context) => ({
-    [FROZEN_ENGINE_TESTS]: (node) => context.report({ node, message: 'Ask the engine for a capability (src/core/sim/engines.ts).' }),
+    [`${ENGINE_ON_THE_LEFT}:matches([operator=/^[<>]/], [right.raw=/^\\d/], [right.name="ENGINE_VERSION"])`]: (node) =>
+      context.report({ node, message: 'Only src/old-runs compares engine versions. Use isOldEngine or hasOldBehavior.' }),
   }),
 };
 
@@ -226,7 +224,7 @@ const MODE_FLAG_USERS = [
 ];
 
 export default tseslint.config(
-  { ignores: ['dist/', 'lib/', 'node_modules/', 'test-results/', 'playwright-report/', '**/*.mjs', '*.js', '**/*.frozen.js'] },
+  { ignores: ['dist/', 'lib/', 'node_modules/', 'test-results/', 'playwright-report/', '**/*.mjs', '*.js'] },
   ...tseslint.configs.recommended,
   {
     files: ['**/*.{ts,tsx}'],
@@ -253,7 +251,7 @@ export default tseslint.config(
           'return-type': RETURN_TYPE_RULE,
           'live-wording': LIVE_WORDING_RULE,
           'mode-flag': MODE_FLAG_RULE,
-          'engine-capability': ENGINE_CAPABILITY_RULE,
+          'engine-version': ENGINE_VERSION_RULE,
         },
       },
     },
@@ -303,9 +301,9 @@ export default tseslint.config(
     rules: { 'synod/mode-flag': 'error' },
   },
   {
-    files: ['src/{app,ui,features,addons}/**/*.{ts,tsx}'],
-    ignores: [...TESTS, 'src/addons/classroom/homework/job/submission-grader.ts'],
-    rules: { 'synod/engine-capability': 'error' },
+    files: ['src/**/*.{ts,tsx}'],
+    ignores: [...TESTS, 'src/old-runs/**', 'src/core/sim/engines.ts'],
+    rules: { 'synod/engine-version': 'error' },
   },
   {
     files: ['tools/search/claims/*.ts'],

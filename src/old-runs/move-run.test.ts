@@ -1,60 +1,88 @@
-// @module-tag slow
-// Migrates traces from past releases to the current engine, then to the same engine again and to a simulated future engine.
-import { readdirSync, readFileSync } from 'node:fs';
-import { beforeAll, describe, expect, it } from 'vitest';
-import type { TraceOperationInput, ChunkedTask } from '../engines/engine.ts';
-import { FROZEN_ENGINE_VERSIONS, loadEngine } from '../engines/load.ts';
-import { readTrace } from '../../core/trace/trace-file.ts';
-import { importWithMockNextEngine } from '../host/future-engine-testing.ts';
-import { migrateTrace, type MigrationResult } from './migrate.ts';
-import { currentTraceOperations } from './current-traces.ts';
-import { ENGINE_VERSION } from '../../core/sim/engines.ts';
-import { formatEventNumber } from '../../base/units.ts';
+import { describe, expect, it } from 'vitest';
+import { eachByTier } from '../base/tier-testing.ts';
+import { makeLinearRun, type Run } from '../core/history/run.ts';
+import { drainGenerator } from '../core/history/searching.ts';
+import { defaultConfigOf, ENGINE_VERSION } from '../core/sim/index.ts';
+import { writeTrace, type TraceFile } from '../core/trace/trace-file.ts';
+import { verifyTraceDigests } from '../runtime/traces/current-traces.ts';
+import { readTraceOrThrow } from '../runtime/traces/open-source.ts';
+import { makeRunAnnotations } from '../core/history/run-annotations.ts';
+import { moveRun, upgradeRun } from './move-run.ts';
+import { listOldTraces, OLD_ENGINE_VERSIONS, readDivergingTrace, readOldTrace, UPGRADABLE_TRACES } from './testing.ts';
 
-const FROZEN = FROZEN_ENGINE_VERSIONS.at(-1)!;
-const FOLDER = new URL(`../../../compat/released/engine-${FROZEN}/`, import.meta.url);
-const names = readdirSync(FOLDER)
-  .filter((name) => name.endsWith('.synod'))
-  .filter((_, i) => i % 22 === 0);
-const released = (name: string): TraceOperationInput => ({ name, text: readFileSync(new URL(name, FOLDER), 'utf8') });
+const read = (text: string): TraceFile => readTraceOrThrow({ name: 'The trace', text });
+const verify = (text: string): string => drainGenerator(verifyTraceDigests({ name: 'The trace', text })).says;
+const verifyFile = ({ run, digests }: TraceFile): string => verify(writeTrace(run, digests));
 
-function runToCompletion<T>(work: ChunkedTask<T>): T {
-  for (;;) {
-    const next = work.next();
-    if (next.done === true) return next.value;
-  }
-}
+describe.each(OLD_ENGINE_VERSIONS)('a released trace of engine %i', (engine) => {
+  const diverging = listOldTraces(engine).filter((name) => !UPGRADABLE_TRACES.includes(name));
 
-const later = await importWithMockNextEngine(async () => ({
-  move: (await import('./migrate.ts')).migrateTrace,
-  verify: (await import('./current-traces.ts')).verifyTraceDigests,
-}));
+  eachByTier(it, { quick: 1, slow: 'all' }, diverging)('replays with its digests: %s', (name) =>
+    expect(verify(readOldTrace(engine, name))).toMatch(/^equal/),
+  );
 
-const frozen = (await loadEngine(FROZEN)).traces;
-
-for (const [i, name] of names.entries())
-  describe(`migrating ${name}`, { tags: i % 3 === 0 ? [] : ['soak'] }, () => {
-    let migrated: TraceOperationInput & MigrationResult;
-    beforeAll(() => void (migrated = { name, ...runToCompletion(migrateTrace(released(name), frozen)) }));
-
-    it('from a frozen engine gives a valid current run and reports the differences', () => {
-      const { parts, says } = migrated;
-      const expectedSummary = parts === null ? 'every event is the same' : `“.+” diverges at event ${formatEventNumber(parts)}`;
-      expect(says).toMatch(new RegExp(`^On engine ${ENGINE_VERSION} ${expectedSummary}\\.`));
-      expect(runToCompletion(currentTraceOperations.verify(migrated))).toEqual({ equal: true, says: expect.stringMatching(/^equal/) });
-    });
-
-    it('to its own engine leaves it unchanged', () => {
-      const { text, parts, says } = runToCompletion(migrateTrace(migrated, currentTraceOperations));
-      expect([parts, says]).toEqual([null, `On engine ${ENGINE_VERSION} every event is the same.`]);
-      expect(readTrace(text)).toEqual(readTrace(migrated.text));
-    });
-
-    it('to a different engine gives a valid run and reports where it diverges', () => {
-      const { text, parts, says } = runToCompletion(later.move(migrated, currentTraceOperations));
-      expect(says).toMatch(/^On engine \d+ “.+” diverges at event \d+\./);
-      expect(parts).not.toBeNull();
-      expect(text).toContain(`"engine":${ENGINE_VERSION + 1},`);
-      expect(runToCompletion(later.verify({ name, text }))).toEqual({ equal: true, says: expect.stringMatching(/^equal/) });
-    });
+  eachByTier(it, { quick: 1, slow: 3 }, diverging)('is not upgraded, and moves to a valid run with its annotations: %s', (name) => {
+    const { run } = read(readOldTrace(engine, name));
+    expect(drainGenerator(upgradeRun(run))).toBeNull();
+    const { file, says } = drainGenerator(moveRun(run));
+    expect([says, verifyFile(file)]).toEqual([expect.stringContaining('diverges at event'), expect.stringMatching(/^equal/)]);
+    expect(file.run).toMatchObject({ title: run.title, author: run.author, notes: run.notes, branches: { length: run.branches.length } });
+    const kept = [...file.run.bookmarks.map(({ title }) => title), file.run.privateNotes].join('\n');
+    for (const { title } of run.bookmarks) expect(kept).toContain(title);
   });
+
+  eachByTier(it, { quick: 1, slow: 'all' }, UPGRADABLE_TRACES)('is upgraded with its digests if its events are the same: %s', (name) => {
+    const { run, digests } = read(readOldTrace(engine, name));
+    const upgraded = drainGenerator(upgradeRun(run))!;
+    expect(upgraded).toEqual({ ...run, header: { ...run.header, config: { ...run.header.config, engine: ENGINE_VERSION } } });
+    expect(verifyFile({ run: upgraded, digests })).toMatch(/^equal/);
+    expect(drainGenerator(moveRun(run))).toMatchObject({ file: { run: upgraded }, says: 'On engine 7 every event is the same.' });
+  });
+});
+
+it('moves the end of a lecture with its bookmark', () => {
+  const { run } = read(readDivergingTrace(4));
+  const { id: branch, tip: event } = run.branches[0]!;
+  const lecture: Run = { ...run, bookmarks: [{ branch, event, title: 'The end', text: '' }], lectureEnd: { branch, event } };
+  const moved = drainGenerator(moveRun(lecture)).file.run;
+  expect(moved.lectureEnd).toEqual({ branch, event: moved.bookmarks[0]!.event });
+  expect(moved.lectureEnd!.event).not.toBe(event);
+});
+
+it('does not upgrade a run whose planned inputs have other effects', () => {
+  const { run } = read(readDivergingTrace(4));
+  const root = run.branches[0]!;
+  const start: Run = { ...run, bookmarks: [], branches: [{ ...root, tip: 0 }], current: root.id, journal: new Map() };
+  const last = { event: root.tip, at: Number.MAX_SAFE_INTEGER, input: { kind: 'heal' } } as const;
+  expect(drainGenerator(upgradeRun(start))).not.toBeNull();
+  expect(drainGenerator(upgradeRun({ ...start, journal: new Map([[root.id, [...run.journal.get(root.id)!, last]]]) }))).toBeNull();
+});
+
+it('moves a run without the switch of a rule that no longer exists', () => {
+  const config = { ...defaultConfigOf(5), switches: ['adopt-stale-stop' as const] };
+  const run = makeLinearRun(makeRunAnnotations(''), { config }, [], 10);
+  expect(drainGenerator(upgradeRun(run))).toBeNull();
+  const { file, says } = drainGenerator(moveRun(run));
+  expect([file.run.header.config.switches, says]).toEqual([[], expect.stringContaining('“adopt-stale-stop” is left out')]);
+});
+
+describe('the disks of engine 5', () => {
+  const { alpha } = defaultConfigOf(ENGINE_VERSION);
+  const vote = { type: 'vote', slot: 1, ballot: { round: 1, node: 1 }, entry: { type: 'noop' }, commitIndex: 0 };
+  const change = (after: number): object => ({ ...vote, entry: { type: 'configuration', members: [1, 2], after } });
+  const runFrom = (record: object): Run =>
+    makeLinearRun(makeRunAnnotations(''), { config: defaultConfigOf(5), disks: [[{ lsn: 1, record }]] } as never, [], 0);
+
+  it.each([
+    [change(1), 'take effect 1 slot after their entry'],
+    [{ type: 'checkpoint', checkpoint: { configurations: [{ slot: 3, from: 4 }] } }, 'take effect 1 slot after their entry'],
+    [{ ...vote, configuration: 1 }, 'a vote that names a configuration'],
+  ])('cannot start a run of the current engine if they depend on a rule that it lacks (%#)', (record, error) => {
+    expect(drainGenerator(upgradeRun(runFrom(record)))).toBeNull();
+    expect(() => drainGenerator(moveRun(runFrom(record)))).toThrow(error);
+  });
+
+  it.each([vote, change(alpha)])('can start one otherwise (%#)', (record) =>
+    expect(drainGenerator(upgradeRun(runFrom(record)))).not.toBeNull(),
+  );
+});

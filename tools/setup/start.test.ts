@@ -137,7 +137,7 @@ describe('npm test', () => {
     write('node_modules/vitest/vitest.mjs', FAKE_VITEST);
     write('node_modules/@playwright/test/index.js', 'exports.chromium = { executablePath: () => "" };');
     write('node_modules/@playwright/test/cli.js', FAKE_PLAYWRIGHT);
-    for (const folder of ['compat', 'e2e', 'src']) write(`${folder}/empty`, '');
+    for (const folder of ['e2e', 'src']) write(`${folder}/empty`, '');
   });
 
   /** Runs `npm test` on a machine that has only Node, npm and apt-get. */

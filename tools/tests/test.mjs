@@ -32,17 +32,17 @@ const BROWSER_STEPS = ['journeys', 'scripts'];
 const TIERS = {
   quick: {
     steps: ['types', 'format', 'build', 'unit tests', 'journeys'],
-    unit: ['--tagsFilter', '!slow && !soak', ...findTestFiles(['src', 'compat', 'tools'], /^(?!.*@module-tag (slow|soak))/s)],
+    unit: ['--tagsFilter', '!slow && !soak', ...findTestFiles(['src', 'tools'], /^(?!.*@module-tag (slow|soak))/s)],
     e2e: ['--project=chromium*', '--grep', '@smoke', ...findTestFiles(['e2e'], /@smoke/)],
   },
   slow: {
     steps: ['lint', 'build', 'unit tests', 'journeys', 'scripts'],
-    unit: ['--tagsFilter', 'slow && !soak', ...findTestFiles(['src', 'compat', 'tools'], /'slow'|\bslow:|@module-tag slow/)],
+    unit: ['--tagsFilter', 'slow && !soak', ...findTestFiles(['src', 'tools'], /'slow'|\bslow:|@module-tag slow/)],
     e2e: ['--project=chromium*', '--grep', '@ci', ...findTestFiles(['e2e'], /@ci/)],
   },
   ci: {
     steps: STEP_NAMES,
-    unit: ['--tagsFilter', '!soak', ...findTestFiles(['src', 'compat', 'tools'], /^(?!.*@module-tag soak)/s)],
+    unit: ['--tagsFilter', '!soak', ...findTestFiles(['src', 'tools'], /^(?!.*@module-tag soak)/s)],
     e2e: ['--project=chromium*', '--grep', '@smoke|@ci', ...findTestFiles(['e2e'], /@smoke|@ci/)],
   },
   all: { steps: STEP_NAMES, unit: [], e2e: [] },

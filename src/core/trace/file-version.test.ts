@@ -83,6 +83,6 @@ function currentSyntax(): string[] {
 it(`the trace schema matches file version ${TRACE_FILE_VERSION}`, () => {
   const file = new URL(`testdata/form-${TRACE_FILE_VERSION}.txt`, import.meta.url);
   if (process.env['REWRITE'] !== undefined && !existsSync(file)) writeFileSync(file, `${currentSyntax().join('\n')}\n`);
-  const help = `Older readers would call such a file malformed, not newer. Raise TRACE_FILE_VERSION (src/core/trace/version.ts), add the syntax to upgrade.ts, then REWRITE=1 npx vitest run src/core/trace/file-version.test.ts.`;
+  const help = `Older readers would call such a file malformed, not newer. Raise TRACE_FILE_VERSION (src/core/trace/version.ts), then REWRITE=1 npx vitest run src/core/trace/file-version.test.ts.`;
   expect(currentSyntax(), help).toEqual(existsSync(file) ? readFileSync(file, 'utf8').trimEnd().split('\n') : []);
 });

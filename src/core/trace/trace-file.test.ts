@@ -5,11 +5,11 @@ import { describe, expect, it } from 'vitest';
 import { eachByTier } from '../../base/tier-testing.ts';
 import { makeRunAnnotations } from '../history/run-annotations.ts';
 import type { Run } from '../history/run.ts';
-import { DEFAULT_CONFIG, settingsAddedAfter, type WorldConfig } from '../sim/config/config.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config/config.ts';
 import type { DiskRow, SimulationInput, InputJournalEntry } from '../sim/inputs.ts';
 import { computeReplayDigests, SCRIPTED_TEST_RUNS, runTestScript, makePutCommandInput, makeTwoBranchRun, SAMPLE_TRACE } from './testing.ts';
 import { TRACE_FILE_VERSION, readTrace, writeTrace, type TraceFile } from './trace-file.ts';
-import { BUILT_IN_ENGINES } from '../sim/engines.ts';
+import { FIRST_TRACE_FILE_VERSION } from './version.ts';
 
 const parseOrThrow = (text: string): TraceFile => {
   const read = readTrace(text);
@@ -40,13 +40,7 @@ const small = makeTwoBranchRun(
   0,
 );
 const TEXT = writeTrace(SAMPLE_TRACE.run, SAMPLE_TRACE.digests);
-/** A file gets the newest version only if it uses that version's syntax. */
-const NEWEST_TEXT = writeTrace({ ...SAMPLE_TRACE.run, header: { ...SAMPLE_TRACE.run.header, storyId: 'intro' } }, SAMPLE_TRACE.digests);
-const VERSION_7_TEXT = (() => {
-  const { run, digests } = SAMPLE_TRACE;
-  const checkpoint: InputJournalEntry = { ...run.journal.get(1)![0]!, input: { kind: 'checkpoint', node: 1 } };
-  return writeTrace({ ...run, journal: new Map(run.journal).set(1, [checkpoint]) }, digests);
-})();
+
 describe('a trace file', () => {
   eachByTier(
     it,
@@ -126,50 +120,19 @@ describe('a trace file', () => {
     );
   });
 
-  it.each(Array.from({ length: TRACE_FILE_VERSION }, (_, i) => i + 1))(
-    'of version %i still opens, and replays identically if the engine matches',
+  it.each(Array.from({ length: TRACE_FILE_VERSION - FIRST_TRACE_FILE_VERSION + 1 }, (_, i) => i + FIRST_TRACE_FILE_VERSION))(
+    'of version %i still opens, and replays identically',
     (version) => {
       const path = new URL(`./testdata/version-${version}.synod`, import.meta.url);
-      if (process.env['REWRITE'] === '1' && version === TRACE_FILE_VERSION && !existsSync(path)) writeFileSync(path, NEWEST_TEXT); // Existing fixtures are never overwritten.
+      if (process.env['REWRITE'] === '1' && version === TRACE_FILE_VERSION && !existsSync(path)) writeFileSync(path, TEXT); // Existing fixtures are never overwritten.
       const text = readFileSync(path, 'utf8');
       expect(JSON.parse(text.slice(0, text.indexOf('\n')))).toMatchObject({ version });
       const { run, digests } = parseOrThrow(text);
       expect([run.title, run.branches.length, run.header.config.seed]).toEqual(['A run', 2, 11]);
       expect(run.header.config.preVote).toBe(version > 3);
-      if (BUILT_IN_ENGINES.includes(run.header.config.engine))
         expect(computeReplayDigests(run.header, run.journal.get(0)!, run.branches[0]!.tip)).toEqual(digests.get(0));
     },
   );
-
-  it('has the oldest version with its syntax, so that earlier releases open it', () => {
-    const onEngine6 = [TEXT, VERSION_7_TEXT, NEWEST_TEXT].map(parseOrThrow).map(({ run, digests }) => writeTrace(run, digests, 6));
-    expect(onEngine6.map((text) => /"version":(\d+)/.exec(text)![1])).toEqual(['6', '7', '8']);
-    expect(() => parseOrThrow(NEWEST_TEXT.replace('"version":8', '"version":7'))).toThrow('which version 7 does not have');
-    expect(() => parseOrThrow(VERSION_7_TEXT.replace('"version":7', '"version":6'))).toThrow('which version 6 does not have');
-  });
-
-  it('of version 1 is read as the same run, with a title as its only annotation', () => {
-    const { run, digests } = parseOrThrow(readFileSync(new URL('./testdata/version-1.synod', import.meta.url), 'utf8'));
-    const config = {
-      ...SAMPLE_TRACE.run.header.config,
-      ...settingsAddedAfter(5),
-      engine: 1,
-      preVote: false,
-      checkQuorum: false,
-      cardKibPerSecond: 0,
-      diskKibPerSecond: 0,
-      replayMicros: 0,
-    };
-    expect(run).toMatchObject({
-      ...makeRunAnnotations(SAMPLE_TRACE.run.title),
-      header: { ...SAMPLE_TRACE.run.header, config },
-      branches: SAMPLE_TRACE.run.branches,
-    });
-    // Input times depend on the engine version, so compare only the inputs.
-    const inputs = (of: Run) => [...of.journal.values()].map((entries) => entries.map((e) => e.input));
-    expect(inputs(run)).toEqual(inputs(SAMPLE_TRACE.run));
-    expect(parseOrThrow(writeTrace(run, digests)).run).toEqual(run);
-  });
 
   it('may begin with a byte order mark and have Windows line ends', () => {
     expect(parseOrThrow(`\ufeff${TEXT.replaceAll('\n', '\r\n')}`).run).toEqual(SAMPLE_TRACE.run);

@@ -3,11 +3,13 @@
 import { afterAll, expect, it, vi } from 'vitest';
 import { makeWorld } from '../../api/index.ts';
 import { DEFAULT_SCENARIO, GUIDED_SCENARIO } from '../../core/scenario/first-visit-scenarios.ts';
-import { DEFAULT_CONFIG, defaultConfigOf } from '../../core/sim/config/config.ts';
+import { DEFAULT_CONFIG } from '../../core/sim/config/config.ts';
+import { ENGINE_4_ONLY_SCENARIO } from '../../old-runs/testing.ts';
 import { sleep } from '../host/sleep.ts';
 import { FakeBrowserStorage, HostTestPage, TEST_SCENARIO } from '../host/testing.ts';
 import { PROTOCOL_NAMES } from '../../core/sim/protocol/protocol-registry.ts';
 
+const OLD_RUN = ['an old run', `engine 4\n${ENGINE_4_ONLY_SCENARIO}`];
 const SCENARIOS = [
   ['Raft', 'cluster 3 protocol=raft\nrun until leader'],
   ['a table', 'cluster 3\nholds n1 promised 1.n1, voted 1 1.n1 x=1'],
@@ -20,7 +22,7 @@ async function startWorker() {
 
 async function openPage(device = new FakeBrowserStorage(), start = {}) {
   await startWorker();
-  return HostTestPage.open(device, start);
+  return HostTestPage.open(device, start, (await import('../host/host.ts')).makeHost);
 }
 
 const listLoadedProtocols = async () => (await import('../../core/sim/protocol/protocol.ts')).PROTOCOL_SIMULATIONS.names();
@@ -37,8 +39,7 @@ it.each([GUIDED_SCENARIO, DEFAULT_SCENARIO])('loads no protocol to step through 
   expect(await listLoadedProtocols()).toEqual(['multi-paxos']);
 });
 
-it.each(SCENARIOS)('loads the protocols for the scenario, the stored run and the trace of %s', async (_, scenario) => {
-  await (await openPage()).request('choose-engine', { scenarios: [scenario] });
+it.each([...SCENARIOS, OLD_RUN])('loads the code for the scenario, the stored run and the trace of %s', async (_, scenario) => {
   const page = await openPage();
   await page.request('open-scenario', { title: 'Opened', scenario });
   const { digest } = await page.request('digest');
@@ -51,6 +52,16 @@ it.each(SCENARIOS)('loads the protocols for the scenario, the stored run and the
     const reopened = await openPage(device, { fallback });
     expect(await reopened.request('digest')).toMatchObject({ digest });
   }
+});
+
+it('executes no old run before the earlier engines are loaded', async () => {
+  await startWorker();
+  const { loadAndSetUpScenario } = await import('../../core/scenario/open-scenario.ts');
+  const { loadCodeForText } = await import('./load-old-runs.ts');
+  await loadCodeForText('engine 7\nrun 1ms');
+  expect(() => loadAndSetUpScenario('engine 6\nrun 1ms')).toThrow('an earlier engine is loaded before');
+  await loadCodeForText('goal leader\nfrom below\nengine 6\nrun 1ms');
+  expect(loadAndSetUpScenario('engine 6\nrun 1ms').ok).toBe(true);
 });
 
 it('loads the description of a recovery', async () => {
@@ -66,10 +77,9 @@ it('loads Raft for a new cluster', async () => {
   expect(page.frame.frame.config.protocol).toBe('raft');
 });
 
-it('loads every part of every protocol, and the earlier engines, before any job', async () => {
+it('loads every part of every protocol before any job', async () => {
   await startWorker();
   const { makeJobServer } = await import('../jobs/serve-jobs.ts');
-  const { makeAnyWorld } = await import('../../core/sim/world.ts');
   const registries = [
     (await import('../../core/sim/protocol/protocol.ts')).PROTOCOL_SIMULATIONS,
     (await import('../../core/view/protocol-view.ts')).FRAME_BUILDERS,
@@ -78,13 +88,12 @@ it('loads every part of every protocol, and the earlier engines, before any job'
     (await import('../../addons/verification/model/search/protocol-search.ts')).PROTOCOL_SEARCHES,
   ];
   const probe = async () => ({
-    engine: makeAnyWorld({ config: defaultConfigOf(4) }).config.engine,
     names: registries.map((registry) => registry.names()),
   });
   const reply = await new Promise((resolve) =>
     makeJobServer({ probe: async () => probe }, resolve, { now: () => 0, sleep })({ type: 'run', id: 1, name: 'probe', input: null }),
   );
-  expect(reply).toEqual({ type: 'result', id: 1, result: { engine: 4, names: registries.map(() => PROTOCOL_NAMES) } });
+  expect(reply).toEqual({ type: 'result', id: 1, result: { names: registries.map(() => PROTOCOL_NAMES) } });
 });
 
 it.each(SCENARIOS)('lets the page read the trace of %s, and run it only after loading', async (_, scenario) => {

@@ -5,7 +5,7 @@ import { posix } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parseMarkdownPage } from './markdown-page.ts';
 
-const FOLDERS = ['.ci', 'compat', 'docs', 'e2e', 'public', 'src', 'tools'];
+const FOLDERS = ['.ci', 'docs', 'e2e', 'public', 'src', 'tools'];
 const listFolder = (folder: string): string[] =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((path) => `${folder}/${path.replaceAll('\\', '/')}`);
 const REPOSITORY_PATHS = [...readdirSync('.'), ...FOLDERS.flatMap(listFolder)];
@@ -59,7 +59,7 @@ it('detects broken links, images, anchors and paths', () => {
   const { links, codeSpans } = parseMarkdownPage(`
 [file](cli.md) [anchor](cli.md#exit-codes) [external](https://example.org/a.md)
 [file](none.md) [anchor](cli.md#none) [same page](#none) ![image](none.png)
-\`src/protocols/*/SPEC.md\` \`compat/released/engine-N/\` \`links.test.ts\` \`src/none\` \`none.ts\``);
+\`src/protocols/*/SPEC.md\` \`src/old-runs/testdata/engine-N/\` \`links.test.ts\` \`src/none\` \`none.ts\``);
   expect(findBrokenLinks('docs/reference/cli.md', links, REPOSITORY_PATHS)).toEqual(['none.md', 'cli.md#none', '#none', 'none.png']);
   expect(findMissingPaths(codeSpans)).toEqual(['src/none', 'none.ts']);
 });

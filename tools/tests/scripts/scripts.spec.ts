@@ -2,9 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { expect, test, type Browser } from '@playwright/test';
-import { ENGINE_VERSION } from '../../../src/core/sim/engines.ts';
 import type { BenchMetric } from '../../benchmark/bench-sections.ts';
 import { EQUIVALENT_MUTANTS } from '../mutation/equivalent-mutants.ts';
 import { findTestFiles } from '../test-files.mjs';
@@ -14,7 +12,6 @@ const read = (...path: string[]): string => readFileSync(join(...path), 'utf8');
 const words = (line: string): string[] => line.split(' ');
 
 const PACKAGE = JSON.parse(read(PROJECT, 'package.json')) as { version: string; scripts: Record<string, string> };
-const releasedRun = (name: string): string => join(PROJECT, `src/core/trace/testdata/engine-${ENGINE_VERSION}/${name}.synod`);
 
 type Job = (script: ScriptSession, browser: Browser) => Promise<void>;
 
@@ -132,7 +129,7 @@ test.describe('serving and building', () => {
 test.describe('tests and formatting', () => {
   testJob('test', 'prints progress, failures and a summary with the slowest files', async (script) => {
     const copy = script.copyProject();
-    for (const file of findTestFiles(['src', 'compat', 'tools'], /^/)) rmSync(join(copy, file));
+    for (const file of findTestFiles(['src', 'tools'], /^/)) rmSync(join(copy, file));
     for (const [name, sum] of Object.entries({ right: 2, wrong: 3 }))
       writeFileSync(
         join(copy, `tools/${name}.test.ts`),
@@ -167,30 +164,6 @@ test.describe('tests and formatting', () => {
     writeFileSync(join(copy, 'src/example.ts'), 'export const a="b"');
     await script.run('src/example.ts');
     expect(read(copy, 'src/example.ts')).toBe("export const a = 'b';\n");
-  });
-});
-
-test.describe('releasing', () => {
-  testJob('freeze', 'writes a bundle that replays runs of both protocols on its own', async (script) => {
-    const copy = script.copyProject();
-    await script.run();
-    const bundle = join(script.tempFolder, 'engine.mjs');
-    writeFileSync(bundle, read(copy, `src/runtime/engines/engine-${ENGINE_VERSION}.frozen.js`));
-    const verify = `
-      import { readFileSync } from 'node:fs';
-      import { engine, requests, traces } from '${pathToFileURL(bundle).href}';
-      const task = traces.verify({ name: 'run', text: readFileSync(process.argv[1], 'utf8') });
-      let step = task.next();
-      while (!step.done) step = task.next();
-      console.log(JSON.stringify({ engine, requests, ...step.value }));`;
-    for (const run of ['multi-paxos-seed-1', 'raft-seed-1']) {
-      const output = execFileSync(process.execPath, ['--input-type=module', '-e', verify, releasedRun(run)], { encoding: 'utf8' });
-      expect(JSON.parse(output)).toMatchObject({
-        engine: ENGINE_VERSION,
-        requests: expect.arrayContaining(['start', 'seek']),
-        equal: true,
-      });
-    }
   });
 });
 

@@ -4,7 +4,6 @@ import { findExportFormat, type ExportChunk } from '../../../core/trace/exports/
 import type { Frame } from '../../../core/view/frame.ts';
 import type { ProgressCallback } from '../../../runtime/engines/engine.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
-import { loadCodeForText } from '../../../runtime/engines/load-old-runs.ts';
 import { writeRunExport } from '../../../runtime/traces/current-traces.ts';
 import { makeRunCursor } from '../../../runtime/traces/run-walker.ts';
 import type {
@@ -49,7 +48,6 @@ export async function exportFile(request: ExportRequest, context: JobContext<Exp
 
 async function createFile({ job, title, trace, fonts }: ExportRequest, report: ProgressCallback): Promise<ExportedFile> {
   const source = { name: title, text: trace };
-  await loadCodeForText(trace);
   if (job.kind === 'text') return exportTextFile(job, writeRunExport(source, job), report);
   if (job.kind === 'lesson') {
     const note = 'Open the file in Synod to take the lesson or to add questions.';
@@ -65,7 +63,6 @@ async function createFile({ job, title, trace, fonts }: ExportRequest, report: P
 
 /** Returns the frame at the end of a range, with the rows of its space-time diagram. */
 export async function replayDiagram({ text, to, stepIndex = LAST_STEP_INDEX, ...extent }: DiagramRequest): Promise<Frame> {
-  await loadCodeForText(text);
   const cursor = makeRunCursor({ name: 'The run', text });
   cursor.to(to, () => undefined);
   return { ...cursor.frame(), board: { ...cursor.board('space-time', stepIndex), history: cursor.diagram(extent) } };

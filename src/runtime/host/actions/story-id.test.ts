@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { findBuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
 import { executeScenario } from '../../../core/scenario/execute-scenario.ts';
@@ -17,8 +16,8 @@ const TITLE = 'Why one phase is not enough';
 const BORROWED_TITLE = `title ${TITLE}\ncluster 3 exact one-value=yes proposers=2\npropose n4 red\nrun 100ms\n`;
 
 const textOf = (id: string): string => findBuiltInScenario(id)!.text;
-const releasedTextOf = (id: string): string =>
-  readFileSync(new URL(`../../../../compat/released/engine-7/world-${id}.txt`, import.meta.url), 'utf8');
+/** The texts of release 0.3.0 have no `story` line. */
+const releasedTextOf = (id: string): string => textOf(id).replace(/^story .*\n/m, '');
 const execute = (text: string): ReturnType<typeof executeScenario> => executeScenario(unwrapOrReject(readScenario(text)));
 const storyIdOfTrace = (text: string): string | undefined => unwrapOrReject(readTrace(text)).run.header.storyId;
 const headerLineOf = (trace: string): unknown => JSON.parse(trace.split('\n')[0]!);
@@ -148,10 +147,9 @@ it.each([6, 7])('a challenge and a lesson on engine %i start at the end of a sto
   expect([page.run.storyId, page.frame.frame.event]).toEqual([undefined, startEvent]);
 });
 
-it('a move to the current engine keeps the story', { tags: ['slow'] }, async () => {
+it('an upgrade to the current engine keeps the story', { tags: ['slow'] }, async () => {
   const page = await HostTestPage.open();
   await page.request('open-scenario', { title: 'Week 3', scenario: `engine 6\n${textOf('intro')}` });
-  await page.request('move-run');
   expect(headerLineOf(await save(page))).toMatchObject({ engine: 7, storyId: 'intro' });
 });
 

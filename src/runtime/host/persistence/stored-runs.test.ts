@@ -1,6 +1,6 @@
-// Eviction, export and import of runs, through the router and the IndexedDB stores.
+// Eviction, export and import of runs, through the host and the IndexedDB stores.
 import 'fake-indexeddb/auto';
-import { readFileSync } from 'node:fs';
+import { readDivergingTrace } from '../../../old-runs/testing.ts';
 import { IDBFactory } from 'fake-indexeddb';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { eachByTier } from '../../../base/tier-testing.ts';
@@ -15,7 +15,6 @@ import { scenarioWithCode } from '../../sandbox/testing.ts';
 
 const CALM = BUILT_IN_SCENARIOS.find((w) => w.id === 'calm')!;
 const WORLD = { title: CALM.title, scenario: CALM.text };
-const released = (path: string): string => readFileSync(new URL(`../../../../compat/released/${path}.synod`, import.meta.url), 'utf8');
 
 const openTab = (): Promise<HostTestPage> =>
   HostTestPage.open(new FakeBrowserStorage(), { home: '/', fresh: true, fallback: WORLD }, (deps) =>
@@ -56,7 +55,7 @@ describe('eviction', () => {
       'branch name': (page) => page.request('rename-branch', { branch: 1, name: 'Mine' }),
       settings: (page) => page.request('open-config', { title: CALM.title, config: testConfig() }),
       'edited scenario': (page) => page.request('open-trace', { name: 'a.txt', text: `${CALM.text}\ncrash n2\n` }),
-      'earlier engine': (page) => page.request('open-trace', { name: 'a.synod', text: released('engine-3/world-calm') }),
+      'earlier engine': (page) => page.request('open-trace', { name: 'a.synod', text: readDivergingTrace(3) }),
       damaged: (page) => putRawRecord({ name: page.run.id, table: 'meta', key: 'about' }),
     };
     const ids = new Map<string, string>();
@@ -84,8 +83,8 @@ describe('a backup of runs', () => {
   eachByTier(it, { quick: 1, slow: 'all' }, [
     ['Multi-Paxos', CALM.text],
     ['Raft', BUILT_IN_SCENARIOS.at(-1)!.text],
-    ['engine 3', released('engine-3/world-calm')],
-    ['engine 4', released('engine-4/world-calm')],
+    ['engine 3', readDivergingTrace(3)],
+    ['engine 4', readDivergingTrace(4)],
   ])('restores a run of %s to the same trace in another browser', async (_, text) => {
     const page = await openTab();
     await page.request('open-trace', { name: 'a', text });
