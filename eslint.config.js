@@ -96,9 +96,7 @@ const IMPORT_ZONES = [
     from: 'src/protocols/paxos/algorithm/extensions/**',
     message: 'The four roles reach the extensions only through hooks.ts.',
   },
-  ...PROTOCOLS.map((name) =>
-    forbid(`protocols/!(${name}|register)`, `protocols/${name}/**`, 'A protocol imports no other protocol.'),
-  ),
+  ...PROTOCOLS.map((name) => forbid(`protocols/!(${name}|register)`, `protocols/${name}/**`, 'A protocol imports no other protocol.')),
   {
     target: 'src/old-runs/{paxos,raft}/**',
     from: 'src/!(base|consensus|old-runs)/**',

@@ -4,7 +4,13 @@ import { eachByTier } from '../base/tier-testing.ts';
 import { declaredEngineVersion } from '../core/scenario/engine-line.ts';
 import { ENGINE_VERSION } from '../core/sim/engines.ts';
 import { EXPORT_FORMATS } from '../core/trace/exports/exports.ts';
-import { ENGINE_3_ONLY_SCENARIO, ENGINE_4_ONLY_SCENARIO, readDivergingTrace, readOldTrace, STALE_READ_SCENARIO } from '../old-runs/testing.ts';
+import {
+  ENGINE_3_ONLY_SCENARIO,
+  ENGINE_4_ONLY_SCENARIO,
+  readDivergingTrace,
+  readOldTrace,
+  STALE_READ_SCENARIO,
+} from '../old-runs/testing.ts';
 import { detectTraceEngine } from '../runtime/engines/trace-engine.ts';
 import { runCli, useCliFixture } from './testing.ts';
 
@@ -51,7 +57,10 @@ it('reports a bug of an earlier engine as a violation, which a move removes', as
 });
 
 eachByTier(it, { quick: 1, slow: 'all' }, [...EXPORT_FORMATS.map((e) => e.id), 'svg'])('exports a read-only run as %s', async (format) =>
-  expect(await runCli(['export', '-', '--format', format], readDivergingTrace(3))).toMatchObject({ code: 0, out: expect.stringMatching(/./) }),
+  expect(await runCli(['export', '-', '--format', format], readDivergingTrace(3))).toMatchObject({
+    code: 0,
+    out: expect.stringMatching(/./),
+  }),
 );
 
 it.each([
@@ -77,8 +86,11 @@ it.each(['run', 'show', 'explore', 'scenario'])('%s rejects an unknown engine', 
 describe('a new process', { tags: ['slow'] }, () => {
   const { synod } = useCliFixture();
 
-  eachByTier(it, { slow: 1 }, ['verify', 'show', 'move', 'table', 'export --format lesson'])('loads the earlier engines for %s', (command) => {
-    const [name, ...options] = command.split(' ');
-    expect(synod([name!, '-', ...options], readOldTrace(3, 'world-minority')).code).toBe(0);
-  });
+  eachByTier(it, { slow: 1 }, ['verify', 'show', 'move', 'table', 'export --format lesson'])(
+    'loads the earlier engines for %s',
+    (command) => {
+      const [name, ...options] = command.split(' ');
+      expect(synod([name!, '-', ...options], readOldTrace(3, 'world-minority')).code).toBe(0);
+    },
+  );
 });

@@ -17,11 +17,17 @@ const verifyFile = ({ run, digests }: TraceFile): string => verify(writeTrace(ru
 describe.each(OLD_ENGINE_VERSIONS)('a released trace of engine %i', (engine) => {
   const diverging = listOldTraces(engine).filter((name) => !UPGRADABLE_TRACES.includes(name));
 
-  eachByTier(it, { quick: 1, slow: 'all' }, diverging)('replays with its digests: %s', (name) =>
-    expect(verify(readOldTrace(engine, name))).toMatch(/^equal/),
-  );
+  eachByTier(
+    it,
+    { quick: 1, slow: 'all' },
+    diverging,
+  )('replays with its digests: %s', (name) => expect(verify(readOldTrace(engine, name))).toMatch(/^equal/));
 
-  eachByTier(it, { quick: 1, slow: 3 }, diverging)('is not upgraded, and moves to a valid run with its annotations: %s', (name) => {
+  eachByTier(
+    it,
+    { quick: 1, slow: 3 },
+    diverging,
+  )('is not upgraded, and moves to a valid run with its annotations: %s', (name) => {
     const { run } = read(readOldTrace(engine, name));
     expect(drainGenerator(upgradeRun(run))).toBeNull();
     const { file, says } = drainGenerator(moveRun(run));
@@ -31,7 +37,11 @@ describe.each(OLD_ENGINE_VERSIONS)('a released trace of engine %i', (engine) => 
     for (const { title } of run.bookmarks) expect(kept).toContain(title);
   });
 
-  eachByTier(it, { quick: 1, slow: 'all' }, UPGRADABLE_TRACES)('is upgraded with its digests if its events are the same: %s', (name) => {
+  eachByTier(
+    it,
+    { quick: 1, slow: 'all' },
+    UPGRADABLE_TRACES,
+  )('is upgraded with its digests if its events are the same: %s', (name) => {
     const { run, digests } = read(readOldTrace(engine, name));
     const upgraded = drainGenerator(upgradeRun(run))!;
     expect(upgraded).toEqual({ ...run, header: { ...run.header, config: { ...run.header.config, engine: ENGINE_VERSION } } });

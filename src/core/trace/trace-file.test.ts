@@ -130,7 +130,7 @@ describe('a trace file', () => {
       const { run, digests } = parseOrThrow(text);
       expect([run.title, run.branches.length, run.header.config.seed]).toEqual(['A run', 2, 11]);
       expect(run.header.config.preVote).toBe(version > 3);
-        expect(computeReplayDigests(run.header, run.journal.get(0)!, run.branches[0]!.tip)).toEqual(digests.get(0));
+      expect(computeReplayDigests(run.header, run.journal.get(0)!, run.branches[0]!.tip)).toEqual(digests.get(0));
     },
   );
 

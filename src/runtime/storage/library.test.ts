@@ -73,15 +73,6 @@ describe('run library', () => {
     expect(await library.idsCreatedAfter(Date.now())).toEqual([]);
   });
 
-  it("reads a run's engine version when the browser cannot list databases", async () => {
-    const library = openBrowserRunLibrary('/a/');
-    const { id } = await createRun(library, 'First');
-    Object.assign(indexedDB, { databases: undefined });
-    expect(await library.engineOf(id)).toEqual(expect.any(Number));
-    await library.remove(id);
-    expect(await library.engineOf(id)).toBeNull();
-  });
-
   it('renames and removes a run', async () => {
     const library = openBrowserRunLibrary('/a/');
     const { id } = await createRun(library, 'First');

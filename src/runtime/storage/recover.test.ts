@@ -218,7 +218,7 @@ const differingDisks = [disks[0]!, disks[1]!.slice(0, 2), disks[2]!];
 
 describe('replay evaluation', () => {
   it('resumes without writing when the disks match', () => {
-    expect(evaluateRecoveryReplay(compare([]), { ok: true, cut, disks })).toMatchObject({
+    expect(evaluateRecoveryReplay(compare([]), { ok: true, engine: 7, cut, disks })).toMatchObject({
       act: 'resume',
       write: false,
       notices: [],
@@ -227,13 +227,13 @@ describe('replay evaluation', () => {
   });
 
   it("restores a damaged node's rows exactly and notifies the user", () => {
-    const settled = evaluateRecoveryReplay(compare([1]), { ok: true, cut, disks: differingDisks });
+    const settled = evaluateRecoveryReplay(compare([1]), { ok: true, engine: 7, cut, disks: differingDisks });
     expect(settled).toMatchObject({ act: 'resume', write: true, run: { disks: differingDisks } });
     expect(settled.act === 'resume' && settled.notices.map((n) => n.title)).toEqual(['n2: stored records rebuilt']);
   });
 
   it('restarts from the stored rows when intact rows differ from the replay', () => {
-    const settled = evaluateRecoveryReplay(compare([]), { ok: true, cut, disks: differingDisks });
+    const settled = evaluateRecoveryReplay(compare([]), { ok: true, engine: 7, cut, disks: differingDisks });
     expect(settled).toMatchObject({ act: 'instead', plan: { act: 'restart', damaged: [], from: { disks } } });
     expect(settled.act === 'instead' && settled.plan.notices[0]?.text).toContain('does not match the stored records of n2');
   });

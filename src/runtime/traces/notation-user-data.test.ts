@@ -3,7 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { withNotation, type Notation } from '../../base/index.ts';
 import { listNotations } from '../../base/notation/testing.ts';
 import { EXPORT_FORMATS } from '../../core/trace/exports/formats.ts';
-import { currentTraceOperations } from './current-traces.ts';
+import { writeRunExport } from './current-traces.ts';
+import { describeRunAsText } from './describe-run.ts';
 import { collectTexts, joinChunks } from './notation-testing.ts';
 
 const ITEMS = ['n2=2.n1', 'vote=ballot', 'ballot=n2', 'v=vote'];
@@ -34,8 +35,7 @@ const toLines = (texts: readonly string[]): string[] => texts.flatMap((text) => 
 
 describe.each(['multi-paxos', 'raft'])('in %s', (protocol) => {
   const [real, neutral] = [writeScenario(protocol, (command) => command), writeScenario(protocol, toNeutral)];
-  const write = (text: string, format: string): string =>
-    joinChunks(currentTraceOperations.write({ name: 'A run', text }, { format, every: 100_000 }));
+  const write = (text: string, format: string): string => joinChunks(writeRunExport({ name: 'A run', text }, { format, every: 100_000 }));
 
   function expectUnchanged(notation: Notation, render: (text: string) => readonly string[]): void {
     const [found, expected] = withNotation(notation, () => [render(real), render(neutral).map(fromNeutral)]);
@@ -49,7 +49,7 @@ describe.each(['multi-paxos', 'raft'])('in %s', (protocol) => {
       { tags: [protocol === 'multi-paxos' && CI_NOTATIONS.includes(i) ? 'slow' : 'soak'] },
       () =>
         expectUnchanged(notation, (text) => [
-          ...[true, false].map((steps) => joinChunks(currentTraceOperations.show({ name: 'A run', text }, { steps, events: !steps }))),
+          ...[true, false].map((steps) => joinChunks(describeRunAsText({ name: 'A run', text }, { steps, events: !steps }))),
           ...['mermaid', 'shiviz', 'chrome'].map((format) => write(text, format)),
         ]),
     );

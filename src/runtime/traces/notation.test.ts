@@ -4,7 +4,7 @@ import { withNotation } from '../../base/index.ts';
 import { COURSE_NOTATION, findDefaultNotation } from '../../base/notation/testing.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/built-in-scenarios.ts';
 import { EXPORT_FORMATS } from '../../core/trace/exports/formats.ts';
-import { currentTraceOperations } from './current-traces.ts';
+import { writeRunExport } from './current-traces.ts';
 import { makeRunCursor } from './run-walker.ts';
 import { collectTexts, joinChunks } from './notation-testing.ts';
 
@@ -23,7 +23,7 @@ describe('in a course’s notation', () => {
   const course =
     'notation ballots=2.5 words=proposal\ncluster S1 S2 S3 S4 S5 clients=0\ntimeout S5\nrun until leader S5\ncommand add to S5\nrun until chosen 1 add\ncrash S5\nrun 400ms';
   const write = (text: string, format: string): string =>
-    joinChunks(currentTraceOperations.write({ name: 'A scenario', text }, { format, every: 100_000 }));
+    joinChunks(writeRunExport({ name: 'A scenario', text }, { format, every: 100_000 }));
 
   it('a scenario has the same digest', () => {
     const digestOf = (text: string): number => {

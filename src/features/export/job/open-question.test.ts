@@ -4,7 +4,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { generateMoodleXml } from '../../../addons/classroom/handouts/model/moodle.ts';
 import { generateWorksheetHtml } from '../../../addons/classroom/handouts/model/worksheet-html.ts';
-import { generateLessonFrames, listWorksheetQuestions } from '../../../addons/classroom/handouts/model/worksheet.ts';
+import { listWorksheetQuestions } from '../../../addons/classroom/handouts/model/worksheet.ts';
 import { parseLesson } from '../../../addons/classroom/lessons/model/parse-lesson.ts';
 import { propertySeeds } from '../../../base/seed-testing.ts';
 import { eachByTier } from '../../../base/tier-testing.ts';

@@ -100,7 +100,11 @@ describe('a read-only run', () => {
     await page.request('about', { title: 'Week 3', author: 'Ada', notes: 'Look at n1.' });
     await page.request('put-bookmark', { bookmark: { branch: 1, event: 3, title: 'Third', text: '' } });
     const reloaded = await reload(page);
-    expect(reloaded.run).toMatchObject({ title: 'Week 3', notes: 'Look at n1.', bookmarks: expect.arrayContaining([expect.objectContaining({ title: 'Third' })]) });
+    expect(reloaded.run).toMatchObject({
+      title: 'Week 3',
+      notes: 'Look at n1.',
+      bookmarks: expect.arrayContaining([expect.objectContaining({ title: 'Third' })]),
+    });
     const link = await reloaded.request('link');
     reloaded.kill();
     const rescued = unwrapOrReject(await recoverRunAsTrace(page.device.latest.platform()));
