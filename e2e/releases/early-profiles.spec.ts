@@ -36,7 +36,7 @@ for (const [release, items] of Object.entries(ITEMS_BY_RELEASE))
     const profile = await openReleasedProfile(browser, release, server.address);
     const page = await profile.newPage();
     const [lab, errors] = [new LabPage(page), watchErrors(page)];
-    await page.goto(server.address);
+    await lab.open(server.address);
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
 
     // Release 4b350a9 stored only one run, and no lessons of the user.
@@ -44,7 +44,7 @@ for (const [release, items] of Object.entries(ITEMS_BY_RELEASE))
       await expect(lab.lessonHeading(lesson[1]!.title)).toBeVisible();
       // Going back runs the lesson's text again.
       await lab.button('Back').click();
-      await expect(page.locator('.lesson-reply')).toHaveAttribute('data-right', 'true');
+      await expect(lab.button('The old members')).toHaveAttribute('aria-pressed', 'true');
       await expect.poll(() => lab.digest()).toMatchObject({ digest: lesson[0]!.digest });
       await lab.button('Next').click();
       await expect.poll(() => lab.digest()).toMatchObject({ digest: lesson[1]!.digest });

@@ -46,6 +46,16 @@ describe('World API', () => {
     expect(world.read().nodes[1]).toMatchObject({ status: 'crashed', values: {}, log: [{ slot: 1, entry: 'x=4' }] });
   });
 
+  it('gives events, messages and nodes the documented fields', () => {
+    const world = makeWorld(`${CLUSTER}timeout n1\nrun until in flight 2 Prepare`);
+    const { messages, nodes } = world.read();
+    expect(messages[0]).toMatchObject({ sentAt: 1_000, arrivesAt: 11_000 });
+    expect(nodes[0]).toMatchObject({ status: 'up', commitIndex: 0 });
+    const event = world.events + 1;
+    world.step();
+    expect(world.step()).toMatchObject({ event, at: 11_000, actor: 'n2', rules: expect.any(Array), cause: expect.any(Number) });
+  });
+
   it('reads logs of any length, starting after the truncated prefix', { tags: ['slow'] }, () => {
     const world = makeWorld('cluster 3 exact checkpoint=0\ntimeout n1\nrun until leader n1');
     for (const slots of [60, 120, 180, 240]) world.do(`command x=1 to n1 60 times\nrun until applied ${slots} everywhere`);
