@@ -29,8 +29,7 @@ export const WORKER_JOB_LOADERS = {
       assignment ?? '',
       ...submissionFiles.map(({ text }) => text),
     ]),
-  makeVariant: async () =>
-    withRunCode((await import('../addons/classroom/homework/job/assignment-jobs.ts')).makeVariantFile, ({ trace }) => [trace]),
+  makeVariant: async () => (await import('../addons/classroom/homework/job/assignment-jobs.ts')).startVariant,
   checkAssignment: async () =>
     withRunCode((await import('../addons/classroom/homework/job/assignment-jobs.ts')).checkAssignment, (trace) => [trace]),
   makeLevelAssignment: async () => (await import('../addons/classroom/homework/job/level-grading.ts')).makeLevelAssignment,

@@ -51,6 +51,8 @@ export interface Command {
   readonly options: OptionTable;
   /** When the command exits with `problemFound`. Omitted if it never does. */
   readonly problem?: string;
+  /** When the command exits with `undecided`. Omitted if it never does. */
+  readonly undecided?: string;
 }
 
 /** Default port of `synod lab`, used if it is free. */
@@ -253,6 +255,7 @@ export const COMMANDS = {
       progress,
     },
     problem: 'a safety rule is violated, or the history is not linearizable',
+    undecided: 'it is undecided whether the client history is linearizable',
   },
   verify: {
     usage: 'TRACE…',
@@ -331,6 +334,7 @@ export const COMMANDS = {
       progress,
     },
     problem: 'a submission misses a goal or cannot be graded (the others are still graded)',
+    undecided: 'a submission must be marked by hand, and all others pass',
   },
   site: {
     usage: '[COURSE]',

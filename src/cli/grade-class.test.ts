@@ -70,7 +70,10 @@ describe('the page and the CLI agree', () => {
     expect(buildRoster(state.submissionFiles).otherFiles.map((f) => f.refusal)).toEqual(otherFiles.map((f) => f.why));
   });
 
-  it.each([['race-challenge.txt', 'race.synod', []]])('that %s passes %s', async (challenge, run, others) => {
+  it.each([
+    ['race-challenge.txt', 'race.synod', []],
+    ['old-challenge.txt', 'old-hand-in.synod', ['one-way.txt']],
+  ])('that %s passes %s', async (challenge, run, others) => {
     expect(verdicts(await drop(...[challenge, run, ...others].map(fixture)))).toEqual([expect.stringMatching(/ passed$/)]);
     expect((await cli(challenge, run)).grades).toMatchObject([{ verdict: 'passed' }]);
   });
@@ -111,7 +114,7 @@ describe('the page', () => {
 
   it('does not let the first submission determine the starting state', async () => {
     const otherSeed = bo.replace('"seed":42', '"seed":7');
-    expect(verdicts(await drop(...loose(otherSeed, ana, bo)))).toEqual(['Ana Test passed', 'Bo Müller refused', 'Bo Müller failed']);
+    expect(verdicts(await drop(...loose(otherSeed, ana, bo)))).toEqual(['Ana Test passed', 'Bo Müller manual', 'Bo Müller failed']);
   });
 
   it('gives each student one vote, and asks for the assignment after a tie', async () => {

@@ -1,7 +1,6 @@
 // `synod grade`: grades submissions against a challenge or an assignment created in the app. Accepts files, folders and learning-platform
 // archives. An invalid submission does not stop the rest.
 import { dirname, join, resolve } from 'node:path';
-import type { TraceGrade } from '../runtime/engines/engine.ts';
 import { printTimeInMillis } from '../core/scenario/format-event-line.ts';
 import { buildRoster, displayNameOf, fileNameOf } from '../addons/classroom/homework/submissions/submission-roster.ts';
 import {
@@ -35,12 +34,12 @@ import {
   type ScoreInput,
 } from '../addons/classroom/homework/gradebook/scores.ts';
 import { summarizeSubmission } from '../addons/classroom/homework/job/grading.ts';
-import { toBaseAssignment } from '../addons/classroom/homework/job/variants.ts';
+import { convertAssignment } from '../addons/classroom/homework/job/convert-assignment.ts';
 import { printStderr, printJson, printStdout } from './output.ts';
 import { withProgress, runEngineTask } from './progress-reporter.ts';
 import { notate, notationOf, withNotation } from '../base/index.ts';
 import { protectConditionText } from '../core/scenario/condition-syntax.ts';
-import { describeGoalResults } from '../runtime/traces/grade.ts';
+import { describeGoalResults, type TraceGrade } from '../runtime/traces/grade.ts';
 import { findChallengeWarnings } from '../runtime/traces/open-source.ts';
 import { readdirSync, realpathSync, statSync, type Stats } from 'node:fs';
 import { open } from 'node:fs/promises';
@@ -76,7 +75,7 @@ export async function gradeCommand(options: CommandOptions<'grade'>): Promise<Ex
     assignmentPaths.push(resolve(path));
     return readScenarioText(path);
   });
-  const challenge = toBaseAssignment(loaded);
+  const challenge = await convertAssignment(loaded);
   const { rows, otherFiles } = await readClass(names, assignmentPaths);
   const gradebook =
     options.gradebook === null ? null : readGradebookWithOptions(await readCsvArgument(options.gradebook, options), options);
@@ -88,7 +87,6 @@ export async function gradeCommand(options: CommandOptions<'grade'>): Promise<Ex
   rejectInputAsOutput(out, isCsvGradebook);
   const criteria = { ...challenge, answerPoints: marksFile?.maxAnswerPoints ?? challenge.answerPoints ?? 0 };
   const plan = gradebook === null || out === null ? null : planFillWithOptions(gradebook, challenge.title, maxPointsOf(criteria), options);
-  if (challenge.notice) printStderr(challenge.notice);
   for (const warning of marksFile?.warnings ?? []) printStderr(warning);
   findChallengeWarnings(challenge.goals, challenge.scenario).forEach(warningPrinterFor(name));
   const submissions = await gradeRows(challenge, rows, marksFile, progress);
@@ -108,7 +106,8 @@ export async function gradeCommand(options: CommandOptions<'grade'>): Promise<Ex
   // Scripts rely on null points for a refused run, even if its written answer has a mark.
   const jsonGrades = grades.map((grade) => (grade.verdict === 'refused' ? { ...grade, points: null } : grade));
   printJson({ challenge: challenge.title, grades: jsonGrades, otherFiles, ...(filled !== null && { gradebook: filled.result }) });
-  return grades.every((g) => g.verdict === 'passed') ? EXIT_CODES.success : EXIT_CODES.problemFound;
+  if (grades.some(({ verdict }) => verdict === 'failed' || verdict === 'refused')) return EXIT_CODES.problemFound;
+  return grades.some(({ verdict }) => verdict === 'manual') ? EXIT_CODES.undecided : EXIT_CODES.success;
 }
 
 type GradedRow = ScoreInput & Pick<GradeRow, 'solversUsed' | 'emptyAnswer'>;
@@ -182,6 +181,7 @@ function listFailedLevels({ trace, goals }: GradeRow): string {
 
 /** Returns a grade's reason with its conditions in the current notation. The JSON keeps the default one. */
 function formatReason({ verdict, goals, forbiddenAction, why }: TraceGrade): string {
+  if (verdict === 'manual') return ['Mark by hand.', why, forbiddenAction ?? []].flat().join(' ');
   if (verdict !== 'failed' || goals.some(({ level }) => level !== undefined)) return why;
   const results = describeGoalResults(goals.map((result) => ({ ...result, goal: protectConditionText(result.goal) })));
   return notate([forbiddenAction ?? [], results].flat().join(' '));

@@ -129,6 +129,14 @@ describe('grade', () => {
     expect(parseLastLine(graded.out)).toMatchObject({ challenge: 'Close the gap', grades: [{ verdict: 'passed' }] });
   });
 
+  it('exits with 4 and gives no points if a run must be marked by hand', { tags: ['slow'] }, async () => {
+    writeFileSync(at('old'), 'engine 3\ncluster 3\nrun until leader\n');
+    const { code, out } = await runCli(['grade', at('challenge'), at('full'), at('old')]);
+    expect([code, out]).toEqual([4, expect.stringMatching(/old +manual +0 +– +– .*Mark by hand\. The run is from engine 3/)]);
+    expect(parseLastLine(out).grades[1]).toMatchObject({ verdict: 'manual', goals: [], goalPoints: null, points: null, feedback: '' });
+    expect((await runCli(['grade', at('challenge'), at('old'), at('none')])).code).toBe(1);
+  });
+
   it('rejects an invalid challenge and reports the line', async () => {
     for (const [text, why] of [
       ['title x\nfrom world:calm\n', /has no goal line/],

@@ -70,14 +70,14 @@ const listOptions = (options: OptionTable): HelpRow[] =>
   });
 
 function listExitCodes(name: CommandName): HelpRow[] {
-  const { problem }: Command = COMMANDS[name];
+  const { problem, undecided }: Command = COMMANDS[name];
   const isServer = name === 'lab';
   const meanings = {
     [EXIT_CODES.success]: isServer ? 'stopped by Ctrl-C' : 'success',
     [EXIT_CODES.problemFound]: problem,
     [EXIT_CODES.usageError]: 'invalid command line',
     [EXIT_CODES.fileError]: 'a file could not be read or written, or its contents are invalid',
-    [EXIT_CODES.undecided]: name === 'check' ? 'it is undecided whether the client history is linearizable' : undefined,
+    [EXIT_CODES.undecided]: undecided,
     [EXIT_CODES.internalError]: 'internal error (a bug in Synod); the details go to standard error',
     [EXIT_CODES.interrupted]: isServer ? undefined : `interrupted (Ctrl-C); ${EXIT_CODES.terminated}: terminated. No partial file is left`,
   };

@@ -6,7 +6,7 @@ import { currentNotation, formatFragment, formatWordList, notationOf, printNotat
 import { ANNOTATION_LIMITS } from '../../core/history/run-annotations.ts';
 import { drainGenerator } from '../../core/history/searching.ts';
 import { isUnstartedHomework, printAssignment } from '../../core/scenario/assignment.ts';
-import { appendEngineDirective, declaredEngineVersion } from '../../core/scenario/engine-line.ts';
+import { declaredEngineVersion } from '../../core/scenario/engine-line.ts';
 import { listPrivateContent, toStudentTrace } from '../../core/scenario/student-copy.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 import { deflateText, toBase64url } from '../../core/trace/compression.ts';
@@ -108,9 +108,8 @@ const loadChallenge = (path: string, text: string): Promise<GradableAssignment> 
 
 /** Returns the file that Make an assignment would save. */
 async function challengeToTrace(path: string, assignment: GradableAssignment, reporter: ProgressReporter): Promise<string> {
-  const { scenario, engine, title } = assignment;
-  const start = engine === null || isTraceText(scenario) ? scenario : appendEngineDirective(scenario, engine);
-  const { trace, end } = await toTrace(path, start, reporter);
+  const { scenario, title } = assignment;
+  const { trace, end } = await toTrace(path, scenario, reporter);
   const source = { name: path, text: trace };
   const { run } = readTraceOrThrow(source);
   await loadCodeForText(trace);

@@ -14,7 +14,7 @@ import { describeRemovedMaterial, writeSite } from './write-site.ts';
 import { parseLesson } from '../../addons/classroom/lessons/model/parse-lesson.ts';
 import { buildStandalonePage } from '../../core/trace/standalone-page.ts';
 import { PdfFile } from '../../runtime/pdf/pdf-file.ts';
-import { AVAILABLE_ENGINES } from '../../runtime/engines/load.ts';
+import { KNOWN_ENGINES } from '../../core/sim/engines.ts';
 
 const START = 'cluster 3 exact election=lazy\ntimeout n1\nrun until leader n1\n';
 const CHALLENGE = `# SECRET\ntitle Elect n3\nquestion Make n3 the leader.\ngoal leader n3\nfrom below\n${START}# SECRET\n`;
@@ -221,16 +221,19 @@ describe('the list in course.txt', () => {
 
 describe('a solution', () => {
   const ACTIONS = 'crash n1\nrun 500ms\ntimeout n3\nrun until leader n3\n';
+  /** Undoes the upgrade of a run whose events are the same on the current engine. */
+  const asSavedBy = (engine: number, trace: string): string =>
+    editTrace(trace, ({ header }) => ({ header: { ...header, config: { ...header.config, engine } } }));
 
   eachByTier(
     it,
     { quick: 1, slow: 'all' },
-    AVAILABLE_ENGINES,
+    KNOWN_ENGINES,
   )('is recognized on engine %i, as a scenario, a saved run and a lesson', async (engine) => {
     const start = `engine ${engine}\n${START}`;
     const reading = await read({
       'a.txt': start + ACTIONS,
-      'b.synod': await record(start + ACTIONS),
+      'b.synod': asSavedBy(engine, await record(start + ACTIONS)),
       'c.md': `${lessonWith(start)}\n## Act\n\n~~~scenario\n${ACTIONS}~~~\n\n## Another run\n\n~~~scenario\n${start}~~~\n`,
       'lecture.md': lessonWith(start),
       'task.txt': CHALLENGE,
@@ -239,10 +242,28 @@ describe('a solution', () => {
     expect(reading.omissions).toEqual(Array(3).fill(expect.stringContaining('it solves the assignment')));
   });
 
-  it.each(['engine 3', 'engine 5', 'variants on', 'allow nothing'])('is recognized for a saved assignment with “%s”', async (line) => {
+  it.each([
+    ['engine 3', 3],
+    ['engine 5', 5],
+    ['variants on', 7],
+    ['allow nothing', 7],
+  ])('is recognized for a saved assignment with “%s”', async (line, engine) => {
     const assignment = (await read({ 'a.txt': CHALLENGE.replace('from below', `${line}\nfrom below`) })).course.items[0]!.text;
-    const { omissions } = await read({ 'a.synod': assignment, 'b.md': lessonWith(START + ACTIONS) });
+    const { omissions } = await read({ 'a.synod': asSavedBy(engine, assignment), 'b.md': lessonWith(START + ACTIONS) });
     expect(omissions).toEqual([expect.stringContaining('b.md: it solves the assignment')]);
+  });
+
+  it('is recognized if the start has other events on the current engine', { tags: ['slow'] }, async () => {
+    const cluster = 'cluster 5 quorum1=4 quorum2=2\ntimeout n1\nrun 1s\ncrash n4\ncrash n5\nrun 1s\ntransfer to n2\nrun 1s\n';
+    const start = `${cluster}restart n4\nrestart n5\nrun until leader\ncommand p=1\nrun 500ms\n`;
+    const solution = `${start}crash n3\nrun 10ms\n`;
+    const old = await record(`engine 4\n${solution}`);
+    const continued = (await runCli(['move', '-'], old)).out;
+    const publishedOf = async (files: Record<string, string>): Promise<unknown> => idsOf(await read(files));
+    const challenge = `goal crashed n3\nfrom below\n${start}`;
+    expect(await publishedOf({ 'task.txt': challenge, 'a.synod': old })).toEqual(['task']);
+    const files = { 'task.txt': `engine 4\n${challenge}`, 'a.synod': old, 'b.synod': continued, 'c.txt': solution, 'start.txt': start };
+    expect(await publishedOf(files)).toEqual(['start', 'task']);
   });
 });
 
@@ -284,7 +305,7 @@ describe('names', () => {
     expect(course.items.map(({ id, title }) => `${id}: ${title}`)).toEqual(['lecture: 01 lecture', '02-lecture: 02 lecture', 'hw-1: Hw 1']);
   });
 
-  it.each(AVAILABLE_ENGINES)('become the title in a trace of engine %i, which still verifies', async (engine) => {
+  it.each(KNOWN_ENGINES)('become the title in a trace of engine %i, which still verifies', async (engine) => {
     const { text } = (await read({ 'week-1.txt': `engine ${engine}\ncluster 3\nrun until leader\n` })).course.items[0]!;
     expect(await read({ 'other.json': text })).toMatchObject({ errors: [], course: { items: [{ title: 'Week 1' }] } });
   });

@@ -54,8 +54,6 @@ export interface TraceExportOptions {
   readonly selection?: DiagramSelection;
 }
 
-export type { TraceGrade } from '../traces/grade.ts';
-
 /** Progress callback that receives a status message and the amount of work done. */
 export type ProgressCallback = (status: string, done: number, total: number) => void;
 

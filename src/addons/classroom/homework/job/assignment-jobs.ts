@@ -5,6 +5,7 @@ import type { JobContext } from '../../../../runtime/jobs/job.ts';
 import { readChallengeStartState, unwrapChallengeResult, type ChallengeStart } from '../../../../runtime/traces/grade.ts';
 import { executeBranchOrThrow } from '../../../../runtime/traces/open-source.ts';
 import { tryBlindStrategies, type StartState, type BlindCheck } from '../model/blind-strategies.ts';
+import { convertAssignment } from './convert-assignment.ts';
 import { readGradingAssignment, type GradableAssignment } from './load-assignment.ts';
 import { createVariant, toBaseAssignment } from './variants.ts';
 
@@ -13,9 +14,19 @@ export const readAssignmentTrace = (trace: string): GradableAssignment => readGr
 export const parseGoals = (goals: readonly string[]): readonly ScenarioCondition[] =>
   goals.map((goal) => unwrapChallengeResult(parseCondition(goal)));
 
-/** Returns the trace that a student starts from. `trace` contains the base assignment or any of its variants. */
-export const makeVariantFile = ({ trace, student }: { readonly trace: string; readonly student: string }): string =>
+interface VariantRequest {
+  /** Contains the base assignment or any of its variants. */
+  readonly trace: string;
+  readonly student: string;
+}
+
+/** Returns the student's variant on the engine of the trace. */
+export const makeVariantFile = ({ trace, student }: VariantRequest): string =>
   createVariant(toBaseAssignment(readAssignmentTrace(trace)), student).scenario;
+
+/** Returns the trace that a student starts from. It is on the current engine even for an old assignment, as the variant in grading is. */
+export const startVariant = async ({ trace, student }: VariantRequest): Promise<string> =>
+  createVariant(await convertAssignment(readAssignmentTrace(trace)), student).scenario;
 
 export const checkAssignment = (trace: string, context: JobContext): Promise<BlindCheck> =>
   context.drive(checkBlindStrategies(readAssignmentTrace(trace)));

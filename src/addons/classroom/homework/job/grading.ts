@@ -7,7 +7,7 @@ import { toStoredConfig } from '../../../../core/sim/config/config.ts';
 import { toFlattenedRun } from '../../../../core/trace/exports/replay-events.ts';
 import { readTrace } from '../../../../core/trace/trace-file.ts';
 import { termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
-import { UserFacingError } from '../../../../runtime/host/rejected-error.ts';
+import { isUserFacingError, UserFacingError } from '../../../../runtime/host/rejected-error.ts';
 import type { JobContext } from '../../../../runtime/jobs/job.ts';
 import { findChallengeWarnings } from '../../../../runtime/traces/open-source.ts';
 import { readChallengeStartState, type TraceGrade } from '../../../../runtime/traces/grade.ts';
@@ -19,7 +19,8 @@ import {
   type GradableAssignment,
 } from './load-assignment.ts';
 import { SubmissionGrader } from './submission-grader.ts';
-import { findBaseAssignment, toBaseAssignment } from './variants.ts';
+import { findBaseAssignment } from './variants.ts';
+import { convertAssignment } from './convert-assignment.ts';
 import type { ProtocolName } from '../../../../core/sim/protocol/protocol-registry.ts';
 import { hasLevelGoals } from '../../../../core/scenario/level-goal.ts';
 
@@ -40,7 +41,7 @@ interface UploadedClassFile {
 }
 
 /** The question and goals that submissions are graded against. */
-export interface GradingCriteria extends Omit<GradableAssignment, 'scenario' | 'engine'> {
+export interface GradingCriteria extends Omit<GradableAssignment, 'scenario'> {
   /** Warns about goals that can never hold. */
   readonly notice?: string | null;
 }
@@ -91,7 +92,7 @@ const FINGERPRINT_ACTIONS = 4;
 export async function gradeClass(request: GradingRequest, context: JobContext<GradingUpdate>): Promise<void> {
   const chosen = await chooseAssignment(request);
   const { assignment, assignmentIds } = chosen;
-  const { scenario, engine: _engine, ...criteria } = assignment;
+  const { scenario, ...criteria } = assignment;
   const notice = findChallengeWarnings(criteria.goals, scenario).join(' ') || null;
   context.emit({ type: 'assignment', ...chosen, assignment: { ...criteria, notice } });
   const grader = new SubmissionGrader(assignment);
@@ -147,13 +148,13 @@ async function chooseAssignment({ assignment: given, submissionFiles }: GradingR
     return file.text;
   };
   const load = async (text: string): Promise<GradableAssignment> =>
-    toBaseAssignment(await loadAssignment('The assignment', text, readSibling));
+    convertAssignment(await loadAssignment('The assignment', text, readSibling));
   if (given !== null) return { assignment: await load(given), assignmentIds, sourceId: null };
 
   // A standalone assignment file may come from a student, so prefer the assignment embedded in the submissions.
   const candidates = unowned.filter(({ text, inArchive }) => inArchive !== true && (isChallengeFileText(text) || isUntouched(text)));
   const candidate = candidates.length === 1 ? candidates[0] : undefined;
-  const majority = findMajorityAssignment(submissionFiles.filter(({ text }) => !isChallengeFileText(text)));
+  const majority = await findMajorityAssignment(submissionFiles.filter(({ text }) => !isChallengeFileText(text)));
   if (majority === null && candidate === undefined)
     throw new UserFacingError(`None of these files says which assignment it belongs to. ${ADD_YOUR_FILE}`);
   if (majority === null) {
@@ -164,7 +165,7 @@ async function chooseAssignment({ assignment: given, submissionFiles }: GradingR
   const agrees = standalone && assignmentContentKey({ ...standalone, title: majority.title }) === assignmentContentKey(majority);
   if (!agrees) return { assignment: majority, assignmentIds: [], sourceId: null };
   // A file that also has the same starting state confirms the students' copies.
-  const confirms = nullIfRejected(() => voteKeyOf({ ...standalone, title: majority.title })) === voteKeyOf(majority);
+  const confirms = (await castVote({ ...standalone, title: majority.title }))?.key === voteKeyOf(majority);
   return { assignment: majority, assignmentIds: [...assignmentIds, candidate.id], sourceId: confirms ? candidate.id : null };
 }
 
@@ -174,25 +175,39 @@ function isUntouched(text: string): boolean {
 }
 
 /** Returns the assignment (goals and starting state) that most students used, or null if no run contains an assignment. */
-function findMajorityAssignment(files: readonly UploadedClassFile[]): GradableAssignment | null {
+async function findMajorityAssignment(files: readonly UploadedClassFile[]): Promise<GradableAssignment | null> {
   const votes = new Map<string, { readonly assignment: GradableAssignment; readonly voters: Set<string | number> }>();
   const students = new Set<string | number>();
   for (const { id, student, text } of files) {
     const file = readTrace(text);
     if (!file.ok) continue;
     students.add(student || id);
-    const assignment = findBaseAssignment(file.value);
-    const key = assignment && nullIfRejected(() => voteKeyOf(assignment));
-    if (assignment === null || key === null) continue;
-    const vote = votes.get(key) ?? { assignment, voters: new Set() };
-    vote.voters.add(student || id);
-    votes.set(key, vote);
+    const found = findAssignmentInTrace(file.value);
+    const vote = found && (await castVote(found));
+    if (vote === null) continue;
+    const { assignment, voters } = votes.get(vote.key) ?? { assignment: vote.assignment, voters: new Set() };
+    // One copy from an old engine shows that the assignment is old, even if the other students have continued it on the current engine.
+    votes.set(vote.key, {
+      assignment: vote.assignment.oldEngine === undefined ? assignment : vote.assignment,
+      voters: voters.add(student || id),
+    });
   }
   const [first, second] = [...votes.values()].sort((a, b) => b.voters.size - a.voters.size);
   if (first === undefined) return null;
   if (first.voters.size === second?.voters.size || (first.voters.size === 1 && students.size > 1))
     throw new UserFacingError(`The submissions belong to different assignments. ${ADD_YOUR_FILE}`);
   return first.assignment;
+}
+
+/** Returns null if the copy of the assignment cannot be read. */
+async function castVote(copy: GradableAssignment): Promise<{ readonly key: string; readonly assignment: GradableAssignment } | null> {
+  try {
+    const assignment = await convertAssignment(copy);
+    return { key: voteKeyOf(assignment), assignment };
+  } catch (error) {
+    if (!isUserFacingError(error)) throw error;
+    return null;
+  }
 }
 
 function voteKeyOf(assignment: GradableAssignment): string {

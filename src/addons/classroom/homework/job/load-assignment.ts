@@ -11,19 +11,18 @@ import { truncateRun } from '../../../../core/trace/truncate-run.ts';
 import { readTrace, writeTrace, type TraceFile } from '../../../../core/trace/trace-file.ts';
 import { UserFacingError, unwrapOrReject, isUserFacingError } from '../../../../runtime/host/rejected-error.ts';
 import { verbatim, notationOf, printNotation } from '../../../../base/index.ts';
-import { loadSandboxIfNeeded } from '../../../../runtime/sandbox/load-sandbox.ts';
+import { loadCodeForText } from '../../../../runtime/engines/load-old-runs.ts';
 import type { WorldConfig } from '../../../../core/sim/types.ts';
 import { findLevelGoalError } from '../model/level-goals.ts';
 import { readRunSettings } from '../../../../runtime/traces/open-source.ts';
 
 export interface GradableAssignment extends GradingChallenge, HomeworkAssignment {
   readonly title: string;
-  /** The engine version that the challenge file or its scenario specifies, or null. */
-  readonly engine: number | null;
+  /** The old engine from which `convertAssignment` has moved the start. */
+  readonly oldEngine?: number;
   /** In the syntax of `parseNotation`. */
   readonly notation?: string;
   readonly oneValue?: true;
-  readonly notice?: string | null;
 }
 
 /** Like `readGradingAssignment`, but also checks that the challenge's scenario finishes. */
@@ -32,7 +31,7 @@ export async function loadAssignment(name: string, text: string, readOtherFile: 
   const goalError = findLevelGoalError(assignment.goals);
   if (goalError !== null) throw new UserFacingError(`${verbatim(name)}: ${goalError}`);
   const { scenario } = assignment;
-  await loadSandboxIfNeeded(scenario);
+  await loadCodeForText(scenario);
   if (isTraceText(text)) return assignment;
   const { from } = unwrapOrReject(parseChallenge(text, name));
   const start = isTraceText(scenario) ? readTrace(scenario) : loadAndSetUpScenario(scenario);
@@ -58,7 +57,7 @@ export function findAssignmentInTrace({ run }: TraceFile): GradableAssignment | 
     const found = parseAssignment(text);
     if (found === null) continue;
     const scenario = writeTrace(truncateRun(run, branch, event), new Map());
-    return { title, ...found, scenario, engine: null, ...wordingOf(run.header.config, run.notation) };
+    return { title, ...found, scenario, ...wordingOf(run.header.config, run.notation) };
   }
   return null;
 }
@@ -84,7 +83,6 @@ function assignmentFromChallenge(name: string, text: string, readOtherFile: (fil
     ...assignment,
     ...wordingOf(start?.config, notation),
     title: title === '' ? name : title,
-    engine,
     scenario: engine === null || isTraceText(scenario) ? scenario : appendEngineDirective(scenario, engine),
   };
 }

@@ -20,9 +20,6 @@ const TRANSFER = `${TRANSFER_START}transfer to n2\nrun 1s\n`;
 it('grades a text that names no engine only on the current engine', async () =>
   expect(await grade(TRANSFER_CHALLENGE, TRANSFER)).toMatchObject({ verdict: 'failed', acts: 1 }));
 
-it('does not pass a run that reaches its goal through a bug of an old engine', async () =>
-  expect(await grade(TRANSFER_CHALLENGE, testData('engine-4-transfer.synod'))).toMatchObject({ verdict: 'manual', goals: [] }));
-
 it.each([
   ['engine four\nfrom world:calm', /line 2: found engine four/],
   ['engine 4\nengine 4\nfrom world:calm', /second engine line/],
@@ -31,7 +28,7 @@ it.each([
   expect(() => readGradingAssignment('c', `goal leader\n${lines}`, testData)).toThrow(error),
 );
 
-it.each([4, 7])('keeps the scenario’s line numbers in errors when the challenge names engine %i', (engine) =>
+it.each([3, 7])('keeps the scenario’s line numbers in errors when the challenge names engine %i', (engine) =>
   expect(loadAssignment('c', `engine ${engine}\ngoal leader\nfrom s`, () => 'cluster 3\nexpect chosen 9')).rejects.toThrow(/^s: Line 2:/),
 );
 

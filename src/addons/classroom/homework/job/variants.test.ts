@@ -73,11 +73,6 @@ describe('variants of a teacher’s assignment', () => {
     expect(await grade(handout, [run.replace('goal chosen', 'chosen')])).toMatchObject([{ altered: true, grade: { verdict: 'passed' } }]);
   });
 
-  it('work on a run of engine 4', async () => {
-    const handout = await createHandout(`engine 4\n${START}`, TEXT);
-    expect(verdicts(await grade(handout, [await solve(makeVariantFile({ trace: handout, student: 'ada' }))]))).toEqual(['passed']);
-  });
-
   it('can be changed to another ID', async () => {
     const trace = await createHandout(START, TEXT);
     const mistyped = await solve(makeVariantFile({ trace, student: 'adda' }));

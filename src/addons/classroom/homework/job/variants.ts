@@ -9,7 +9,7 @@ import { sameJson } from '../../../../base/index.ts';
 import { ANNOTATION_LIMITS, makeRunAnnotations } from '../../../../core/history/run-annotations.ts';
 import { printAssignment } from '../../../../core/scenario/assignment.ts';
 import { listClientKeys } from '../../../../core/sim/cluster/clients.ts';
-import { initialMembers } from '../../../../core/sim/config/config.ts';
+import { initialMembers, toStoredConfig } from '../../../../core/sim/config/config.ts';
 import { writeTrace, type TraceFile } from '../../../../core/trace/trace-file.ts';
 import { digestAfterReplay, truncatedRunDigests } from '../../../../core/trace/truncate-run.ts';
 import { spellOperation, BARE_VALUE_KEY } from '../../../../consensus/index.ts';
@@ -158,7 +158,7 @@ export function createVariant(base: GradableAssignment, student: string): Gradab
 export function hasSameTask(a: GradableAssignment, b: GradableAssignment): boolean {
   const taskOf = ({ scenario, goals, by }: GradableAssignment): unknown => {
     const { header, journal, startEvent } = readChallengeStartState(scenario);
-    return [header.config, header.disks, journal, startEvent, goals, by];
+    return [toStoredConfig(header.config), header.disks, journal, startEvent, goals, by];
   };
   return sameJson(taskOf(a), taskOf(b));
 }

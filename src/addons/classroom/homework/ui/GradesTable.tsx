@@ -135,6 +135,7 @@ function GoalCell({ row, goal, index }: { readonly row: GradeRow; readonly goal:
 
 function ActionCount({ graded: { actionTexts, grade } }: { readonly graded: GradedSubmission }) {
   if (grade.acts === 0) return <Minus className="kit-icon" aria-label="none" />;
+  if (actionTexts.length === 0) return grade.acts;
   const more = grade.acts - actionTexts.length;
   return (
     <Tooltip text={`${actionTexts.join(' · ')}${more > 0 ? ` · and ${more} more` : ''}`}>
