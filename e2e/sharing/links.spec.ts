@@ -191,7 +191,7 @@ test('dropping a folder, several files or a binary file is rejected', { tag: '@s
   ]);
   await expect(errorNotice).toHaveText(/^2 files were selected/);
   await drop([['cat.png', [0x89, 0x50, 0x4e, 0x47, 0xff, 0xd8]]]);
-  await expect(errorNotice.last()).toHaveText(/^cat\.png is not UTF-8 text\..* Synod opens a saved run/);
+  await expect(errorNotice.last()).toHaveText(/^cat\.png is not UTF-8 text: .* Synod opens saved runs/);
   await drop([]);
   await expect(page.getByTestId('drop-zone')).toHaveCount(0);
 });

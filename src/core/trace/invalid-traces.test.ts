@@ -28,6 +28,7 @@ describe('an invalid trace file', () => {
     ['a picture', '\u0089PNG\r\n\u001a\n\u0000\u0000', /^Line 1: found “PNG”; expected a JSON object\.$/],
     ['in UTF-16', [...TEXT].map((c) => `${c}\u0000`).join(''), /^Line 1: found .*expected a JSON object\.$/],
     ['another JSON file', '{"name":"synod"}\n', /^Line 1: found format “none”; expected “synod-trace”\. This file is not a Synod trace\.$/],
+    ['with typographic quotes', '{“format”:“synod-trace”}\n', /^Line 1: found a syntax error, “.*position 1.*”; expected valid JSON\.$/],
     ['a list', '[1,2,3]\n', /^Line 1: found “\[1,2,3\]”; expected a JSON object\.$/],
     [
       'of a newer version',

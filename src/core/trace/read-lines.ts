@@ -1,5 +1,5 @@
 // Parses untrusted JSON lines, with limits on total size, line length, nesting depth and field names. Errors name the offending line.
-import { MAX_TRACE_CHARACTERS, formatInteger, truncateText } from '../../base/index.ts';
+import { MAX_TRACE_CHARACTERS, errorMessageOf, formatInteger, truncateText } from '../../base/index.ts';
 
 const MAX_TRACE_LINE_LENGTH = 4_000_000;
 const MAX_DEPTH = 12;
@@ -35,9 +35,12 @@ function parseJsonLine(line: string, where: string): JsonObject {
   let parsed: unknown;
   try {
     parsed = JSON.parse(line);
-  } catch {
-    const broken = line.startsWith('{"') && !line.trimEnd().endsWith('}');
-    if (broken) rejectTrace(`${where} is incomplete: the file is truncated, or an email program has wrapped the line.`);
+  } catch (error) {
+    const isClosed = line.trimEnd().endsWith('}');
+    if (line.startsWith('{"') && !isClosed)
+      rejectTrace(`${where} is incomplete: the file is truncated, or an email program has wrapped the line.`);
+    if (line.startsWith('{') && isClosed)
+      rejectTrace(`${where}: found a syntax error, ${quoteForError(errorMessageOf(error), 100)}; expected valid JSON.`);
   }
   if (!isJsonObject(parsed)) rejectTrace(`${where}: found ${quoteForError(line)}; expected a JSON object.`);
   const unsafe = findUnsafeContent(parsed);
@@ -49,10 +52,10 @@ function parseJsonLine(line: string, where: string): JsonObject {
 }
 
 /** Quotes untrusted text for an error message, truncated and without control characters. */
-export function quoteForError(text: string): string {
+export function quoteForError(text: string, maxLength = 60): string {
   const clean = text.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\ufffd]+/gu, ' ').trim();
   if (clean === '') return 'no readable text';
-  return `“${truncateText(clean, 60)}”`;
+  return `“${truncateText(clean, maxLength)}”`;
 }
 
 // Runs before parsing, so that deeply nested input never reaches the parser.

@@ -25,4 +25,5 @@ export const decodeText = (bytes: Uint8Array): string | null => makeFileDecoder(
 /** Like `decodeText`, for the first bytes of a file. */
 export const decodeTextStart = (bytes: Uint8Array): string | null => makeFileDecoder(bytes)(bytes, false);
 
-export const describeInvalidText = (name: string): string => `${name} is not UTF-8 text. If it has text, save it as plain text in UTF-8.`;
+export const describeInvalidText = (name: string): string =>
+  `${name} is not UTF-8 text: it has invalid bytes or a NUL. Save text as plain UTF-8.`;

@@ -51,7 +51,7 @@ test.each([
   'https://example.org/synod/#trace=abc',
 ])('%j gets the list of files that Synod opens', (text) => {
   expect(describeWrongKind(text, 'x', ['trace', 'scenario'])).toMatch(
-    /^x was not recognized; it begins with “.+”\. Synod opens a saved run/,
+    /^x was not recognized; it begins with “.+”\. Synod opens saved runs/,
   );
 });
 

@@ -42,7 +42,7 @@ describe('a file', () => {
     ['UTF-8 that ends within a character', utf8('title É').subarray(0, -1)],
     ['a Word document', zipSync({ 'word/document.xml': utf8('cluster 3') })],
   ])('is refused with the fix if it is %s', (_, bytes) => {
-    const error = /^x is not UTF-8 text\. .*save it as plain text in UTF-8\. Synod opens /;
+    const error = /^x is not UTF-8 text: .*Save text as plain UTF-8\. Synod opens /;
     expect(decodeTextFile(bytes, 'x')).toMatchObject({ error: expect.stringMatching(error) as string });
   });
 

@@ -67,7 +67,7 @@ function EncodingMenu() {
     <div className="assign-settings">
       <Select
         label="Encoding"
-        sentence="If names look wrong, choose another."
+        sentence={chosen && 'If names look wrong, choose another.'}
         placeholder="Choose an encoding"
         value={chosen ?? ''}
         options={LEGACY_ENCODING_NAMES.map((value) => ({ value, label: `${LEGACY_ENCODINGS[value]} (${value})` }))}
