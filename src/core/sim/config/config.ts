@@ -91,7 +91,7 @@ export function parseWorldConfig(found: unknown): Result<WorldConfig> {
 }
 
 /** Checks that individually valid fields are consistent with each other. */
-export function validateConfigConsistency(config: WorldConfig): Result<WorldConfig> {
+function validateConfigConsistency(config: WorldConfig): Result<WorldConfig> {
   const error = findSettingConflict(config) ?? unsupportedSwitchError(config);
   return error === null ? ok(config) : errorResult(error);
 }
