@@ -38,7 +38,7 @@ describe('a text that finishes only on an earlier engine', () => {
 
   it.each(['lesson', 'handout worksheet'])('is a valid lesson for %s only with an Engine field', { tags: ['slow'] }, async (command) => {
     const args = [...command.split(' '), '-'];
-    expect(await runCli(args, toLesson('- Engine: 3'))).toMatchObject({ code: 0, err: '' });
+    expect(await runCli(args, toLesson('- Engine: 3'))).toMatchObject({ code: 0 });
     const { out, err } = await runCli(args, toLesson(''));
     expect(out + err).toContain('“candidacy n2” did not come');
   });

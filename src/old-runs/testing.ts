@@ -13,7 +13,7 @@ export const listOldTraces = (engine: number): string[] => readdirSync(folderOf(
 /** Returns a trace that the first release of the engine wrote. */
 export const readOldTrace = (engine: number, name: string): string => readFileSync(new URL(`${name}.synod`, folderOf(engine)), 'utf8');
 
-/** Returns a short trace with two branches, bookmarks and notes, whose events differ on the current engine. */
+/** Returns a trace whose events differ on the current engine. */
 export const readDivergingTrace = (engine: number): string =>
   readOldTrace(engine, engine === 6 ? 'multi-paxos-seed-1' : 'world-leader-leaves');
 

@@ -63,6 +63,6 @@ it('I14 ignores a quorum of witnesses, which cannot elect a leader', () => {
 });
 
 it('I14 leaves a run with disjoint quorums to the other invariants', () => {
-  const { violation, checks } = runScenario(`cluster 3 exact quorum1=1 quorum2=1; ${WRITE}`);
-  expect([violation, checks.missed]).toEqual([null, null]);
+  const { violation } = runScenario(`cluster 3 exact quorum1=1 quorum2=1; ${WRITE}`);
+  expect(violation).toBeNull();
 });

@@ -20,7 +20,7 @@ import {
   ParseError,
   throwUnexpectedToken,
 } from '../syntax/token-reader.ts';
-import { ENGINE_VERSION } from '../sim/engines.ts';
+import { isOldEngine } from '../sim/engines.ts';
 import type { AnyRuleSwitch } from '../sim/protocol/protocol-registry.ts';
 import { initialNodeCount } from '../../consensus/index.ts';
 
@@ -127,7 +127,7 @@ export function applyConfigOption(config: ClusterSettings, option: ConfigOption)
 }
 
 /** Returns the values of the options that a scenario omits. */
-export const scenarioDefaultsOf = (engine: number | null): WorldConfig => defaultConfigOf(engine ?? ENGINE_VERSION);
+export const scenarioDefaultsOf = (engine: number | null): WorldConfig => engine !== null && isOldEngine(engine) ? defaultConfigOf(engine) : DEFAULT_CONFIG;
 
 /** Settings that make a run predictable by hand: no client load, no jitter, and no disk transfer or replay time. */
 export const EXACT_TIMING_CONFIG: Partial<WorldConfig> = {

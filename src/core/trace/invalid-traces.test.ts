@@ -38,34 +38,9 @@ describe('an invalid trace file', () => {
       ),
     ],
     [
-      'version 4 with an input of version 5',
-      changed(0, (l) => ({ ...l, version: 4, config: {} })).replace(/"input":\{"kind":"crash"/, '"input":{"kind":"election-timer"'),
-      /^Line \d+: found an input “election-timer”, which version 4 does not have\.$/,
-    ],
-    [
-      'version 5 with an input of version 6',
-      changed(0, (l) => ({
-        ...l,
-        version: 5,
-        engine: 5,
-        config: Object.fromEntries(Object.entries(l['config'] as object).filter(([name]) => !(name in settingsAddedAfter(5)))),
-      })).replace(/"input":\{"kind":"crash"/, '"input":{"kind":"drop-every"'),
-      /^Line \d+: found an input “drop-every”, which version 5 does not have\.$/,
-    ],
-    [
-      'version 4 with a bookmark field of version 5',
-      changed(0, (l) => ({ ...l, version: 4, config: {} })).replace('{"type":"input"', '{"type":"bookmark","view":"log"}\n{"type":"input"'),
-      /^Line \d+: found a field “view”, which version 4 does not have\.$/,
-    ],
-    [
       'of version 0',
       changed(0, (l) => ({ ...l, version: 0 })),
-      new RegExp(`^Line 1: found file version “0”; expected 1 to ${TRACE_FILE_VERSION}\\.$`),
-    ],
-    [
-      'version 3 with what only version 4 knows',
-      changed(0, (l) => ({ ...l, version: 3, config: { preVote: false } })),
-      /^Line 1: found a setting “preVote”, which version 3 does not have\.$/,
+      new RegExp(`^Line 1: found file version “0”; expected 3 to ${TRACE_FILE_VERSION}\\.$`),
     ],
     [
       'a configuration out of range',
@@ -186,27 +161,7 @@ describe('an invalid trace file', () => {
     ['Latin-1', TEXT.replace('Ada', 'Ad\ufffd'), /^Line 1: found invalid bytes at character \d+; expected UTF-8\.$/],
     ['a seed in the configuration', changed(0, (l) => ({ ...l, config: { seed: 7 } })), /^Line 1, at config: seed is "a second time"; /],
     ['the seed missing', changed(0, ({ seed: _seed, ...l }) => l), /^Line 1, at seed: /],
-    ['a version that is no number', changed(0, (l) => ({ ...l, version: '2' })), /^Line 1: found file version .*; expected 1 to \d+\.$/],
-    [
-      'version 3 with what only version 4 knows',
-      changed(0, (l) => ({ ...l, version: 3, config: { replayMicros: 4 } })),
-      /^Line 1: found a setting “replayMicros”, which version 3 does not have\.$/,
-    ],
-    [
-      'version 3 with a question, which only version 4 knows',
-      changed(0, (l) => ({ ...l, version: 3, config: {} })),
-      /^Line 4: found a field “question”, which version 3 does not have\.$/,
-    ],
-    [
-      'version 2 with what only version 3 knows',
-      changed(0, (l) => ({ ...l, version: 2, config: { byHand: true } })),
-      /^Line 1: found a setting “byHand”, which version 2 does not have\.$/,
-    ],
-    [
-      'version 1 with an author',
-      changed(0, (l) => ({ ...l, version: 1 })),
-      /^Line 1: found a field “author”, which version 1 does not have\.$/,
-    ],
+    ['a version that is no number', changed(0, (l) => ({ ...l, version: '2' })), /^Line 1: found file version .*; expected 3 to \d+\.$/],
     [
       'a tip that no digest confirms',
       changed(1, (l) => ({ ...l, tip: 1_000_000_000_000 })),

@@ -9,7 +9,6 @@ import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config/config.ts';
 import type { DiskRow, SimulationInput, InputJournalEntry } from '../sim/inputs.ts';
 import { computeReplayDigests, SCRIPTED_TEST_RUNS, runTestScript, makePutCommandInput, makeTwoBranchRun, SAMPLE_TRACE } from './testing.ts';
 import { TRACE_FILE_VERSION, readTrace, writeTrace, type TraceFile } from './trace-file.ts';
-import { FIRST_TRACE_FILE_VERSION } from './version.ts';
 
 const parseOrThrow = (text: string): TraceFile => {
   const read = readTrace(text);
@@ -120,7 +119,8 @@ describe('a trace file', () => {
     );
   });
 
-  it.each(Array.from({ length: TRACE_FILE_VERSION - FIRST_TRACE_FILE_VERSION + 1 }, (_, i) => i + FIRST_TRACE_FILE_VERSION))(
+  // `old-runs` has the files of version 3.
+  it.each(Array.from({ length: TRACE_FILE_VERSION - 3 }, (_, i) => i + 4))(
     'of version %i still opens, and replays identically',
     (version) => {
       const path = new URL(`./testdata/version-${version}.synod`, import.meta.url);
@@ -129,7 +129,6 @@ describe('a trace file', () => {
       expect(JSON.parse(text.slice(0, text.indexOf('\n')))).toMatchObject({ version });
       const { run, digests } = parseOrThrow(text);
       expect([run.title, run.branches.length, run.header.config.seed]).toEqual(['A run', 2, 11]);
-      expect(run.header.config.preVote).toBe(version > 3);
       expect(computeReplayDigests(run.header, run.journal.get(0)!, run.branches[0]!.tip)).toEqual(digests.get(0));
     },
   );

@@ -26,7 +26,7 @@ describe('a new setting that is on by default', () => {
     for (const table of [CONFIG_FIELDS, DEFAULT_CONFIG]) Reflect.deleteProperty(table, 'newSetting');
   });
 
-  it.each([3, 8])('is off in a trace of version %i', (version) => {
+  it.each([4, 8])('is off in a trace of version %i', (version) => {
     const text = readFileSync(`src/core/trace/testdata/version-${version}.synod`, 'utf8');
     expect(unwrapOrReject(readTrace(text)).run.header.config).toMatchObject(OFF);
   });

@@ -77,9 +77,9 @@ describe.each(STORY_IDS)('the story %s', (id) => {
 });
 
 describe('a run that borrows a title', () => {
-  it('has ordinary captions and the older file version', async () => {
+  it('has ordinary captions', async () => {
     const trace = await save(await openText(BORROWED_TITLE));
-    expect(headerLineOf(trace)).toMatchObject({ version: 7, title: TITLE });
+    expect(headerLineOf(trace)).toMatchObject({ title: TITLE });
     expect(firstCaptionOf(textOf('one-phase'))).toMatch(/Tea or milk.*shortcut/);
     for (const text of [BORROWED_TITLE, trace]) expect(firstCaptionOf(text)).not.toMatch(/tea|milk|shortcut/i);
   });

@@ -88,9 +88,11 @@ describe('a backup of runs', () => {
   ])('restores a run of %s to the same trace in another browser', async (_, text) => {
     const page = await openTab();
     await page.request('open-trace', { name: 'a', text });
-    for (let i = 0; i < 5; i++) await page.request('step', { unit: 'event', direction: 1 });
-    await page.request('seek', { event: page.run.tipEvent - 2 });
-    await page.request('input', { input: { kind: 'power-failure' } });
+    if (page.run.oldEngine === undefined) {
+      for (let i = 0; i < 5; i++) await page.request('step', { unit: 'event', direction: 1 });
+      await page.request('seek', { event: page.run.tipEvent - 2 });
+      await page.request('input', { input: { kind: 'power-failure' } });
+    }
     await write(page, { notes: '“Grüße”\n日本語' });
     expect(page.run.branches.length).toBeGreaterThan(1);
     const [trace, records] = [await page.request('save'), await backUp()];

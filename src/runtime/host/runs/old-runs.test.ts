@@ -98,7 +98,7 @@ describe('a read-only run', () => {
   it('stores new notes and bookmarks, and keeps its engine in a link and a rescued trace', async () => {
     const page = await openFile(readDivergingTrace(5));
     await page.request('about', { title: 'Week 3', author: 'Ada', notes: 'Look at n1.' });
-    await page.request('put-bookmark', { bookmark: { branch: 1, event: 3, title: 'Third', text: '' } });
+    await page.request('put-bookmark', { bookmark: { branch: page.run.branches[0]!.id, event: 3, title: 'Third', text: '' } });
     const reloaded = await reload(page);
     expect(reloaded.run).toMatchObject({
       title: 'Week 3',
