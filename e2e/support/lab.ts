@@ -2,7 +2,6 @@
 // conditions, never for a fixed time.
 import { readFile } from 'node:fs/promises';
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
-import { insertEngineDirective } from '../../src/core/scenario/engine-line.ts';
 import { DEFAULT_SCENARIO } from '../../src/core/scenario/built-in-scenarios.ts';
 import type { BrowserConsoleApi } from '../../src/app/console.ts';
 import type { Frame, NodeViewModel } from '../../src/core/view/frame.ts';
@@ -147,8 +146,7 @@ export class LabPage {
         await window.synod.openScenario(title, scenario);
         await window.synod.pause();
       },
-      // An explicit engine version prevents a fallback to a legacy engine.
-      { title, scenario: insertEngineDirective(scenario.trim()) },
+      { title, scenario: scenario.trim() },
     );
     await this.waitUntilPaused();
     await expect.poll(async () => (await this.run()).title).toBe(title);

@@ -68,17 +68,9 @@ describe('npm run synod', () => {
     }
   });
 
-  it('verifies every branch of forked runs that each version saved', { tags: ['slow'] }, async () => {
-    for (const version of [1, 2])
-      expect(await runCli(['verify', `src/core/trace/testdata/version-${version}-forked.synod`])).toMatchObject({
-        code: 0,
-        out: expect.stringContaining('equal, 2 branches'),
-      });
-  });
-
   it('shows and exports a branch by its name', { tags: ['slow'] }, async () => {
-    const trunk = await runCli(['show', 'src/core/trace/testdata/version-2.synod', '--branch', 'first']);
-    const fork = await runCli(['show', 'src/core/trace/testdata/version-2.synod', '--branch', '1']);
+    const trunk = await runCli(['show', 'src/core/trace/testdata/version-8.synod', '--branch', 'first']);
+    const fork = await runCli(['show', 'src/core/trace/testdata/version-8.synod', '--branch', '1']);
     expect(trunk).toMatchObject({ code: 0, out: expect.stringContaining('300 events, 1 input\n') });
     expect(trunk.out).toMatch(
       /^A run\nby Ada\n[\s\S]*Read this first\.[\s\S]*branch first: .*current[\s\S]*bookmark after event 120: n1 leads/,

@@ -8,10 +8,6 @@ import { protocolUsesSetting } from '../core/sim/protocol/protocol-catalog.ts';
 /** `config` is the configuration of the Multi-Paxos run, with the α that is in effect. */
 const DIFFERENCES: readonly (readonly [applies: (config: WorldConfig) => boolean, text: string])[] = [
   [
-    (c) => c.engine <= 4,
-    'In engine 4, check-quorum waits one election timeout in Raft and two in Multi-Paxos, and only Raft repeats a pre-vote request after the resend interval.',
-  ],
-  [
     (c) => c.window > c.alpha,
     'In Multi-Paxos, α limits the window, and the window of this run is larger than α. Raft uses the whole window.',
   ],

@@ -55,7 +55,7 @@ export interface RunFigureOptions {
   readonly hidesBallots?: boolean;
 }
 
-/** Frames of a frozen engine have no data for a diagram or of the load. */
+/** A frame has the data of a diagram or of the load only if its board was built for that view. */
 export const hasFigureData = ({ board }: Frame, view: BoardView): boolean =>
   view === 'chart' ? board?.load !== undefined : view !== 'space-time' || board?.history !== undefined;
 

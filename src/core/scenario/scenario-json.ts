@@ -252,7 +252,7 @@ function blockToJsonSteps({ source, steps }: ScenarioBlock): object[] {
   });
 }
 
-export function directiveToJsonStep(d: Exclude<ScenarioDirective, { kind: 'head' | 'cluster' }>): object {
+function directiveToJsonStep(d: Exclude<ScenarioDirective, { kind: 'head' | 'cluster' }>): object {
   switch (d.kind) {
     case 'input':
       return { input: d.input, ...(d.times === undefined ? {} : { times: d.times }) };

@@ -62,7 +62,7 @@ export function advanceRaftTransfer(s: RaftServer, l: RaftLeaderState, now: Micr
 }
 
 /** Rule RT1: whether a transfer has lasted one election timeout. */
-export const isTransferOverdue = (s: RaftServer, { transfer }: RaftLeaderState, now: Micros): boolean =>
+const isTransferOverdue = (s: RaftServer, { transfer }: RaftLeaderState, now: Micros): boolean =>
   transfer !== null && now - transfer.since >= s.settings.electionTimeoutMicros;
 
 /** Runs on every heartbeat timer. Starts a transfer to the preferred leader (rule RT4), or aborts an overdue transfer (rule RT1). */

@@ -105,7 +105,7 @@ export class HostTestPage {
   /** Milliseconds added on every clock read, to simulate a slow machine. */
   msPerClockRead = 0;
 
-  /** `make` creates the host or router under test. */
+  /** `make` creates the host under test. */
   constructor(device = new FakeBrowserStorage(), make: (deps: EngineHostDeps) => ReturnType<typeof makeHost> = makeHost) {
     this.device = device;
     this.host = make({

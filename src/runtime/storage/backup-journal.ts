@@ -31,7 +31,7 @@ export interface LoadedBackupJournal {
 }
 
 /** The two journal files, used alternately. */
-export const BACKUP_JOURNAL_FILES = ['journal-a', 'journal-b'] as const;
+const BACKUP_JOURNAL_FILES = ['journal-a', 'journal-b'] as const;
 export const ALL_BACKUP_FILES = [...BACKUP_JOURNAL_FILES, 'mark'] as const;
 /** A file is compacted when it exceeds twice its base size plus this many bytes. */
 const COMPACTION_SLACK_BYTES = 1_000_000;

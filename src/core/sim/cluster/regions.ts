@@ -89,12 +89,12 @@ export const REGION_FIELDS = {
   },
 } as const satisfies Readonly<Record<string, FieldDefinition>>;
 
-/** The settings that determine link delays. Region settings are optional because legacy engines lack them. */
-export type LinkDelayConfig = Pick<WorldConfig, 'delayMicros'> & Partial<Pick<WorldConfig, keyof typeof REGION_FIELDS>>;
+/** The settings that determine link delays. */
+export type LinkDelayConfig = Pick<WorldConfig, 'delayMicros' | keyof typeof REGION_FIELDS>;
 
 const NONE = REGION_FIELDS.regions.initial;
 
-export const hasRegions = ({ regions = NONE }: LinkDelayConfig): boolean => regions !== NONE;
+export const hasRegions = ({ regions }: LinkDelayConfig): boolean => regions !== NONE;
 
 /** The regions of the nodes and clients, and the round-trip times between regions, parsed from the settings. */
 export interface RegionPlacement {

@@ -23,7 +23,6 @@ export const PROTOCOL_DEFINITIONS = new ProtocolRegistry<ProtocolDefinition<AnyP
 
 export const protocolInfoOf = (source?: HasProtocolName): ProtocolInfo => PROTOCOL_DEFINITIONS.get(source?.protocol).info;
 
-/** Data from engine 3 names neither a protocol nor a mode, and gets the default protocol's log mode. */
 export function modeOf(source?: HasProtocolName): Mode {
   const { log, oneValue = log } = PROTOCOL_DEFINITIONS.get(source?.protocol).modes;
   return source?.oneValue ? oneValue : log;

@@ -42,21 +42,15 @@ const CHUNK_CHARACTERS = 32_768;
 /** The formats that people read. The others are data for programs, and always have the default notation. */
 const DISPLAYED_FORMATS: readonly ExportId[] = ['mermaid', 'shiviz', 'chrome'];
 
-type WriterFactory<E extends ExportEvent> = (header: RunHeader, options: ExportOptions) => ExportWriter<E>;
+type WriterFactory = (header: RunHeader, options: ExportOptions) => ExportWriter<ExecutedEvent<AnyProtocol>>;
 
-/** Export writers that need only event records, not simulation state, and so work with every engine version. */
-const RECORD_WRITERS = {
+const WRITERS: Readonly<Record<ExportId, WriterFactory>> = {
   shiviz: makeShivizWriter,
   chrome: () => new ChromeTraceWriter(),
   mermaid: (header, { from, selection }) => makeMermaidWriter(header, from, selection),
   history: () => makeHistoryWriter(),
   edn: () => makeHistoryWriter(makeEdnFormatter()),
   csv: (header, { every = DEFAULT_INTERVAL_MICROS }) => makeMetricsWriter(every, nodeStateReaderOf(header)),
-} satisfies Readonly<Record<string, WriterFactory<ExportEvent>>>;
-
-/** The other writers also read node and disk state. */
-const WRITERS: Readonly<Record<ExportId, WriterFactory<ExecutedEvent<AnyProtocol>>>> = {
-  ...RECORD_WRITERS,
   events: makeEventLinesWriter,
   itf: makeItfWriter,
 };

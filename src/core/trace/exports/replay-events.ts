@@ -9,13 +9,13 @@ import { describeEvent } from '../../narration/describe.ts';
 import type { DescribedEvent } from '../../narration/described-event.ts';
 import { replayJournal } from '../../history/replay-journal.ts';
 
-/** The event data that every engine version can supply to an exporter. */
+/** The event data that most exporters need. */
 export interface ExportEvent {
   readonly record: AnyEventRecord;
   readonly getDescription: () => DescribedEvent;
 }
 
-/** An event from the current engine version, with the simulation state after the event. */
+/** An event with the simulation state after it. */
 export interface ExecutedEvent<P extends AnyProtocol> extends ExportEvent {
   readonly record: EventRecord<P>;
   readonly world: World<P>;

@@ -27,7 +27,7 @@ export type TransferRejectionReason = 'no-leader' | 'leads' | 'no-member' | 'wit
 export type PaxosNodeEffect = HostEffect<Message, DiskRecord, TimerName> | PaxosDecision;
 
 /**
- * Describes an in-memory state change of a node, for the event list, exports and invariant checks. Only released engines report the
+ * Describes an in-memory state change of a node, for the event list, exports and invariant checks. Only earlier engines report the
  * membership stage `draining`, and ignore a message for `old-members`.
  */
 export type PaxosDecision =

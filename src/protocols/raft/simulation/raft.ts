@@ -92,9 +92,6 @@ export class RaftProtocol implements Protocol<Raft> {
 
 export const RAFT = new RaftProtocol();
 
-// Selects the Raft algorithm by a run's engine. Adapters read every node through the current types, so the compiler checks here that the
-// nodes, messages and notes of the released engines fit those types.
-
 /** Everything that changes a server, and every query whose answer depends on the engine's rules. */
 export interface RaftAlgorithm {
   recover(id: NodeId, settings: RaftSettings, records: Iterable<RaftRecord>, damage: string | null): RaftServer;
