@@ -15,10 +15,10 @@ function run(engine: number, script: string) {
   const { header, journal, events, stuck, violation } = result.value;
   const world = makeAnyWorld(header);
   const records = [...replayJournal(world, journal, events)];
-  return { world, records, outcome: { stuck, violation, faults: world.knownFaults.map(({ fault }) => fault) } };
+  return { world, records, outcome: { stuck, violation } };
 }
 
-const SUCCESS = { stuck: null, violation: null, faults: [] };
+const SUCCESS = { stuck: null, violation: null };
 const withOptions = (name: string, options: string): string => read(name).replace(/^cluster.*/m, `$& ${options}`);
 const ELECT = 'timeout n1; run until leader n1; run 50ms';
 
@@ -36,8 +36,8 @@ describe('faults of engine 6', () => {
     ['a faster card ends the backlog', 'keep-bandwidth-backlog', backlog],
     ['also on FIFO links', 'keep-bandwidth-backlog', withOptions('bandwidth-backlog', 'fifo=yes').replace('100000', '0')],
     ['[D6] Raft keeps the snapshot of a truncated log', 'lose-checkpoint-keep-truncation', read('raft-battery-shifted-log')],
-  ])('%s', { tags: ['slow'] }, (_, fault, script) => {
-    expect(run(6, script).outcome).toMatchObject({ stuck: expect.any(String), faults: expect.arrayContaining([fault]) });
+  ])('%s', { tags: ['slow'] }, (_title, _fault, script) => {
+    expect(run(6, script).outcome).toMatchObject({ stuck: expect.any(String) });
     expect(run(7, script).outcome).toEqual(SUCCESS);
   });
 
@@ -48,7 +48,7 @@ describe('faults of engine 6', () => {
     [6, 'raft-battery-lost-snapshot'],
   ])('[D6] a lost checkpoint damages the node on engine %i, and the run continues: %s', (engine, name) => {
     const [released, current] = [run(engine, read(name)), run(7, read(name))];
-    expect(released.outcome).toMatchObject({ stuck: null, faults: expect.arrayContaining(['lose-checkpoint-keep-truncation']) });
+    expect(released.outcome).toMatchObject({ stuck: null });
     expect(released.world.node(2)).toMatchObject({ status: 'damaged', node: { damage: expect.stringContaining('a failed battery') } });
     expect([current.outcome, current.world.node(2).status]).toEqual([SUCCESS, 'up']);
   });

@@ -3,16 +3,12 @@ import { pluralize, verbatim, type Terms } from '../../base/index.ts';
 import type { Operation, OperationResult } from '../../consensus/index.ts';
 import { describeOperationResult } from '../sim/messages/client.ts';
 
-export type ClientReply =
-  | {
-      readonly kind: 'result';
-      readonly operation: Operation;
-      readonly result: OperationResult;
-      /** For a stale read, the number of entries that the node is known to lack. Only the reply's event records it. */
-      readonly entriesBehind?: number;
-    }
-  /** Engine 3 provides only finished text. */
-  | { readonly kind: 'text'; readonly text: string };
+export interface ClientReply {
+  readonly operation: Operation;
+  readonly result: OperationResult;
+  /** For a stale read, the number of entries that the node is known to lack. Only the reply's event records it. */
+  readonly entriesBehind?: number;
+}
 
 /** Omits the operation of a write: `done, version 3`. */
 export function describeReplyResult({ op, key }: Operation, result: OperationResult): string {
@@ -35,8 +31,6 @@ export const describeStaleness = (entriesBehind: number, t: Terms): string =>
     ? ', according to that node’s local copy'
     : `; at least ${pluralize(entriesBehind, t.entry.singular, t.entry.plural)} behind`;
 
-export function describeClientReply(reply: ClientReply, t: Terms): string {
-  if (reply.kind === 'text') return reply.text;
-  const { operation, result, entriesBehind } = reply;
+export function describeClientReply({ operation, result, entriesBehind }: ClientReply, t: Terms): string {
   return describeReplyResult(operation, result) + (entriesBehind === undefined ? '' : describeStaleness(entriesBehind, t));
 }

@@ -78,7 +78,7 @@ describe('event descriptions', () => {
     ];
     const happenings = ['deliver', 'lose', 'group', 'sync', 'timer', 'client', 'input'];
     // Only runs of engine 4 report known faults.
-    expect([...DESCRIBED_DECISION_KINDS, ...world, ...happenings].filter((k) => !kinds.has(k))).toEqual(['known-fault', 'rule-call']);
+    expect([...DESCRIBED_DECISION_KINDS, ...world, ...happenings].filter((k) => !kinds.has(k))).toEqual(['rule-call']);
     expect(inputs.size).toBe(28);
   });
 

@@ -68,9 +68,7 @@ export function describeEvent(record: AnyEventRecord, world: AnyWorld): Describe
 
 function findClientReply({ worldNotes }: AnyEventRecord): ClientReply | undefined {
   const note = worldNotes.find((each) => each.kind === 'answered');
-  return (
-    note && { kind: 'result', operation: note.operation, result: note.result, ...(note.mode === 'stale' && { entriesBehind: note.behind }) }
-  );
+  return note && { operation: note.operation, result: note.result, ...(note.mode === 'stale' && { entriesBehind: note.behind }) };
 }
 
 /** Describes the event if it is an input that a node refused or ignored. Otherwise returns null. */

@@ -127,7 +127,8 @@ export function applyConfigOption(config: ClusterSettings, option: ConfigOption)
 }
 
 /** Returns the values of the options that a scenario omits. */
-export const scenarioDefaultsOf = (engine: number | null): WorldConfig => engine !== null && isOldEngine(engine) ? defaultConfigOf(engine) : DEFAULT_CONFIG;
+export const scenarioDefaultsOf = (engine: number | null): WorldConfig =>
+  engine !== null && isOldEngine(engine) ? defaultConfigOf(engine) : DEFAULT_CONFIG;
 
 /** Settings that make a run predictable by hand: no client load, no jitter, and no disk transfer or replay time. */
 export const EXACT_TIMING_CONFIG: Partial<WorldConfig> = {

@@ -5,7 +5,6 @@ import { samplesByTier } from '../../base/tier-testing.ts';
 import { makeSessionId } from '../../consensus/entry.ts';
 import { SAMPLE_TRACE } from './testing.ts';
 import { readTrace, TRACE_FILE_VERSION, writeTrace } from './trace-file.ts';
-import { settingsAddedAfter } from '../sim/config/config.ts';
 
 const errorOf = (text: string): string => {
   const read = readTrace(text);

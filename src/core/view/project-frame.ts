@@ -141,7 +141,7 @@ function projectClient(s: SimClientSession): ClientViewModel {
     to: s.to,
     since: s.since,
     last: s.last === null ? '' : describeKvResultForUser(s.last.operation, s.last.result),
-    ...(s.state === 'idle' && s.last !== null && { reply: { kind: 'result', operation: s.last.operation, result: s.last.result } }),
+    ...(s.state === 'idle' && s.last !== null && { reply: { operation: s.last.operation, result: s.last.result } }),
     acknowledged: s.acknowledged,
     ...(operation?.op === 'get' ? { mode: s.mode } : {}),
   };

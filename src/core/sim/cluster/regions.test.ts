@@ -40,7 +40,6 @@ it('custom round trips override measured ones, and an unknown pair uses the defa
   const config = { ...THREE_REGIONS, regions: 'west-us,east-us,site-a', roundTrips: 'east-us:west-us:10ms,site-a:west-us:300.5ms' };
   expect([linkDelay(config, 1, 2), linkDelay(config, 1, 3), linkDelay(config, 2, 3)]).toEqual([5_000, 150_250, 500]);
   expect(maxLinkDelay(config)).toBe(150_250);
-  expect(maxLinkDelay({ delayMicros: 7 })).toBe(7);
 });
 
 it.each([

@@ -67,8 +67,8 @@ it.each(PROTOCOL_NAMES)('describes the event in which %s discards an outdated re
 it('reports what a witness of engine 6 discards, and then the lost writes', () => {
   const scenario = readFileSync(new URL('../../../protocols/testdata/witness-loses-writes.txt', import.meta.url), 'utf8');
   const steps = stepsOf(`engine 6\n${scenario.slice(0, scenario.indexOf('restart n2'))}`);
-  const harm = steps.filter(({ kind }) => kind === 'missed-violation' || kind === 'write-lost');
-  expect(harm.map(({ kind }) => kind)).toEqual(['missed-violation', 'write-lost']);
+  const harm = steps.filter(({ kind }) => kind === 'violation' || kind === 'write-lost');
+  expect(harm.map(({ kind }) => kind)).toEqual(['violation', 'write-lost']);
   expect(steps.map(textOf).join()).toMatch(/The witness n3 learns from the checkpoint .* but gets no state/);
 });
 

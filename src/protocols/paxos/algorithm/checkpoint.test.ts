@@ -118,17 +118,17 @@ describe('a checkpoint', () => {
     expect(decisionsOfKind(fireTimer(n1, 'checkpoint-bound'), 'truncate')).toEqual([{ kind: 'truncate', index: 1 }]);
   });
 
-  it('[C4] abandons its round when the policy changes, except in engine 6, which reports the known fault', () => {
+  it('[C4] abandons its round when the policy changes, except in engine 6', () => {
     const changePolicyDuringRound = (engine: number) => {
       const n1 = makeTestLeader({ engine, checkpointEvery: 1, checkpointPolicy: 'coordinated' });
       deliverMessage(n1, 101, makePutRequest('v'));
       for (const from of [1, 2]) deliverMessage(n1, from, { type: 'Accepted', ballot: makeBallot(1, 1), slot: 1 });
       n1.settings = { ...n1.settings, checkpointPolicy: 'own' };
-      const faults = finish(n1).flatMap((e) => (e.kind === 'known-fault' ? [e.fault] : []));
-      return { faults, announcedIndex: sentMessages(fireTimer(n1, 'heartbeat'), 'Heartbeat')[0]!.message.checkpointAt };
+      finish(n1);
+      return sentMessages(fireTimer(n1, 'heartbeat'), 'Heartbeat')[0]!.message.checkpointAt;
     };
-    expect(changePolicyDuringRound(7)).toEqual({ faults: [], announcedIndex: 0 });
-    expect(changePolicyDuringRound(6)).toEqual({ faults: ['keep-checkpoint-round'], announcedIndex: 1 });
+    expect(changePolicyDuringRound(7)).toBe(0);
+    expect(changePolicyDuringRound(6)).toBe(1);
   });
 
   it('[C4] is taken independently by each node in Basic mode, which has no stable leader', () => {

@@ -73,7 +73,7 @@ describe('recent commands', () => {
     const read = updateRecentCommands([], buildViewFrame(world, { firstSlot: null, slots: 8 }, null, ''))[0]!;
     expect(read).toMatchObject({ operation: 'x?', state: 'answered', mode: 'stale', reply: undefined });
     expect(describeCommandStatus({ ...read, reply })).toBe('x is absent, according to that node’s local copy');
-    reply = { kind: 'result', operation: { op: 'get', key: 'x' }, result: { value: 'Dr. No', version: 1 }, entriesBehind: 1 };
+    reply = { operation: { op: 'get', key: 'x' }, result: { value: 'Dr. No', version: 1 }, entriesBehind: 1 };
     expect(describeCommandStatus({ ...read, reply })).toBe('x is Dr. No, version 1; at least 1 slot behind');
   });
 

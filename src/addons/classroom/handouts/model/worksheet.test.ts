@@ -7,7 +7,7 @@ import { parseLesson } from '../../lessons/model/parse-lesson.ts';
 import { generateMoodleXml } from './moodle.ts';
 import { generateTeacherNotes } from './teacher-notes.ts';
 import { generateWorksheetHtml } from './worksheet-html.ts';
-import { findWorksheetWarning, generateLessonFrames, listWorksheetQuestions, type WorksheetQuestion } from './worksheet.ts';
+import { findWorksheetWarning, listWorksheetQuestions, type WorksheetQuestion } from './worksheet.ts';
 import { buildWorksheetDocument } from './worksheet-document.ts';
 
 function lessonOf(text: string): Lesson {
