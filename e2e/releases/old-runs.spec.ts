@@ -7,7 +7,12 @@ import { dropFiles } from '../support/drop-files.ts';
 import type { DownloadedFile, LabPage } from '../support/lab.ts';
 import { expect, test } from '../support/new-user.ts';
 
-const TRACE_BY_ENGINE = { 3: 'X3', 4: 'X4', 5: 'X5', 6: 'X6' } as const;
+const TRACE_BY_ENGINE = {
+  3: 'lesson-who-counts-run-2',
+  4: 'world-raft-figure-8',
+  5: 'lesson-membership-run-3',
+  6: 'multi-paxos-seed-1',
+} as const;
 const CI_ENGINE = '3';
 
 const bannerOf = ({ page }: LabPage): Locator =>

@@ -69,7 +69,7 @@ export const STORAGE_JOB_LOADERS = {
       items.map(({ text }) => text),
     ),
   correctRun: async () =>
-    withRunCode((await import('../addons/classroom/learn/job/correct-run.ts')).correctRun, ({ copy, base, published }) => [
+    withRunCode((await import('../addons/classroom/learn/job/match-engines.ts')).correctRunOfAnyEngine, ({ copy, base, published }) => [
       copy,
       base,
       published,

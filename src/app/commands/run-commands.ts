@@ -87,10 +87,10 @@ async function rerun(nextSeed: (seed: number) => number): Promise<void> {
   const { run, frame } = useRunState.getState();
   if (run === null || frame === null) return;
   const config = { ...frame.config, seed: nextSeed(frame.config.seed) };
-  const leavesStory = run.isStory === true && config.clients > 0;
+  const leavesStory = run.isStory && config.clients > 0;
   // An empty cluster must not have the title of a chapter or an example.
   await openNewCluster(modeOf(config).hasScriptedStory && !leavesStory ? run.title : termsOf(config).title, config, {
-    storyId: run.isStory === true && !leavesStory ? run.storyId : undefined,
+    storyId: run.isStory && !leavesStory ? run.storyId : undefined,
   });
 }
 

@@ -294,3 +294,6 @@ export function findForkParent(from: Branch, event: EventNumber): Branch {
   while (b.parent !== null && event <= b.forkEvent) b = b.parent;
   return b;
 }
+
+/** The number of events up to the branch's tip, or up to its last planned input. An old run ends there. */
+export const storedEndOf = ({ tipEvent, journal }: Branch): EventNumber => Math.max(tipEvent, (journal.at(-1)?.event ?? -1) + 1);

@@ -23,6 +23,8 @@ export interface StepSource {
   readonly journal: readonly InputJournalEntry[];
   /** How many leading inputs of the journal are a scenario's and not the user's. The default is the count in the run's header. */
   readonly scenarioInputCount?: number;
+  /** Set if the run cannot go beyond this event. The board lists no later step. */
+  readonly endEvent?: EventNumber;
   /** Returns a private copy of the state after `event` events, or of the last executed state if the run has not come that far. */
   momentAt(event: EventNumber): Moment;
   /** Returns the state after `event` events if it needs no replay. The state is shared, so do not mutate it. */

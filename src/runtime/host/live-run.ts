@@ -1,7 +1,7 @@
 // The open run: its timeline, its timeline markers and its persistence. Accessed only from the engine host's task queue.
 import { errorResult, ok, type Result, type EventNumber } from '../../base/index.ts';
 import { isOldEngine } from '../../core/sim/engines.ts';
-import { findForkParent, type Branch } from '../../core/history/branch.ts';
+import { findForkParent, type Branch, storedEndOf } from '../../core/history/branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
 import type { DeletedBranches } from '../../core/history/run.ts';
 import type { Timeline, JournaledAction, TimelineObserver, TimelineOptions } from '../../core/history/timeline.ts';
@@ -109,15 +109,11 @@ export class LiveRun {
     return this.isOld ? OLD_RUN_MESSAGE : null;
   }
 
-  /** The number of events up to the current branch's tip, or up to its last planned input. */
-  get storedEnd(): EventNumber {
-    const { tipEvent, current } = this.timeline;
-    return Math.max(tipEvent, (current.journal.at(-1)?.event ?? -1) + 1);
-  }
-
   /** Why the current branch gets no further events, or null. An old run still applies the inputs that it has stored. */
   get endReason(): string | null {
-    return this.isOld && !this.recorder.readOnly && this.timeline.tipEvent < this.storedEnd ? null : this.readOnlyReason;
+    return this.isOld && !this.recorder.readOnly && this.timeline.tipEvent < storedEndOf(this.timeline.current)
+      ? null
+      : this.readOnlyReason;
   }
 
   /** Returns why the run cannot advance from the displayed state, or null if it can. */

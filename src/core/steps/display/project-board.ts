@@ -88,7 +88,8 @@ export function buildBoardFrame(
   if (earlier.at(-1)?.event === event && earlier.at(-1)!.index === step?.index) earlier.pop();
   if (steps !== null && moment.load.isHeavy) earlier.unshift(...listLoadChanges(moment, earlier[0]?.event ?? event, LAST_STEP_INDEX));
   const partial = allowsPartial === true ? steps?.partlyAfter(position, 'stepped')?.slice(0, MAX_NEIGHBORS) : undefined;
-  const later = partial ?? steps?.after(position, MAX_NEIGHBORS, searchEvents, 'stepped') ?? [];
+  const ahead = partial ?? steps?.after(position, MAX_NEIGHBORS, searchEvents, 'stepped') ?? [];
+  const later = ahead.filter((each) => each.event <= (source.endEvent ?? Infinity));
   const { last, commitIndex } = frameBuilderOf(world).extent(world);
   const lastLost = findLastLostSlot(world);
   const columns = keptColumns ?? {

@@ -62,7 +62,7 @@ async function createFile({ job, title, trace, fonts }: ExportRequest, report: P
 }
 
 /** Returns the frame at the end of a range, with the rows of its space-time diagram. */
-export async function replayDiagram({ text, to, stepIndex = LAST_STEP_INDEX, ...extent }: DiagramRequest): Promise<Frame> {
+export function replayDiagram({ text, to, stepIndex = LAST_STEP_INDEX, ...extent }: DiagramRequest): Frame {
   const cursor = makeRunCursor({ name: 'The run', text });
   cursor.to(to, () => undefined);
   return { ...cursor.frame(), board: { ...cursor.board('space-time', stepIndex), history: cursor.diagram(extent) } };

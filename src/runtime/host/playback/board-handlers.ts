@@ -8,6 +8,7 @@ import { UserFacingError } from '../rejected-error.ts';
 import { previewWriteTime, reportWriteTime } from '../actions/measure-write.ts';
 import { continueStory } from '../actions/script-handlers.ts';
 import { findStoryProgress } from '../../../core/steps/story/progress.ts';
+import { storedEndOf } from '../../../core/history/branch.ts';
 
 /** A step's event lies at most this far beyond the end of the branch. */
 const MAX_EVENTS_AHEAD = 100_000;
@@ -54,7 +55,7 @@ export const boardHandlers = {
     queuePausedMutation(context, async (run) => {
       const { timeline, steps } = run;
       const target = findTarget(run, to);
-      if (run.isOld && target !== undefined && target.event > run.storedEnd) return { moved: false };
+      if (run.isOld && target !== undefined && target.event > storedEndOf(timeline.current)) return { moved: false };
       if (target === undefined) {
         const { shown, current } = timeline;
         const startsChapter =

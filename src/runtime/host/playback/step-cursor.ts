@@ -1,6 +1,6 @@
 // The steps of the open run's current branch, and which of the displayed event's steps is selected.
 import { currentNotation, printNotation, type EventNumber } from '../../../base/index.ts';
-import type { Branch } from '../../../core/history/branch.ts';
+import { type Branch, storedEndOf } from '../../../core/history/branch.ts';
 import { findKeyframeState } from '../../../core/history/keyframes.ts';
 import type { Moment } from '../../../core/history/moment.ts';
 import { tryToAdvance } from '../../../core/steps/block-scan.ts';
@@ -20,6 +20,7 @@ import { idleSeconds, planScreenSecondsPerState } from '../../../core/steps/disp
 import type { InputJournalEntry } from '../../../core/sim/types.ts';
 import { rewordViolation } from '../queries/reword-violations.ts';
 import { findBranchStory, findTimelineStory, type Story } from '../../../core/steps/story/stories.ts';
+import { isOldEngine } from '../../../core/sim/engines.ts';
 
 export type BoardOptions = Omit<BoardRequest, 'stepIndex' | 'zoom'> & { readonly onlyAtSteps: boolean };
 
@@ -222,6 +223,7 @@ export class StepCursor {
     const source: StepSource = {
       journal: branch.journal,
       scenarioInputCount: this.countScenarioInputs(branch),
+      ...(isOldEngine(timeline.header.config.engine) && { endEvent: storedEndOf(branch) }),
       momentAt,
       keyframeStateAt: (event) => findKeyframeState(branch, event),
     };

@@ -1,6 +1,6 @@
 // Decides which branch and steps of the open run are shared. Events that the user has not played yet are executed on a copy.
 import type { EventNumber } from '../../../base/index.ts';
-import { pendingInputs, uninheritedInputs, type Branch } from '../../../core/history/branch.ts';
+import { pendingInputs, uninheritedInputs, type Branch, storedEndOf } from '../../../core/history/branch.ts';
 import { findLecture, listPathBookmarks } from '../../../core/history/lecture.ts';
 import type { Bookmark, BranchPoint } from '../../../core/history/run-annotations.ts';
 import { scriptEndOf } from '../../../core/sim/script-mark.ts';
@@ -62,7 +62,8 @@ function findSharedBranch(run: LiveRun, scope: ShareScope): SharedBranch {
 }
 
 /** Returns the event by which the planned inputs have taken effect. A run with clients never settles, so it ends with its plan. */
-function findListedEnd({ timeline, steps }: LiveRun, branch: Branch): EventNumber {
+function findListedEnd({ timeline, steps, isOld }: LiveRun, branch: Branch): EventNumber {
+  if (isOld) return storedEndOf(branch);
   const { journal, tipEvent } = branch;
   if (branch.halt !== null || timeline.endOf(branch).load.isHeavy) return tipEvent;
   const last = journal.at(-1);

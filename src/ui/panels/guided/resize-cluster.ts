@@ -37,7 +37,7 @@ export async function openResizedCluster(nodes: number): Promise<void> {
   const config = resizeConfig(frame.config, nodes);
   // The story would start again without the load.
   const hasLoad = modeOf(config).hasClients && config.clients > 0;
-  const isStory = !hasLoad && (run.isStory === true || frame.board?.story !== undefined);
+  const isStory = !hasLoad && (run.isStory || frame.board?.story !== undefined);
   if (!(await (isStory ? restartStory(nodes) : openCluster(config, playing)))) return;
   const reset = SIZE_DEPENDENT_FIELDS.filter((name) => config[name] !== frame.config[name]).map((name) => `“${CONFIG_FIELDS[name].label}”`);
   const isKept = run.storage.kind === 'indexeddb';

@@ -10,7 +10,7 @@ import { describeAllowed } from '../../../../core/scenario/allowed-actions.ts';
 import { SOLVER_NAMES, pointsOfGoal, type HomeworkAssignment } from '../../../../core/scenario/assignment.ts';
 import { setAssignmentPanelOpen, useAssignmentBookmark } from '../state/active-assignment.ts';
 import { downloadSubmission } from '../state/assignment-actions.ts';
-import { useRunState } from '../../../../ui/state/engine/run-state.ts';
+import { useRunState, isOldRun } from '../../../../ui/state/engine/run-state.ts';
 import { goToBookmark, moveInSequence } from '../../../../ui/state/playback/step-playback.ts';
 import { useGrading, openSubmission } from '../state/grading.ts';
 import type { BookmarkViewModel, RunViewModel } from '../../../../runtime/host/protocol.ts';
@@ -34,6 +34,7 @@ import { LevelChecklist } from './LevelChecklist.tsx';
 import { countReachedGoals, OFF_BRANCH, usePassedLevels, useReachedGoals, type ReachedGoals } from './reached-goals.ts';
 import { currentMode, useTerms } from '../../../../ui/state/engine/run-mode.ts';
 import { assignmentProseInNotation } from '../model/assignment-prose.ts';
+import { offerToContinueOldRun } from '../../../../ui/state/runs/old-run.ts';
 import './homework.css';
 
 function SubmissionNavBar() {
@@ -171,7 +172,9 @@ function AssignmentForm(props: OpenAssignmentProps) {
   const readOnly = run.readOnly || isReviewing;
   const { isOffBranch = false } = progress;
   const needsVariant = assignment.variants !== undefined && run.student === undefined && !isReviewing;
-  const [asksForId, setAsksForId] = useState(needsVariant && run.acts === 0);
+  // Grading derives the variants of an old assignment from its continuation, so the student continues first.
+  const isOld = isOldRun({ run });
+  const [asksForId, setAsksForId] = useState(needsVariant && run.acts === 0 && !isOld);
   if (asksForId)
     return (
       <StudentIdForm title={bookmark.title} kind={assignment.studentIdKind} current={run.student} onCancel={() => setAsksForId(false)} />
@@ -191,7 +194,7 @@ function AssignmentForm(props: OpenAssignmentProps) {
               {run.student === undefined ? 'This practice run cannot be submitted.' : `Variant for student ID ${verbatim(run.student)}`}
             </span>
             {!isReviewing && (
-              <Button size="sm" onClick={() => setAsksForId(true)}>
+              <Button size="sm" onClick={() => offerToContinueOldRun() || setAsksForId(true)}>
                 {needsVariant ? 'Enter your student ID' : 'Change ID'}
               </Button>
             )}

@@ -4,6 +4,9 @@ import { HostTestPage } from '../../../../runtime/host/testing.ts';
 import { correctRun, findTask, readCourseTrace, startingTraceOf } from './correct-run.ts';
 import { matchCopies } from './find-copies.ts';
 import { findBuiltInScenario } from '../../../../core/scenario/built-in-scenarios.ts';
+import { correctRunOfAnyEngine } from './match-engines.ts';
+import { drainGenerator } from '../../../../core/history/searching.ts';
+import { writeTrace } from '../../../../core/trace/trace-file.ts';
 
 const START = 'cluster 5 exact election=lazy\ntimeout n1\nrun until leader n1\ncommand x=1\nrun until applied 1 everywhere\n';
 const LECTURE = `title Lecture\n${START}`;
@@ -117,6 +120,34 @@ describe('a corrected assignment', () => {
     const { outcome, trace } = correctRun({ copy: await edit(base, elect, answer), base, published });
     expect(outcome).toBe('restarted');
     expect(runOf(trace)).toEqual({ ...runOf(published), author: 'Ada', notes: 'My answer' });
+  });
+});
+
+describe('a run that an earlier engine published', () => {
+  const OLD = `engine 5\n${LECTURE}`;
+  /** Engine 5 changes the members with other messages than the current engine. */
+  const DIVERGING = `${OLD}add-node\nreconfigure n1 n2 n3 n4 n6\nrun 200ms\n`;
+  const driver = { drive: async <Step, Value>(work: Generator<Step, Value>) => drainGenerator(work) };
+  const publish = async (scenario: string, ...edits: Edit[]): Promise<string> => {
+    const { run, digests } = readCourseTrace(await edit(scenario, ...edits));
+    return writeTrace({ ...run, header: { ...run.header, config: { ...run.header.config, engine: 5 } } }, digests);
+  };
+  const continueRun: Edit = (page) => page.request('move-run');
+
+  it.each<[string, string, Edit[], number]>([
+    ['an upgraded copy', OLD, [elect], 7],
+    ['a continued copy', DIVERGING, [continueRun, elect], 7],
+    ['a read-only copy', DIVERGING, [], 5],
+  ])('keeps the work in %s', async (_, scenario, edits, engine) => {
+    const base = await publish(scenario, mark('Typo', 3));
+    const copy = await edit(base, ...edits, mark('Mine'), answer);
+    expect((await correctRunOfAnyEngine({ copy, base, published: base }, driver)).outcome).toBe('unchanged');
+    const published = await publish(`${scenario}crash n2\n`, mark('Corrected', 3));
+    const { outcome, trace } = await correctRunOfAnyEngine({ copy, base, published }, driver);
+    const replayed = await edit(trace);
+    expect([outcome, titlesOf(replayed)]).toEqual(['merged', ['Corrected', 'Mine']]);
+    expect(runOf(replayed)).toMatchObject({ notes: 'My answer', header: { config: { engine } } });
+    if (edits.length > 0) expect(lastDigestOf(replayed)).toEqual(lastDigestOf(copy));
   });
 });
 

@@ -9,7 +9,7 @@ import { makeVariantFile } from '../../homework/job/assignment-jobs.ts';
 import { containsPoint, hasOwnWork, mergeRun } from '../model/merge-run.ts';
 
 /** Three traces. `base` is the version from which the copy was made, or '' if that is unknown. */
-type Versions = Readonly<Record<'copy' | 'base' | 'published', string>>;
+export type Versions = Readonly<Record<'copy' | 'base' | 'published', string>>;
 
 export type RunChange = 'goals' | 'question' | 'questions' | 'deadline' | 'points' | 'allowed';
 
