@@ -5,7 +5,7 @@ import { seekToEvent } from '../controls/actions.ts';
 import { runCommand } from '../controls/commands.ts';
 import { rememberRecordedEnd } from '../runs/detour.ts';
 import { dismissNotice, showNotice } from '../page/notices.ts';
-import { useRunState } from '../engine/run-state.ts';
+import { useRunState, isOldRun } from '../engine/run-state.ts';
 import { useUiState } from '../ui-state.ts';
 import { findLectureStart, assignedBookmark, lectureOf } from '../lecture/bookmark-queries.ts';
 import { goToBookmark } from './step-playback.ts';
@@ -47,7 +47,7 @@ function offerPlayFromStart(): void {
   showNotice({
     id: 'play-from-start',
     title: 'This run is already under way',
-    text: 'Continue from here, or watch how the run got to this point.',
+    text: `${isOldRun({ run }) ? 'Watch' : 'Continue from here, or watch'} how the run got to this point.`,
     action: { label: 'Play from the start', run: () => void playFromStart() },
   });
   // The offer ends when the user moves on.

@@ -30,6 +30,7 @@ import { runTransition } from '../../../../ui/state/playback/transitions.ts';
 import { chooseSpeed, selectedSpeed, type SpeedChoice } from '../../../../ui/state/playback/speed.ts';
 import { playUntil } from '../../../../ui/state/playback/playback.ts';
 import { displayedStepIndex } from '../../../../core/view/board/sequence.ts';
+import { fetchRunPosition, hasRunChangedSince, identityOf } from './run-position.ts';
 
 /** The way from one stop to the next within a run. */
 interface Passage {
@@ -336,12 +337,6 @@ async function completePassage(lesson: Lesson, passage: Passage): Promise<void> 
   await moveInSequence({ event: endEvent, index: lesson.stops[from + 1]?.boardStep ?? LAST_STEP_INDEX });
 }
 
-/** Whether another run or branch was opened, or the user applied or undid an input, since `place` was recorded. */
-function hasRunChangedSince(place: RunPosition, run = useRunState.getState().run): boolean {
-  const now = identityOf(run);
-  return now !== null && (now.session !== place.session || now.branch !== place.branch || now.acts !== place.acts);
-}
-
 export function answerLessonQuestion(lesson: Lesson, option: number): void {
   const { stop } = useLesson.getState();
   useLesson.setState({ hasNewAnswer: true });
@@ -388,17 +383,6 @@ function arriveAtStop(
   const isInOrder = !isJump && stop === progress.stop + 1;
   const isAuthorPreview = useUiState.getState().drawer === 'writing';
   saveProgress(lesson, isInOrder || isAuthorPreview ? withLessonStopReached(lesson, progress, stop) : progress);
-}
-
-/** Asks the engine for the position in the run, since the displayed view data may be stale. Null if the engine has crashed. */
-async function fetchRunPosition(): Promise<RunPosition | null> {
-  const shown = await engine.request('digest').catch(() => null);
-  const run = identityOf(useRunState.getState().run);
-  return shown === null || run === null ? null : { ...run, event: shown.event };
-}
-
-function identityOf(run: RunViewModel | null): Omit<RunPosition, 'event'> | null {
-  return run === null ? null : { session: run.session, branch: run.branches.find((b) => b.current)!.id, acts: run.acts };
 }
 
 function saveProgress(lesson: Lesson, progress: LessonProgress): void {
