@@ -213,7 +213,7 @@ describe('whether a value is chosen', () => {
       `"yes: A value is chosen when a majority votes for it in one ballot. Slot 2 shows no such ballot for y, but every run that reaches the table had one. For example, n1 voted for y in ballot 3 before voting in a higher ballot. This follows from the other slots, because a leader uses one set of promises for all slots."`,
     );
     replayDemonstration(solver, table, { kind: 'chosen', node: 1, slot: 2 });
-    // Released exams discard this table.
+    // The exam generator discards this table.
     expect(solver.decide(table, { kind: 'chosen', node: 1, slot: 2 }, true).verdict).toBe('undecided');
   });
 

@@ -183,7 +183,7 @@ it('calls an entry uncommitted if no run commits it, even if it cannot be lost',
       "verdict": "no",
     }
   `);
-  // Released exams discard this table.
+  // The exam generator discards this table.
   expect(RAFT_TABLE_SOLVER.decide(table, claim, true).verdict).toBe('undecided');
 });
 
