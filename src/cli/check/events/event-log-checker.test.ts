@@ -9,14 +9,11 @@ import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts';
 import { runFuzzSeed } from '../../../addons/verification/model/search/run-seed.ts';
 import { makeEventLinesWriter } from '../../../core/trace/exports/event-lines.ts';
-import { replayFlattenedRun, type FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
+import { replayFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { writeExportLines } from '../../../core/trace/exports/testing.ts';
-import { EVENT_LOG_RULES, type EventLogCheckResult } from './event-log-checker.ts';
-import { checkEventLog } from './testing.ts';
+import { EVENT_LOG_RULES } from './event-log-checker.ts';
+import { checkEventLog, checkRun } from './testing.ts';
 import { searchSeed } from '../../../addons/verification/model/search/search-seed.ts';
-
-const checkRun = (course: FlattenedRun): EventLogCheckResult =>
-  checkEventLog(writeExportLines(makeEventLinesWriter(course.header), replayFlattenedRun(course)));
 
 describe('runs with all rules on', () => {
   for (const { seeds, label, tags } of seedRangesByTier({ quick: 1, slow: 2, soak: 40 }))

@@ -134,7 +134,7 @@ function makeRules(json: unknown, findings: Findings): FileRules | string {
 }
 
 function makePaxosRules(header: EventLogHeader, findings: Findings, { applied, clients }: SharedCheckers): ProtocolRules<EventLogLine> {
-  const validator = new PaxosValidator(header, findings, false);
+  const validator = new PaxosValidator(header, findings);
   const disks = new DurabilityChecker(header, findings);
   return {
     parse(json) {

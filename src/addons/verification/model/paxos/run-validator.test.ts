@@ -30,7 +30,7 @@ const fileRun = (path: string): Run => scenarioRun(readFileSync(new URL(`../../.
 
 function validate({ header, journal, events }: Run, intercept: Intercept = (record) => record): IllegalAction | null {
   const world = makeAnyWorld(header);
-  const validator = makePaxosRunValidator(header)!;
+  const validator = makePaxosRunValidator(header);
   for (const record of replayJournal(world, journal, events))
     validator.observe(intercept(record as EventRecord<MultiPaxos>, validator), world as World<MultiPaxos>);
   return validator.firstIllegalAction;

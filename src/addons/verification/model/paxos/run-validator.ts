@@ -17,9 +17,10 @@ import type { DiskRecord } from '../../../../protocols/paxos/algorithm/records.t
 import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 import { describeViolatedPrecondition } from './describe-precondition.ts';
 
-/** The specification starts from empty disks. */
-export const makePaxosRunValidator = ({ config, disks }: RunHeader): RunValidator<MultiPaxos> | null =>
-  disks === undefined ? new PaxosRunValidator(config) : null;
+export function makePaxosRunValidator({ config, disks }: RunHeader): RunValidator<MultiPaxos> {
+  assert(disks === undefined, 'a validated run starts from empty disks, as the specification does');
+  return new PaxosRunValidator(config);
+}
 
 /** All nodes share an entry's object, so it is serialized only once. */
 const convertedEntries = new WeakMap<Entry, SpecificationEntry>();

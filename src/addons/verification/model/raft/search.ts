@@ -3,6 +3,7 @@ import type { ProtocolVerificationHooks, SearchOption } from '../search/protocol
 import { RAFT_EXPLORER_ADAPTER } from './raft-adapter.ts';
 import { pickRaftFaultSequences } from './raft-fault-sequences.ts';
 import { raftAlgorithmOf, type Raft } from '../../../../protocols/raft/simulation/raft.ts';
+import { RaftRunValidator } from './run-validator.ts';
 import { RAFT_COVERAGE } from './raft-coverage.ts';
 
 const RAFT_SEARCH_OPTIONS: readonly SearchOption[] = [
@@ -21,6 +22,7 @@ const RAFT_SEARCH_OPTIONS: readonly SearchOption[] = [
 export const RAFT_BUG_SEARCH_ADAPTER: ProtocolVerificationHooks<Raft> = {
   ...RAFT_COVERAGE,
   options: RAFT_SEARCH_OPTIONS,
+  makeRunValidator: (header) => new RaftRunValidator(header),
   planSeed({ seed, switches }) {
     const { config, sequences } = pickRaftFaultSequences(seed, switches);
     return { config, faults: new FaultInjector(seed, { switches, sequences }) };

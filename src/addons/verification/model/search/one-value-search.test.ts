@@ -5,7 +5,7 @@ import { replayJournal } from '../../../../core/history/replay-journal.ts';
 import { describeEvent } from '../../../../core/narration/describe.ts';
 import { violatingRunToScenario } from '../../../../core/scenario/write-scenario.ts';
 import { makeAnyWorld } from '../../../../core/sim/index.ts';
-import { EventLineValidator } from './event-line-validator.ts';
+import { checkRun } from '../../../../cli/check/events/testing.ts';
 import { runOneValueSeed } from './one-value-search.ts';
 import { DEFAULT_FUZZ_OPTIONS } from './run-seed.ts';
 import { searchSeed } from './search-seed.ts';
@@ -51,12 +51,8 @@ describe('the random search of Paxos for one value', () => {
       for (const seed of seeds) {
         const { header, journal, events } = runOneValueSeed(seed, OPTIONS);
         const world = makeAnyWorld(header);
-        const validator = new EventLineValidator(header);
-        for (const record of replayJournal(world, journal, events)) {
-          validator.observe(record, world);
-          expect(describeEvent(record, world).text).not.toMatch(WORDS_OF_A_LOG);
-        }
-        expect(validator.firstIllegalAction).toBeNull();
+        for (const record of replayJournal(world, journal, events)) expect(describeEvent(record, world).text).not.toMatch(WORDS_OF_A_LOG);
+        expect(checkRun({ header, journal, events }).problems).toEqual([]);
       }
     });
 });

@@ -65,8 +65,7 @@ export interface ProtocolVerificationHooks<P extends AnyProtocol> {
   readonly coveragePoints: readonly string[];
   readonly options: readonly SearchOption[];
   makeCoverageCounter(): CoverageCounter<P>;
-  /** A run for which the protocol has no validator of its own is validated through its event lines. */
-  makeRunValidator?(header: RunHeader): RunValidator<P> | null;
+  makeRunValidator(header: RunHeader): RunValidator<P>;
   /** Given a seed's random configuration, returns the seed's fault injector and the overrides that its faults need. */
   planSeed(config: WorldConfig): { readonly config: Partial<WorldConfig>; readonly faults: Pick<FaultInjector, 'after'> };
   readonly liveness: LivenessGuarantees<P>;

@@ -5,12 +5,11 @@ import { loadAndSetUpScenario, type LoadedScenario } from '../../../../core/scen
 import { findBuiltInScenario } from '../../../../core/scenario/built-in-scenarios.ts';
 import type { RunHeader } from '../../../../core/sim/inputs.ts';
 import { ruleSwitchesOf } from '../../../../core/sim/config/switches.ts';
-import type { AnyWorld } from '../../../../core/sim/types.ts';
 import { makeAnyWorld } from '../../../../core/sim/world.ts';
 import type { PaxosPrecondition } from '../specification/paxos-actions.ts';
 import type { RaftPrecondition } from '../specification/raft-specification.ts';
 import { CheckedRun } from './checked-run.ts';
-import { EventLineValidator } from './event-line-validator.ts';
+import { checkRun } from '../../../../cli/check/events/testing.ts';
 import { runToOutcome } from './run-seed.ts';
 import { applyAtRecordedTimes } from '../../../../../tools/search/fuzz-runs.ts';
 import type { IllegalAction } from './protocol-search.ts';
@@ -28,12 +27,10 @@ function load(text: string): LoadedScenario {
   return opened.value;
 }
 
-type Validation = Pick<TraceValidation, 'observe' | 'firstIllegalAction'>;
-
-function validate(text: string, makeValidation = (world: AnyWorld): Validation => new TraceValidation(world)): IllegalAction | null {
+function validate(text: string): IllegalAction | null {
   const { header, journal, startEvent } = load(text);
   const world = makeAnyWorld(header);
-  const validation = makeValidation(world);
+  const validation = new TraceValidation(world);
   for (const record of replayJournal(world, journal, startEvent + 100)) validation.observe(record, world);
   return validation.firstIllegalAction;
 }
@@ -133,8 +130,9 @@ it.each([
   ['forget-vote-ballot', 'report-last-vote'],
   ['believe-commit-index', 'vote-quorum'],
 ])('the voting rules reject the event lines of %s for %s', (name, precondition) => {
-  const [, scenario] = PAXOS_REJECTIONS[name]!;
-  expect(validate(scenario, ({ header }) => new EventLineValidator(header))?.precondition).toBe(precondition);
+  const { header, journal, startEvent } = load(PAXOS_REJECTIONS[name]![1]);
+  const { problems } = checkRun({ header, journal, events: startEvent + 100 });
+  expect(problems.find((problem) => problem.precondition !== undefined)?.precondition?.name).toBe(precondition);
 });
 
 describe('a run of the search', () => {

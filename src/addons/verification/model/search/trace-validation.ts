@@ -2,7 +2,6 @@
 import { formatEventNumber } from '../../../../base/index.ts';
 import type { AnyEventRecord, AnyWorld } from '../../../../core/sim/types.ts';
 import { isEventDeferred } from '../../../../core/trace/exports/replay-events.ts';
-import { EventLineValidator } from './event-line-validator.ts';
 import { bugSearchAdapterOf, type IllegalAction, type RunValidator } from './protocol-search.ts';
 
 /** Returns an empty string for a run without an illegal action. */
@@ -19,7 +18,7 @@ export class TraceValidation {
   private readonly validator: RunValidator;
 
   constructor({ header }: AnyWorld) {
-    this.validator = bugSearchAdapterOf(header.config).makeRunValidator?.(header) ?? new EventLineValidator(header);
+    this.validator = bugSearchAdapterOf(header.config).makeRunValidator(header);
   }
 
   clone(): TraceValidation {

@@ -1,5 +1,6 @@
 // Translates the event lines of a Multi-Paxos run to actions of the voting rules, and reports the illegal ones. A promise or a vote is
 // checked when the node makes it. It counts only once it cannot be lost: a promise when it is sent, and a vote when it is durable.
+// A file may omit kinds of lines, so a precondition applies only if the lines show what it needs.
 import { compareBallots, higherBallot, type Ballot } from './ballots.ts';
 import type { EventLogEntry, EventLogHeader, EventLogLine, EventLogLineOfKind, Message } from './event-file.ts';
 import type { Findings, NumberedLine } from './findings.ts';
@@ -14,7 +15,6 @@ import {
   type Proposal,
   type Vote,
 } from './paxos-voting.ts';
-import { deleteSlotsThrough } from './slot-maps.ts';
 import { StopTheWorldChanges } from './stop-the-world.ts';
 import { initialRows, SyncTracker } from './sync-tracker.ts';
 
@@ -36,11 +36,8 @@ const toProposal = ({ ballot, slot, entry }: VoteFields): Proposal => ({ ballot,
 export class PaxosValidator {
   readonly specification: PaxosVoting;
   readonly findings: Findings;
-  readonly messageTypes = ['Promise', 'Accepted'];
   readonly syncs: SyncTracker<EventLogLineOfKind<'write'>['record']>;
   private readonly changes: StopTheWorldChanges;
-  /** Whether the lines are known to include every kind. Otherwise a precondition applies only if they show what it needs. */
-  private readonly isComplete: boolean;
   /** The highest ballot in each node's sent promises and votes. A crash can undo only a higher promise. */
   private readonly announced = new Map<string, Ballot>();
   private readonly promisesInFlight = new Map<number, { readonly node: string; readonly ballot: Ballot }>();
@@ -51,16 +48,13 @@ export class PaxosValidator {
   /** The last slot on the initial disks. The votes that chose the slots up to it may be gone. */
   private lastInitialSlot = 0;
   private readonly startsFromDisks: boolean;
-  /** Actions in the slots up to this one are no longer checked. */
-  private lastForgottenSlot = 0;
 
-  constructor(header: EventLogHeader, findings: Findings, isComplete: boolean) {
+  constructor(header: EventLogHeader, findings: Findings) {
     const { members, quorums, configuration } = header;
     const alpha = configuration === undefined ? Infinity : Math.max(configuration.alpha, configuration.window);
     const specification = new PaxosVoting({ members, quorums, alpha });
     this.specification = specification;
     this.findings = findings;
-    this.isComplete = isComplete;
     this.syncs = new SyncTracker(header);
     const isOtherSystem = configuration?.engine === undefined;
     this.changes = new StopTheWorldChanges(isOtherSystem);
@@ -81,14 +75,13 @@ export class PaxosValidator {
   take(line: EventLogLine): EventLogLineOfKind<'write'>['record'][] {
     this.changes.take(line);
     if (line.kind !== 'write' && line.kind !== 'sync' && line.kind !== 'crash') {
-      if (!('slot' in line) || line.slot > this.lastForgottenSlot) this.translate(line);
+      this.translate(line);
       return [];
     }
     const records = this.syncs.take(line);
     for (const record of records) {
-      if (record.type !== 'vote' || record.slot <= this.lastForgottenSlot) continue;
+      if (record.type !== 'vote') continue;
       const vote = { node: line.node, ...toProposal(record) };
-      if (this.isComplete) this.checkProposed(line, vote);
       if (!this.changes.isVoid(vote)) this.countVote(line, vote);
     }
     return records;
@@ -116,7 +109,8 @@ export class PaxosValidator {
       case 'vote': {
         const vote = { node: line.node, ...toProposal(line) };
         this.raisePromise(line, { kind: 'vote', ...vote });
-        return this.checkProposed(line, vote);
+        if (specification.violations({ kind: 'vote', ...vote }).includes('proposed')) this.propose(line, vote, null);
+        return;
       }
       case 'chosen':
       case 'apply':
@@ -153,7 +147,7 @@ export class PaxosValidator {
   private sendPromise(line: EventLogLineOfKind<'send'>, message: Extract<Message, { type: 'Promise' }>): void {
     const { specification } = this;
     const [node, { ballot }] = [line.from, message];
-    const firstSlot = Math.max(message.firstSlot ?? 1, (message.checkpointIndex ?? 0) + 1, this.lastForgottenSlot + 1);
+    const firstSlot = Math.max(message.firstSlot ?? 1, (message.checkpointIndex ?? 0) + 1);
     const reported = message.votes.filter((vote) => vote.slot >= firstSlot && !this.changes.isVoid(vote));
     const action: PromiseAction = {
       kind: 'promise',
@@ -197,7 +191,7 @@ export class PaxosValidator {
     if (specification.proposalsIn(slot).some((other) => isSameProposal(other, proposal))) return;
     const action = { kind: 'propose', ...proposal, heard: this.findJustifyingPromises(proposal) } as const;
     const highest = highestOf(action.heard.map((node) => specification.reportedVote(ballot, node, slot)));
-    const showsPhase1 = this.isComplete || this.led.has(ballot);
+    const showsPhase1 = this.led.has(ballot);
     const violated = specification.violations(action).filter((name) => {
       if (name === 'highest-vote') return showsPhase1 && !changes.mayDiscard(specification, highest!, ballot);
       return name === 'one-proposal' || showsPhase1;
@@ -226,12 +220,6 @@ export class PaxosValidator {
       : notHigher;
   }
 
-  private checkProposed(line: NodeLine, vote: Vote): void {
-    if (!this.specification.violations({ kind: 'vote', ...vote }).includes('proposed')) return;
-    if (!this.isComplete || this.changes.isVoid(vote)) this.propose(line, vote, null);
-    else this.reject(line, 'proposed', `${vote.node} votes in ${vote.ballot} for an entry that was not proposed for slot ${vote.slot}.`);
-  }
-
   // A quorum of durable votes chooses an entry, even if no node knows it.
   private countVote(line: NumberedLine, vote: Vote): void {
     const { specification } = this;
@@ -248,7 +236,7 @@ export class PaxosValidator {
     const { node, slot } = line;
     const entry = toEntry(line.entry);
     if (this.specification.chosen.get(slot)?.value === entry.value) return;
-    const showsVotes = this.isComplete ? slot > this.lastInitialSlot : line.kind === 'chosen' && !this.startsFromDisks;
+    const showsVotes = line.kind === 'chosen' && !this.startsFromDisks;
     if (showsVotes && this.specification.violations({ kind: 'choose', slot, entry }).length > 0)
       this.reject(line, 'vote-quorum', `${node} treats slot ${slot} as chosen, but no ${this.quorumName} has synced votes for it.`);
     this.choose(line, slot, entry, `${node} has`);
@@ -262,19 +250,5 @@ export class PaxosValidator {
     const overruled = changes.onChosen(specification, slot, entry);
     if (overruled !== undefined && slot > this.lastInitialSlot)
       this.reject(line, 'known-prefix', `The change in slot ${slot} replaces the members that have already chosen slot ${overruled}.`);
-  }
-
-  /** Frees the state of all but the last `kept` chosen slots, and of each ballot whose owner has started a higher one. */
-  forgetHistory(kept: number): void {
-    const { specification } = this;
-    const last = (this.lastForgottenSlot = Math.max(0, specification.chosenThrough - kept));
-    specification.forgetSlotsThrough(last);
-    deleteSlotsThrough(last, [this.changes.voidBallots]);
-    const ballots = [...specification.reports.keys()].sort(compareBallots);
-    const current = new Set(new Map(ballots.map((ballot) => [ballot.split('.')[1], ballot])).values());
-    for (const byBallot of [specification.reports, this.heard, this.led])
-      for (const ballot of byBallot.keys()) if (!current.has(ballot)) byBallot.delete(ballot);
-    for (const [id, { node, ballot }] of this.promisesInFlight)
-      if (!current.has(ballot) || this.heard.get(ballot)?.includes(node)) this.promisesInFlight.delete(id);
   }
 }

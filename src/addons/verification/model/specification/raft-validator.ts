@@ -26,7 +26,6 @@ type Messages = Partial<Record<RaftPrecondition, false | (() => string)>>;
 export class RaftValidator {
   readonly specification: RaftSpecification;
   readonly findings: Findings;
-  readonly messageTypes = ['Vote'];
   readonly syncs: SyncTracker<RaftDiskRecord>;
   /** The entry that the latest line has committed by making it durable on a majority. */
   committedBySync: LogTreeEntry | null = null;

@@ -12,7 +12,7 @@ export class StopTheWorldChanges {
   /** False for Synod's own runs, in which every change takes effect after α slots. */
   readonly areAllowed: boolean;
   /** The ballots of the void proposals, by slot. */
-  readonly voidBallots = new Map<number, readonly Ballot[]>();
+  private readonly voidBallots = new Map<number, readonly Ballot[]>();
   private chosen: readonly { readonly slot: number; readonly from: number }[] = [];
   /** The slot up to which each node has applied the configurations. */
   private readonly known = new Map<string, number>();
