@@ -80,6 +80,11 @@ it('the teacher copy of a lesson keeps its comments', async () => {
   expect((await exportFile('lesson.md', 'html', '--teacher-copy')).markers).toEqual(findMarkers(Buffer.from(MARKED_LESSON)));
 });
 
+it('refuses to open a web page at an event after the end of its run', async () => {
+  const { code, err } = await runCli(['export', at('course/lecture.synod.json'), '--format', 'html', '--event', '999999']);
+  expect([code, err]).toEqual([3, expect.stringContaining('--event is 999999; expected at most')]);
+});
+
 it('accepts --student-copy, but not together with --teacher-copy', async () => {
   expect((await exportFile('lecture.synod.json', 'lesson', '--student-copy')).markers).toEqual([]);
   const both = await runCli(['export', at('course/lecture.synod.json'), '--format', 'lesson', '--student-copy', '--teacher-copy']);

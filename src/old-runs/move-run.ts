@@ -3,7 +3,8 @@ import { formatEventNumber } from '../base/index.ts';
 import { Moment } from '../core/history/moment.ts';
 import { appendBookmarksToNotes } from '../core/history/run-annotations.ts';
 import type { Run } from '../core/history/run.ts';
-import { ENGINE_VERSION, ruleSwitchesOf, type RunHeader } from '../core/sim/index.ts';
+import { toCurrentEngine } from '../core/sim/config/switches.ts';
+import { ENGINE_VERSION, type RunHeader } from '../core/sim/index.ts';
 import { findRunHeaderError } from '../core/sim/validate-input.ts';
 import type { ExportChunk } from '../core/trace/exports/exports.ts';
 import type { TraceFile } from '../core/trace/version.ts';
@@ -16,14 +17,9 @@ export interface MovedRun {
   readonly says: string;
 }
 
-const onCurrentEngine = (header: RunHeader, switches = header.config.switches): RunHeader => ({
-  ...header,
-  config: { ...header.config, engine: ENGINE_VERSION, switches },
-});
-
 /** Returns the run on the current engine if every branch has the same events there, so that its digests stay valid. Otherwise returns null. */
 export function* upgradeRun(run: Run): Generator<ExportChunk, Run | null> {
-  const header = onCurrentEngine(run.header);
+  const header = { ...run.header, config: { ...run.header.config, engine: ENGINE_VERSION } };
   if (findRunHeaderError(header) !== null) return null;
   for (const { branch, progress } of moveBranches(run, header)) {
     if (branch.divergesAt !== null) return null;
@@ -35,8 +31,7 @@ export function* upgradeRun(run: Run): Generator<ExportChunk, Run | null> {
 /** Repeats the run's inputs on the current engine. @throws UserFacingError if that engine cannot start from the run's disks */
 export function* moveRun(run: Run): Generator<ExportChunk, MovedRun> {
   const { config } = run.header;
-  const switches = config.switches.filter((name) => ruleSwitchesOf(config).includes(name));
-  const header = onCurrentEngine(run.header, switches);
+  const header = { ...run.header, config: toCurrentEngine(config) };
   const unsupported = findRunHeaderError(header);
   if (unsupported !== null) throw new UserFacingError(`The run cannot continue on engine ${ENGINE_VERSION}. ${unsupported}`);
   const moved = new Set<BranchMove>();
@@ -44,7 +39,7 @@ export function* moveRun(run: Run): Generator<ExportChunk, MovedRun> {
     moved.add(branch);
     yield progress;
   }
-  const retired = config.switches.filter((name) => !switches.includes(name));
+  const retired = config.switches.filter((name) => !header.config.switches.includes(name));
   const sentences = [
     ...describeChanges([...moved]),
     ...retired.map((name) => `The switch “${name}” is left out, because its rule no longer exists.`),

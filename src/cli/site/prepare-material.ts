@@ -173,8 +173,11 @@ async function readContent({ files, event, teacherCopy }: CommandOptions<'export
       ? await challengeToTrace(name, await loadChallenge(name, text), reporter)
       : (await toTrace(name, text, reporter)).trace,
   );
-  const { title } = readTraceOrThrow({ name, text: trace }).run;
+  const copy = teacherCopy ? trace : toStudentTrace(trace);
+  const { title, branches, current } = readTraceOrThrow({ name, text: copy }).run;
+  const { tip } = branches.find(({ id }) => id === current)!;
+  if (event !== null && event > tip) throw new UserFacingError(`--event is ${event}; expected at most ${tip}, where the page’s run ends.`);
   if (!teacherCopy && listPrivateContent(trace).length > 0)
     printStderr('The page omits private notes, deselected steps and actions outside its lecture. Use --teacher-copy to include them.');
-  return { title, trace: teacherCopy ? trace : toStudentTrace(trace), event };
+  return { title, trace: copy, event };
 }

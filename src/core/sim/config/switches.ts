@@ -1,6 +1,6 @@
 // Rule switches of all protocols. Each switch disables one protocol rule.
 import { protocolHelpOf } from '../protocol/protocol-catalog.ts';
-import { isOldEngine } from '../engines.ts';
+import { ENGINE_VERSION, isOldEngine } from '../engines.ts';
 import { OLD_ENGINES } from '../old-engines.ts';
 import { PROTOCOL_NAMES, type ProtocolName, type AnyRuleSwitch, type HasProtocolName } from '../protocol/protocol-registry.ts';
 import { once } from '../../../base/index.ts';
@@ -36,6 +36,13 @@ interface SwitchConfig extends HasProtocolName {
   readonly engine: number;
   readonly switches: readonly AnyRuleSwitch[];
 }
+
+/** Returns the same settings for the current engine, without the switch whose rule it lacks. */
+export const toCurrentEngine = <Config extends SwitchConfig>(config: Config): Config => ({
+  ...config,
+  engine: ENGINE_VERSION,
+  switches: config.switches.filter((name) => name !== RETIRED_SWITCH),
+});
 
 function findSwitchError(engine: number, name: AnyRuleSwitch): string | null {
   if (isOldEngine(engine)) return OLD_ENGINES.get(engine)?.findSwitchError(name) ?? null;

@@ -18,3 +18,16 @@ it('starts a new cluster only if the size differs from the current number of nod
   await openResizedCluster(3);
   expect(request.mock.calls).toMatchObject([['open-config', { config: { nodes: 3 } }]]);
 });
+
+it('starts the new cluster of an old run on the current engine, without the switch that it lacks', async () => {
+  const request = vi.spyOn(engine, 'request').mockResolvedValue({} as never);
+  const frame = buildViewFrame(makePaxosWorld({ config: DEFAULT_CONFIG }), { firstSlot: null, slots: 8 }, null, '');
+  const config = { ...frame.config, engine: 5, switches: ['adopt-stale-stop', 'own-value'] } as const;
+  useRunState.setState({ frame: { ...frame, config }, run: { storage: { kind: 'indexeddb' } } as never });
+
+  await openResizedCluster(7);
+  expect(request).toHaveBeenLastCalledWith(
+    'open-config',
+    expect.objectContaining({ config: expect.objectContaining({ engine: 7, switches: ['own-value'] }) }),
+  );
+});

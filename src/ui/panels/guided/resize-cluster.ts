@@ -1,6 +1,6 @@
 // Starts a new cluster with the open run's settings and another number of nodes.
 import { formatWordList, pluralize } from '../../../base/index.ts';
-import { ENGINE_VERSION } from '../../../core/sim/engines.ts';
+import { toCurrentEngine } from '../../../core/sim/config/switches.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/config/fields.ts';
 import type { WorldConfig } from '../../../core/sim/types.ts';
 import { startPlayback } from '../../state/playback/playback.ts';
@@ -16,11 +16,10 @@ import { modeOf, termsOf } from '../../../core/sim/protocol/protocol-catalog.ts'
 const SIZE_DEPENDENT_FIELDS = ['quorum1', 'quorum2', 'witnesses', 'preferredLeader'] as const;
 
 const resizeConfig = (config: WorldConfig, nodes: number): WorldConfig => ({
-  ...config,
+  ...toCurrentEngine(config),
   ...Object.fromEntries(SIZE_DEPENDENT_FIELDS.map((name) => [name, CONFIG_FIELDS[name].initial])),
   nodes,
   nodeSyncMicros: config.nodeSyncMicros.slice(0, modeOf(config).hasProposers ? Math.min(nodes, config.nodes) : nodes),
-  engine: ENGINE_VERSION,
 });
 
 async function openCluster(config: WorldConfig, shouldPlay: boolean): Promise<boolean> {

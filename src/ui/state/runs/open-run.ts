@@ -1,6 +1,6 @@
 // Replaces the open run with a scenario, a stored run or a new cluster.
 import { errorMessageOf, verbatim, type Micros } from '../../../base/index.ts';
-import { ENGINE_VERSION } from '../../../core/sim/engines.ts';
+import { toCurrentEngine } from '../../../core/sim/config/switches.ts';
 import type { WorldConfig } from '../../../core/sim/types.ts';
 import { engine, EngineLostError } from '../engine/engine-client.ts';
 import { showNotice } from '../page/notices.ts';
@@ -126,7 +126,7 @@ export async function openNewCluster(
   { at = 0, electsLeader = false, storyId, ...playOptions }: NewClusterOptions = {},
 ): Promise<OpenRunResult> {
   return replaceRun('The new run', async () => {
-    await engine.request('open-config', { title, config: { ...config, engine: ENGINE_VERSION }, at, electsLeader, storyId });
+    await engine.request('open-config', { title, config: toCurrentEngine(config), at, electsLeader, storyId });
     await playOrPause(playOptions);
   });
 }

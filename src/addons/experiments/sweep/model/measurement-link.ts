@@ -11,7 +11,7 @@ import {
 } from '../../../../base/index.ts';
 import { parseWorldConfig, toStoredConfig, DEFAULT_CONFIG, type WorldConfig } from '../../../../core/sim/config/config.ts';
 import { changedConfigFields, printConfigChange, parseConfigChange } from '../../../../core/scenario/config-change.ts';
-import { unsupportedSwitchError } from '../../../../core/sim/config/switches.ts';
+import { toCurrentEngine } from '../../../../core/sim/config/switches.ts';
 import { ENGINE_VERSION } from '../../../../core/sim/engines.ts';
 
 export const formatMeasurementUrlHash = (values: UrlFragmentInput): string =>
@@ -28,13 +28,6 @@ export function engineMismatchWarning(params: FragmentParams): string | null {
   const engine = Number(params.get('engine')) || ENGINE_VERSION;
   return engine === ENGINE_VERSION ? null : `The link was made with engine ${engine}, but Synod measures only on engine ${ENGINE_VERSION}.`;
 }
-
-/** Returns the same settings for the current engine, without any switch whose rule that engine lacks. */
-export const toCurrentEngine = (config: WorldConfig): WorldConfig => ({
-  ...config,
-  engine: ENGINE_VERSION,
-  switches: config.switches.filter((name) => unsupportedSwitchError({ engine: ENGINE_VERSION, switches: [name] }) === null),
-});
 
 /** Formats the link's `with` parameter: the settings that differ from the defaults, or null if none differ. */
 export function formatLinkSettings(config: WorldConfig): string | null {

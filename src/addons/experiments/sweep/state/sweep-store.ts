@@ -17,7 +17,7 @@ import { changedConfigFields } from '../../../../core/scenario/config-change.ts'
 import { configFieldLabel } from '../../../../core/narration/describe-input.ts';
 import { termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import { formatSweepValue } from '../ui/values.ts';
-import { toCurrentEngine } from '../model/measurement-link.ts';
+import { toCurrentEngine } from '../../../../core/sim/config/switches.ts';
 import { makeMeasurementLinkHandler } from './measurement-links.ts';
 
 /** Sweep options, applied on top of the open run's settings. */
