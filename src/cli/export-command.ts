@@ -6,7 +6,7 @@ import { toStudentTrace } from '../core/scenario/student-copy.ts';
 import { toSvg } from '../core/view/drawing/to-svg.ts';
 import { UserFacingError, unwrapOrReject } from '../runtime/host/rejected-error.ts';
 import { describeLessonLimits, traceToLessonText } from '../features/export/job/lesson.ts';
-import { writeRunExport } from '../runtime/traces/current-traces.ts';
+import { writeRunExport } from '../runtime/traces/replay-trace.ts';
 import { makeRunCursor } from '../runtime/traces/run-walker.ts';
 import { UsageError } from './arguments.ts';
 import { CLI_EXPORT_FORMAT_IDS, EXIT_CODES, type ExitCode, type CommandOptions, FIGURE_OPTIONS } from './commands.ts';
@@ -20,7 +20,7 @@ import { findLecture, type Lecture } from '../core/history/lecture.ts';
 import { isTraceText } from '../runtime/engines/trace-engine.ts';
 import { readTraceOrThrow } from '../runtime/traces/open-source.ts';
 import { isHeavyLoad } from '../core/metrics/load/heavy-load.ts';
-import type { ChunkedTask, RunCursor, TraceOperationInput } from '../runtime/engines/engine.ts';
+import type { ChunkedTask, RunCursor, TraceOperationInput } from '../runtime/traces/trace-operations.ts';
 import { drawExternalLogImage } from '../addons/experiments/import-log/model/external-log-image.ts';
 import {
   LOG_LENGTH_ERROR,

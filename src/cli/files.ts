@@ -2,7 +2,7 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 import { drainGenerator } from '../core/history/searching.ts';
 import { errorMessageOf, formatInteger, MAX_TEXT_FILE_BYTES } from '../base/index.ts';
-import type { TraceOperationInput } from '../runtime/engines/engine.ts';
+import type { TraceOperationInput } from '../runtime/traces/trace-operations.ts';
 import type { StrictDecoder } from '../base/decode-strictly.ts';
 import { describeInvalidText, makeFileDecoder } from '../runtime/files/decode-text.ts';
 import { describeWrongKind, type FileKind } from '../runtime/files/file-kinds.ts';

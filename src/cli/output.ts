@@ -4,7 +4,7 @@ import { setTimeout } from 'node:timers/promises';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import type { ProgressReporter } from './progress-reporter.ts';
 import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
-import type { ChunkedTask } from '../runtime/engines/engine.ts';
+import type { ChunkedTask } from '../runtime/traces/trace-operations.ts';
 import { rejectInputAsOutput, resolveLinks, type FormatTest } from './input-protection.ts';
 import { toOutputText } from '../runtime/files/write-text.ts';
 

@@ -2,7 +2,7 @@
 // handled. Outside a task, signals keep their default behavior.
 import { setImmediate } from 'node:timers/promises';
 import { formatInteger, type Micros } from '../base/index.ts';
-import type { ChunkedTask } from '../runtime/engines/engine.ts';
+import type { ChunkedTask } from '../runtime/traces/trace-operations.ts';
 
 /** Thrown inside a task after SIGINT or SIGTERM. Its `cause` is the signal. */
 export class InterruptedError extends Error {

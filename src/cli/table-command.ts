@@ -12,7 +12,7 @@ import { printMessages, readMessageText, chooseMessageReader, type ReadMessages 
 import { readTableFile } from '../addons/tables/state/read-table-file.ts';
 import { termsOf } from '../core/sim/protocol/protocol-catalog.ts';
 import { tableSolverOf, type TableFinding } from '../core/table/table-solver.ts';
-import type { TraceOperationInput } from '../runtime/engines/engine.ts';
+import type { TraceOperationInput } from '../runtime/traces/trace-operations.ts';
 import { isTraceText } from '../runtime/engines/trace-engine.ts';
 import { UserFacingError, unwrapOrReject } from '../runtime/host/rejected-error.ts';
 import { openTraceOrScenario } from '../runtime/traces/open-source.ts';

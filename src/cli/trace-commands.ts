@@ -3,7 +3,7 @@ import { applyRunNotation } from './run-notation.ts';
 import { isUserFacingError } from '../runtime/host/rejected-error.ts';
 import { writeTrace } from '../core/trace/trace-writer.ts';
 import { loadCodeForText, loadOldRuns } from '../runtime/engines/load-old-runs.ts';
-import { verifyTraceDigests } from '../runtime/traces/current-traces.ts';
+import { verifyTraceDigests } from '../runtime/traces/replay-trace.ts';
 import { describeRunAsText } from '../runtime/traces/describe-run.ts';
 import { UsageError } from './arguments.ts';
 import { EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';

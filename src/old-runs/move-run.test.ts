@@ -4,7 +4,7 @@ import { makeLinearRun, type Run } from '../core/history/run.ts';
 import { drainGenerator } from '../core/history/searching.ts';
 import { defaultConfigOf, ENGINE_VERSION } from '../core/sim/index.ts';
 import { writeTrace, type TraceFile } from '../core/trace/trace-file.ts';
-import { verifyTraceDigests } from '../runtime/traces/current-traces.ts';
+import { verifyTraceDigests } from '../runtime/traces/replay-trace.ts';
 import { readTraceOrThrow } from '../runtime/traces/open-source.ts';
 import { makeRunAnnotations } from '../core/history/run-annotations.ts';
 import { moveRun, upgradeRun } from './move-run.ts';

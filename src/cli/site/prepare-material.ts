@@ -20,7 +20,7 @@ import { parseLesson } from '../../addons/classroom/lessons/model/parse-lesson.t
 import { detectTraceEngine, isTraceText } from '../../runtime/engines/trace-engine.ts';
 import { UserFacingError } from '../../runtime/host/rejected-error.ts';
 import { loadCodeForText } from '../../runtime/engines/load-old-runs.ts';
-import { verifyTraceDigests } from '../../runtime/traces/current-traces.ts';
+import { verifyTraceDigests } from '../../runtime/traces/replay-trace.ts';
 import { makeRunCursor } from '../../runtime/traces/run-walker.ts';
 import { readTraceOrThrow } from '../../runtime/traces/open-source.ts';
 import { classifyText, describeFileKind, mayBeRun } from '../../runtime/files/file-kinds.ts';

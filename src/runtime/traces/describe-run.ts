@@ -1,6 +1,6 @@
 // Describes a run as text: its metadata, its notable events (or all events, or its steps), scenario output and final node states.
 import { notate, verbatim } from '../../base/index.ts';
-import type { ShowTraceOptions, ShowTraceResult, TraceOperationInput, ChunkedTask } from '../engines/engine.ts';
+import type { ShowTraceOptions, ShowTraceResult, TraceOperationInput, ChunkedTask } from './trace-operations.ts';
 import { formatBookmarkQuestion } from '../../core/history/run-annotations.ts';
 import { formatWorldState } from '../../core/scenario/show.ts';
 import { printTimeInMillis } from '../../core/scenario/format-event-line.ts';

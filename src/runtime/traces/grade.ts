@@ -2,7 +2,7 @@
 // detect edited traces.
 import { sameJson, type Micros, type Result } from '../../base/index.ts';
 import { isTraceText } from '../engines/trace-engine.ts';
-import type { ChunkedTask } from '../engines/engine.ts';
+import type { ChunkedTask } from './trace-operations.ts';
 import { parseCondition } from '../../core/scenario/condition.ts';
 import { GoalTracker, type GoalProgress, type TrackedGoal } from '../../core/scenario/goal-tracker.ts';
 import { loadAndSetUpScenario, type LoadedScenario } from '../../core/scenario/open-scenario.ts';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { withNotation, type Notation } from '../../base/index.ts';
 import { listNotations } from '../../base/notation/testing.ts';
 import { EXPORT_FORMATS } from '../../core/trace/exports/formats.ts';
-import { writeRunExport } from './current-traces.ts';
+import { writeRunExport } from './replay-trace.ts';
 import { describeRunAsText } from './describe-run.ts';
 import { collectTexts, joinChunks } from './notation-testing.ts';
 

@@ -4,7 +4,7 @@ import { withNotation } from '../../base/index.ts';
 import { COURSE_NOTATION, findDefaultNotation } from '../../base/notation/testing.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/built-in-scenarios.ts';
 import { EXPORT_FORMATS } from '../../core/trace/exports/formats.ts';
-import { writeRunExport } from './current-traces.ts';
+import { writeRunExport } from './replay-trace.ts';
 import { makeRunCursor } from './run-walker.ts';
 import { collectTexts, joinChunks } from './notation-testing.ts';
 

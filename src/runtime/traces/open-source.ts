@@ -8,7 +8,7 @@ import type { AnyProtocol, AnyWorld } from '../../core/sim/types.ts';
 import { replayFlattenedRun, toFlattenedRun, type ExecutedEvent, type FlattenedRun } from '../../core/trace/exports/replay-events.ts';
 import { sanitizeForTerminal } from '../../core/trace/sanitize-terminal.ts';
 import { readTrace, type TraceFile } from '../../core/trace/trace-file.ts';
-import type { TraceOperationInput } from '../engines/engine.ts';
+import type { TraceOperationInput } from './trace-operations.ts';
 import { isTraceText } from '../engines/trace-engine.ts';
 import { unwrapOrReject, UserFacingError } from '../host/rejected-error.ts';
 

@@ -1,7 +1,7 @@
 // Replays a run for image exports: seeks forward to an event, then steps event by event. Reports progress because a seek can take a long
 // time.
 import { assert } from '../../base/index.ts';
-import type { TraceOperationInput, RunCursor } from '../engines/engine.ts';
+import type { TraceOperationInput, RunCursor } from './trace-operations.ts';
 import { Moment } from '../../core/history/moment.ts';
 import type { FlattenedRun } from '../../core/trace/exports/replay-events.ts';
 import { buildViewFrame } from '../../core/view/project-frame.ts';

@@ -2,9 +2,9 @@
 import { titleToFileName } from '../../../base/index.ts';
 import { findExportFormat, type ExportChunk } from '../../../core/trace/exports/exports.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import type { ProgressCallback } from '../../../runtime/engines/engine.ts';
+import type { ProgressCallback } from '../../../runtime/traces/trace-operations.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
-import { writeRunExport } from '../../../runtime/traces/current-traces.ts';
+import { writeRunExport } from '../../../runtime/traces/replay-trace.ts';
 import { makeRunCursor } from '../../../runtime/traces/run-walker.ts';
 import type {
   DiagramRequest,

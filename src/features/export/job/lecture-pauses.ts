@@ -5,7 +5,7 @@ import type { BoardView, Bookmark } from '../../../core/history/run-annotations.
 import { isSteppedStep, wordBesideChart, type Step } from '../../../core/view/board/step.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { LogViewport } from '../../../core/view/project-log.ts';
-import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';
+import type { ProgressCallback, RunCursor } from '../../../runtime/traces/trace-operations.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { listLecturePauses, type LecturePause } from '../model/lecture-slides.ts';
 import { isInRange, type StepRange } from '../../../core/view/board/shared-steps.ts';

@@ -1,5 +1,5 @@
 // Converts a run with bookmarks to lesson text (docs/reference/lessons.md).
-import type { TraceOperationInput } from '../../../runtime/engines/engine.ts';
+import type { TraceOperationInput } from '../../../runtime/traces/trace-operations.ts';
 import { convertRunToLessonText } from '../model/run-to-lesson.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { readTraceOrThrow } from '../../../runtime/traces/open-source.ts';

@@ -5,7 +5,7 @@ import { isHeartbeat, type AnyEventRecord, type AnyInFlightMessage } from '../..
 import { drawPicture } from '../../../core/view/board/draw-slide.ts';
 import { THEME_COLORS, type ImageTheme } from '../../../core/view/drawing/colors.ts';
 import { escapeXml } from '../../../core/view/drawing/to-svg.ts';
-import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';
+import type { ProgressCallback, RunCursor } from '../../../runtime/traces/trace-operations.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { MAX_SLIDE_IMAGES } from '../model/video-timing.ts';
 import type { ExportedFile, MessagePicturesJob } from './export-types.ts';

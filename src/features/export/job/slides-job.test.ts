@@ -9,7 +9,7 @@ import { flattenShapes } from '../../../core/print/flatten-shapes.ts';
 import { DEFAULT_SCENARIO } from '../../../core/scenario/built-in-scenarios.ts';
 import { drawLectureSlide } from '../../../core/view/board/draw-slide.ts';
 import type { TextShape } from '../../../core/view/drawing/shapes.ts';
-import type { RunCursor } from '../../../runtime/engines/engine.ts';
+import type { RunCursor } from '../../../runtime/traces/trace-operations.ts';
 import { makeRunCursor } from '../../../runtime/traces/run-walker.ts';
 import { exportLectureSlides } from './slides-job.ts';
 

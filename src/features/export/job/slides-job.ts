@@ -1,7 +1,7 @@
 // Exports a run's steps and bookmarks as slides.
 import { drawLectureSlide } from '../../../core/view/board/draw-slide.ts';
 import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
-import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';
+import type { ProgressCallback, RunCursor } from '../../../runtime/traces/trace-operations.ts';
 import { describeSlides } from '../model/export-plan.ts';
 import type { ExportedFile, LectureSlidesJob } from './export-types.ts';
 import { encodePdf, ImageZipWriter } from './image-job.ts';

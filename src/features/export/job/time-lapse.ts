@@ -1,7 +1,7 @@
 // The time-lapse that precedes a zoomed-out step in a video. Under load, single events are too brief to animate.
 import type { Micros } from '../../../base/index.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import type { RunCursor } from '../../../runtime/engines/engine.ts';
+import type { RunCursor } from '../../../runtime/traces/trace-operations.ts';
 
 const MAX_SECONDS = 4;
 

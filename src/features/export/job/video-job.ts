@@ -5,7 +5,7 @@ import type { BoardScene } from '../../../core/view/board/board-scene.ts';
 import { drawLectureSlide, SLIDE_SIZE, type LectureSlideContent, type LectureSlideOptions } from '../../../core/view/board/draw-slide.ts';
 import { ENTRY_SECONDS, sceneDuringMotion, scheduleMotion, type MotionSchedule } from '../../../core/view/board/motion.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';
+import type { ProgressCallback, RunCursor } from '../../../runtime/traces/trace-operations.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { makeCanvas, paintImage } from '../../../runtime/paint-shapes.ts';
 import {

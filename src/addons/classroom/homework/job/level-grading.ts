@@ -6,7 +6,7 @@ import type { GoalProgress } from '../../../../core/scenario/goal-tracker.ts';
 import { LEVEL_ASSIGNMENT_SCENARIO, levelIdOf, levelIdsOf } from '../../../../core/scenario/level-goal.ts';
 import { readTrace, writeTrace } from '../../../../core/trace/trace-file.ts';
 import { truncateRun } from '../../../../core/trace/truncate-run.ts';
-import type { TraceOperationInput } from '../../../../runtime/engines/engine.ts';
+import type { TraceOperationInput } from '../../../../runtime/traces/trace-operations.ts';
 import { isTraceText } from '../../../../runtime/engines/trace-engine.ts';
 import type { EngineReplies } from '../../../../runtime/host/protocol.ts';
 import { unwrapOrReject, UserFacingError } from '../../../../runtime/host/rejected-error.ts';

@@ -3,7 +3,7 @@ import { formatDigest } from '../../base/index.ts';
 import { exportFlattenedRun, findExportFormat, type ExportChunk } from '../../core/trace/exports/exports.ts';
 import { toFlattenedRun } from '../../core/trace/exports/replay-events.ts';
 import type { TraceFile } from '../../core/trace/trace-file.ts';
-import type { ChunkedTask, TraceExportOptions, TraceOperationInput, TraceVerification } from '../engines/engine.ts';
+import type { ChunkedTask, TraceExportOptions, TraceOperationInput, TraceVerification } from './trace-operations.ts';
 import { UserFacingError } from '../host/rejected-error.ts';
 import { executeBranchOrThrow, openTraceOrScenario, wrapAssertionFailures } from './open-source.ts';
 
