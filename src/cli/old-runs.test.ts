@@ -80,7 +80,11 @@ it.each([
 );
 
 it.each(['run', 'show', 'explore', 'scenario'])('%s rejects an unknown engine', async (command) =>
-  expect(await runCli([command, '-'], 'engine 99\n')).toEqual({ code: 3, out: '', err: expect.stringContaining('Engine 99 is unknown') }),
+  expect(await runCli([command, '-'], 'engine 99\n')).toEqual({
+    code: 3,
+    out: '',
+    err: expect.stringContaining('found engine 99; expected 3 to 7'),
+  }),
 );
 
 describe('a new process', { tags: ['slow'] }, () => {

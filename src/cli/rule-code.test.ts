@@ -35,8 +35,8 @@ describe('a run with rule code', { tags: ['slow'] }, () => {
     });
   });
 
-  it('is refused in a trace of an earlier version', async () => {
-    expect((await runCli(['verify', '-'], editTrace('"version":7', '"version":6'))).out).toContain('a setting “rules”');
+  it('is refused in a trace of an earlier engine', async () => {
+    expect((await runCli(['verify', '-'], editTrace('"engine":7', '"engine":6'))).out).toContain('Rule code needs engine 7');
   });
 
   it.each(['a <=', 'a <= c'])('names the line of the error in “%s”', async (expression) => {

@@ -39,5 +39,5 @@ it('the jobs run each step once, in whole or in shards', () => {
 
 it('the jobs include the oldest Node version that package.json allows', () => {
   const { engines } = JSON.parse(read('package.json')) as { engines: { node: string } };
-  expect(strategy.matrix.node).toContain(engines.node.replace('>=', ''));
+  expect(strategy.matrix.node).toContain(/\d+\.\d+/.exec(engines.node)![0]);
 });

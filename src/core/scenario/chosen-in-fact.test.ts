@@ -11,14 +11,14 @@ crash n2
 lose-disk n2
 expect chosen 1 x=1 in fact`;
 
-it('[R1] a slot stays chosen in fact after a voter loses its disk, except on engine 4', () => {
-  expect([5, 4].map((engine) => loadAndSetUpScenario(`engine ${engine}\n${LOST_VOTE}`).ok)).toEqual([true, false]);
+it('[R1] a slot stays chosen in fact after a voter loses its disk', () => {
+  expect(loadAndSetUpScenario(LOST_VOTE).ok).toBe(true);
 });
 
 const UNSENT_VOTE = LOST_VOTE.replace('run until synced 1 on n2\ncrash n2', 'run until voted 1 on n2\ncrash n2 keeping 1');
 
-it('[R1] a vote that survives a crash counts, although it was never sent, except in the conditions of engines 4 and 5', () => {
-  expect([6, 5, 4].map((engine) => loadAndSetUpScenario(`engine ${engine}\n${UNSENT_VOTE}`).ok)).toEqual([true, false, false]);
+it('[R1] a vote that survives a crash counts, although it was never sent', () => {
+  expect(loadAndSetUpScenario(UNSENT_VOTE).ok).toBe(true);
 });
 
 it('a slot is not chosen in fact before the sync, even if the nodes reply earlier and apply it', () => {

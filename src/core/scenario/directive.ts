@@ -15,7 +15,9 @@ import {
   DEFAULT_CONFIG,
   makeStandingLoss,
   findSettingConflict,
-  findUnknownEngineError,
+  ENGINE_VERSION,
+  isOldEngine,
+  KNOWN_ENGINES,
   type InFlightMessageAction,
   type SimulationInput,
   type StandingLoss,
@@ -191,8 +193,13 @@ const DIRECTIVE_PARSERS: Readonly<Record<string, DirectiveParser>> = {
 function takeEngine(words: TokenReader): ScenarioDirective {
   const expected = 'an engine version, such as 7';
   const text = words.take(expected);
-  const unknown = findUnknownEngineError(parseEngineVersion(text) ?? throwUnexpectedToken(text, expected));
-  if (unknown !== null) throw new ParseError(unknown.replace(/\.$/, ''));
+  const engine = parseEngineVersion(text) ?? throwUnexpectedToken(text, expected);
+  if (!KNOWN_ENGINES.includes(engine)) {
+    const advice = isOldEngine(engine) ? 'Remove' : 'Update Synod, or remove';
+    throw new ParseError(
+      `engine ${engine}; expected ${KNOWN_ENGINES[0]} to ${ENGINE_VERSION}. ${advice} the engine line to use the current engine`,
+    );
+  }
   return { kind: 'head', name: 'engine', text };
 }
 

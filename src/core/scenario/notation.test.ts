@@ -79,10 +79,8 @@ describe('a trace', () => {
       new Map(),
     );
 
-  it('keeps its notation, and needs file version 6 only then', () => {
+  it('keeps its notation', () => {
     expect(unwrap(readTrace(write('names=S1'))).run.notation).toBe('names=S1');
-    expect(write('names=S1')).toContain('"version":6');
-    expect(write('')).toContain('"version":5');
     expect(write('')).not.toContain('notation');
   });
 

@@ -160,12 +160,6 @@ describe.each(['multi-paxos', 'raft'])('scripts in %s', (protocol) => {
     expect(planDemonstration('gap', cluster(nodes))).toMatchObject({ error: expect.stringContaining('too few nodes') });
     expect(findSingleAction('partition', cluster(nodes)).ok).toBe(nodes > 1);
   });
-
-  it.each([4, 5])('run on engine %i, except for the checkpoint', (engine) => {
-    const origin = originOf(`engine ${engine}\ncluster 3 clients=0 protocol=${protocol}`);
-    expect(DEMONSTRATIONS.filter((script) => !planDemonstration(script, origin).ok)).toEqual(['checkpoint']);
-    expect(planDemonstration('checkpoint', origin)).toMatchObject({ error: expect.stringMatching(/engine/i) });
-  });
 });
 
 it.each([

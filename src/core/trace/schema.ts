@@ -9,6 +9,7 @@ import {
   allRuleSwitches,
   CONFIG_FIELD_NAMES,
   allMessageTypes,
+  parseStoredConfig,
   parseWorldConfig,
   toStoredConfig,
   type AnyProtocol,
@@ -210,7 +211,7 @@ export const annotationsSchema = v.strictObject({
   introduction: v.exactOptional(introductionSchema),
 });
 
-/** Validates a configuration with `parseWorldConfig` and passes its error message through. `toOutput` also gets the unparsed value. */
+/** Validates a configuration and passes the parser's error message through. `toOutput` also gets the unparsed value. */
 const makeConfigSchema = <T>(toOutput: (parsed: WorldConfig, found: unknown) => T, allowsEngine: boolean): v.GenericSchema<unknown, T> =>
   v.pipe(
     v.unknown(),
@@ -219,7 +220,7 @@ const makeConfigSchema = <T>(toOutput: (parsed: WorldConfig, found: unknown) => 
       'The configuration has a field "engine"; expected it beside the configuration',
     ),
     v.rawTransform(({ dataset, addIssue, NEVER }) => {
-      const checked = parseWorldConfig(dataset.value);
+      const checked = (allowsEngine ? parseWorldConfig : parseStoredConfig)(dataset.value);
       if (checked.ok) return toOutput(checked.value, dataset.value);
       addIssue({ message: checked.error });
       return NEVER;

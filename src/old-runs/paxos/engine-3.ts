@@ -6,8 +6,17 @@ import { isElected } from './candidate.ts';
 import { recordMemberCheckpoint, takeDueCheckpoint } from './checkpoint.ts';
 import { isMember, newestConfiguration } from './configuration.ts';
 import { reportIgnoredMessage, type NodeInput, type PaxosNodeEffect } from './effects.ts';
-import { becomeLeader, isPhase1Complete, mayPropose, onHeartbeatAck, propose, proposeRecoveredEntries } from './leader.ts';
-import { sendHeartbeat, settleChosen, stepDownIfBasicPaxosDone } from './leader.ts';
+import {
+  becomeLeader,
+  isPhase1Complete,
+  mayPropose,
+  onHeartbeatAck,
+  propose,
+  proposeRecoveredEntries,
+  sendHeartbeat,
+  settleChosen,
+  stepDownIfBasicPaxosDone,
+} from './leader.ts';
 import { advanceCommitIndex, requestChosenEntries } from './learner.ts';
 import { addClockDrift, leaderLeaseExpiry, subtractClockDrift } from './leases.ts';
 import { stepDownIfRemoved } from './membership.ts';

@@ -6,8 +6,6 @@ import { USER_CLIENT_ID, type EventNumber } from '../../../src/base/units.ts';
 import type { Claim } from '../../../src/core/claims/claim.ts';
 import { loadAndSetUpScenario } from '../../../src/core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../../src/core/scenario/built-in-scenarios.ts';
-import { declaredEngineVersion } from '../../../src/core/scenario/engine-line.ts';
-import { ENGINE_VERSION, isOldEngine } from '../../../src/core/sim/engines.ts';
 import { isCaptionStillTrue } from '../../../src/core/steps/display/caption-lifetime.ts';
 import { StepIndex } from '../../../src/core/steps/step-index.ts';
 import { findBranchStory } from '../../../src/core/steps/story/stories.ts';
@@ -42,14 +40,10 @@ const EVENTS_AFTER_SCRIPT = 2_000;
 const QUESTIONED_EVENTS = 2;
 const TEST_SCENARIOS = new URL('../../../src/core/steps/testdata/', import.meta.url);
 
-export const namesOldEngine = (text: string): boolean => isOldEngine(declaredEngineVersion(text) ?? ENGINE_VERSION);
-
 /** The built-in scenarios and those of the step tests, as pairs of a name and a text. */
 export const listScenarios = (): (readonly [string, string])[] => [
   ...BUILT_IN_SCENARIOS.map(({ id, text }) => [id, text] as const),
-  ...readdirSync(TEST_SCENARIOS)
-    .map((name) => [name, readFileSync(new URL(name, TEST_SCENARIOS), 'utf8')] as const)
-    .filter(([, text]) => !namesOldEngine(text)),
+  ...readdirSync(TEST_SCENARIOS).map((name) => [name, readFileSync(new URL(name, TEST_SCENARIOS), 'utf8')] as const),
 ];
 
 export function scenarioToRun(text: string): RunToCheck {

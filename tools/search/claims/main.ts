@@ -2,9 +2,10 @@
 import '../../../src/protocols/register/all.ts';
 import { readFileSync, statSync } from 'node:fs';
 import { parseArguments, parseChoiceOption, UsageError } from '../../../src/cli/arguments.ts';
+import { loadOldRuns } from '../../../src/runtime/engines/load-old-runs.ts';
 import { parseSeedRange, readArgumentsOrExit } from '../../arguments.ts';
 import { CLAIM_KINDS } from './check-claims.ts';
-import { checkPlantedErrors, checkRun, listScenarios, nameOf, namesOldEngine, scenarioToRun, type RunResult } from './check-run.ts';
+import { checkPlantedErrors, checkRun, listScenarios, nameOf, scenarioToRun, type RunResult } from './check-run.ts';
 import { range } from './ensure.ts';
 import { IDEA_NAMES } from './idea-checks.ts';
 import { ERROR_TYPES } from './plant-errors.ts';
@@ -79,7 +80,6 @@ function readOptions(args: readonly string[]): Options {
 function readScenario(name: string, isSelected: (text: string) => boolean): string {
   const known = new Map(listScenarios());
   const text = known.get(name) ?? (statSync(name, { throwIfNoEntry: false })?.isFile() ? readFileSync(name, 'utf8') : null);
-  if (text !== null && namesOldEngine(text)) throw new UsageError(`${name} names an earlier engine. Remove the engine line.`);
   if (text !== null && isSelected(text)) return text;
   const problem = text === null ? `No scenario is called ${name}` : `${name} uses another protocol than --protocol selects`;
   const choices = [...known.keys()].filter((choice) => isSelected(known.get(choice)!));
@@ -96,8 +96,8 @@ function formatEvent({ number, at, actor, happening, notes, worldNotes }: RunEve
 }
 
 function printEvents({ record }: RunResult, event: number): void {
-  const { switches, nodes, election, syncPolicy } = record.header.config;
-  console.log(`    ${toLine({ switches, nodes, election, syncPolicy })}`);
+  const { switches, engine, nodes, election, syncPolicy } = record.header.config;
+  console.log(`    ${toLine({ switches, engine, nodes, election, syncPolicy })}`);
   const shown = record.events.slice(0, event).filter((e) => e.input !== null || e.number >= event - PRINTED_EVENTS);
   for (const e of shown) console.log(formatEvent(e));
 }
@@ -163,4 +163,5 @@ function withContext<T>(selection: string, work: () => T): T {
   }
 }
 
+await loadOldRuns();
 main();

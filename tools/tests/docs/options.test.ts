@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { printOptionValue } from '../../../src/core/scenario/options.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS, type ConfigFieldName } from '../../../src/core/sim/config/fields.ts';
-import { describeRuleSwitch, ruleSwitchesOf } from '../../../src/core/sim/config/switches.ts';
+import { describeRuleSwitch, storedSwitchesOf } from '../../../src/core/sim/config/switches.ts';
 import { protocolUsesSetting } from '../../../src/core/sim/protocol/protocol-catalog.ts';
 import { PROTOCOL_NAMES } from '../../../src/core/sim/protocol/protocol-registry.ts';
 
@@ -55,11 +55,11 @@ function formatOptionSections(): string[] {
 
 const formatSwitchSection = (): string[] => [
   '## Rule switches',
-  'A switch disables one protocol rule, so that an [invariant](invariants.md) can fail or, with `skip-no-op`, the cluster can stall. For example: `cluster 5 break=reply-early,own-value`. In the page, each switch is a [line of a rule](../guide/guided-view.md#rules-and-broken-lines). Some switches exist only on [certain engines](older-files.md#rule-switches).',
+  'A switch disables one protocol rule, so that an [invariant](invariants.md) can fail or, with `skip-no-op`, the cluster can stall. For example: `cluster 5 break=reply-early,own-value`. In the page, each switch is a [line of a rule](../guide/guided-view.md#rules-and-broken-lines). `adopt-stale-stop` needs the line `engine 5`, because later engines do not have its rule.',
   formatTable(
     ['Protocol', 'Switch', 'Effect'],
     PROTOCOL_NAMES.flatMap((protocol) =>
-      ruleSwitchesOf(protocol).map((name) => [code(protocol), code(name), describeRuleSwitch(protocol, name)]),
+      storedSwitchesOf(protocol).map((name) => [code(protocol), code(name), describeRuleSwitch(protocol, name)]),
     ),
   ),
 ];

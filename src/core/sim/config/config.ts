@@ -78,6 +78,13 @@ export function validateConfigField(field: ConfigFieldName, value: unknown): Res
 
 /** Parses an untrusted configuration. Missing fields get the defaults of its engine, and unknown fields are rejected. */
 export function parseWorldConfig(found: unknown): Result<WorldConfig> {
+  const parsed = parseStoredConfig(found);
+  const error = parsed.ok ? unsupportedSwitchError(parsed.value) : null;
+  return error === null ? parsed : errorResult(error);
+}
+
+/** Like `parseWorldConfig`, but accepts the switches of every engine, because stored data names its engine beside the configuration. */
+export function parseStoredConfig(found: unknown): Result<WorldConfig> {
   if (typeof found !== 'object' || found === null || Array.isArray(found))
     return errorResult(`The configuration is ${quoteValue(found)}; expected an object.`);
   const config: Record<string, unknown> = {};
@@ -87,16 +94,12 @@ export function parseWorldConfig(found: unknown): Result<WorldConfig> {
     config[name] = checked.value;
   }
   const { engine = ENGINE_VERSION } = config as Partial<WorldConfig>;
-  return validateConfigConsistency({ ...defaultConfigOf(engine), ...config });
+  const complete = { ...defaultConfigOf(engine), ...config };
+  const conflict = findSettingConflict(complete);
+  return conflict === null ? ok(complete) : errorResult(conflict);
 }
 
-/** Checks that individually valid fields are consistent with each other. */
-function validateConfigConsistency(config: WorldConfig): Result<WorldConfig> {
-  const error = findSettingConflict(config) ?? unsupportedSwitchError(config);
-  return error === null ? ok(config) : errorResult(error);
-}
-
-/** Like `validateConfigConsistency`, but accepts the switches of every engine. */
+/** Explains why individually valid fields contradict each other, or returns null. Accepts the switches of every engine. */
 export function findSettingConflict(config: WorldConfig): string | null {
   const conflict = findOneValueError(config) ?? findRuleCodeConfigError(config);
   const foreign = config.switches.find((name) => !storedSwitchesOf(config).includes(name));

@@ -32,13 +32,6 @@ describe('committed in fact', () => {
     expect(stuckAt(`${start}command x=2 to n1\nrun until truncated 3 everywhere\nexpect committed 2 in fact`)).toBeNull();
   });
 
-  it('waits for an informed server on engine 4, so that released scenarios produce the same run', () => {
-    const untilCommitted = `${start}run until committed 2 in fact\nexpect committed 2 on n1`;
-    expect(stuckAt(`engine 4\n${untilCommitted}`)).toBeNull();
-    expect(stuckAt(untilCommitted)).toMatch(/does not hold/);
-    expect(stuckAt(`engine 4\n${start}run until synced 2 on n2\nexpect committed 2 in fact`)).toMatch(/known fault of engine 4/);
-  });
-
   it('[RC2] does not count copies that a later leader made, as in Figure 8', () => {
     const { text } = BUILT_IN_SCENARIOS.find((s) => s.id === 'raft-early-commit')!;
     expect(stuckAt(`${text}\nexpect committed 2 in fact`)).toMatch(/does not hold/);

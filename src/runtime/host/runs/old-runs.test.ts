@@ -69,6 +69,14 @@ describe.each(OLD_ENGINE_VERSIONS)('a run of engine %i', (engine) => {
   });
 });
 
+it('a run with the switch that the current engine lacks opens from its file and from storage', async () => {
+  const page = await HostTestPage.open();
+  await page.request('open-scenario', { title: '', scenario: 'engine 5\ncluster 3 break=adopt-stale-stop\nrun 1s' });
+  const text = await save(page);
+  const reloaded = await reload(await openFile(text));
+  expect([reloaded.run.oldEngine, reloaded.notices, await save(reloaded)]).toEqual([5, [], text]);
+});
+
 describe('a read-only run', () => {
   it('has steps, and ends at its stored tip', async () => {
     const page = await openFile(readDivergingTrace(3));
@@ -142,7 +150,9 @@ describe('a text', () => {
   it.each([2, 99])('with the unknown engine %i leaves the open run as it is', async (engine) => {
     const page = await HostTestPage.open();
     const { id } = page.run;
-    await expect(page.request('open-trace', { name: 'a.txt', text: `engine ${engine}` })).rejects.toThrow(`Engine ${engine} is unknown`);
+    await expect(page.request('open-trace', { name: 'a.txt', text: `engine ${engine}` })).rejects.toThrow(
+      `found engine ${engine}; expected 3 to 7`,
+    );
     expect(page.run.id).toBe(id);
   });
 });

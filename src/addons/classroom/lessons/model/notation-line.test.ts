@@ -20,7 +20,7 @@ it.each(['\n', '\r\n'])('declares the missing fields at the start of each run, o
   expect(withNotationLines(expected, COURSE)).toBe(expected);
 });
 
-it.each(['', '# T', lessonOf('engine 3\ncluster 3'), lessonOf(`${LINE}\ncluster x=`)])('adds nothing to %j', (text) => {
+it.each(['', '# T', lessonOf(`${LINE}\ncluster x=`)])('adds nothing to %j', (text) => {
   expect(withNotationLines(text, COURSE)).toBe(text);
 });
 

@@ -12,7 +12,7 @@ import {
 import { parseWorldConfig, toStoredConfig, DEFAULT_CONFIG, type WorldConfig } from '../../../../core/sim/config/config.ts';
 import { changedConfigFields, printConfigChange, parseConfigChange } from '../../../../core/scenario/config-change.ts';
 import { toCurrentEngine } from '../../../../core/sim/config/switches.ts';
-import { ENGINE_VERSION } from '../../../../core/sim/engines.ts';
+import { ENGINE_VERSION, isOldEngine, KNOWN_ENGINES } from '../../../../core/sim/engines.ts';
 
 export const formatMeasurementUrlHash = (values: UrlFragmentInput): string =>
   formatFragment({ ...values, engine: ENGINE_VERSION }, encodeReadableUrlValue);
@@ -26,7 +26,8 @@ export const describeHowToRemeasure = (fragment: string): string => `To measure 
 /** Returns a warning if another engine made the link, and otherwise null. */
 export function engineMismatchWarning(params: FragmentParams): string | null {
   const engine = Number(params.get('engine')) || ENGINE_VERSION;
-  return engine === ENGINE_VERSION ? null : `The link was made with engine ${engine}, but Synod measures only on engine ${ENGINE_VERSION}.`;
+  const isCurrent = KNOWN_ENGINES.includes(engine) && !isOldEngine(engine);
+  return isCurrent ? null : `The link was made with engine ${engine}, but Synod measures only on engine ${ENGINE_VERSION}.`;
 }
 
 /** Formats the link's `with` parameter: the settings that differ from the defaults, or null if none differ. */

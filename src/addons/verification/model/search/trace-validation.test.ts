@@ -27,6 +27,13 @@ function load(text: string): LoadedScenario {
   return opened.value;
 }
 
+/** Returns the first precondition that the checker of event lines finds violated. */
+function checkEventLines(text: string): string | undefined {
+  const { header, journal, startEvent } = load(text);
+  const { problems } = checkRun({ header, journal, events: startEvent + 100 });
+  return problems.find((problem) => problem.precondition !== undefined)?.precondition?.name;
+}
+
 function validate(text: string): IllegalAction | null {
   const { header, journal, startEvent } = load(text);
   const world = makeAnyWorld(header);
@@ -111,8 +118,11 @@ describe.each(PROTOCOL_NAMES)('the specification of %s', (protocol) => {
   const rejections = protocol === 'raft' ? RAFT_REJECTIONS : PAXOS_REJECTIONS;
 
   it.each(Object.entries(rejections))('rejects the first illegal action of %s', (name, [precondition, scenario]) => {
-    expect(load(scenario).header.config.switches).toEqual([name]);
-    expect(validate(scenario)?.precondition).toBe(precondition);
+    const { config, disks } = load(scenario).header;
+    expect(config.switches).toEqual([name]);
+    // The specification of Multi-Paxos starts from empty disks, as every run of a search does.
+    const startsFromDisks = protocol === 'multi-paxos' && disks !== undefined;
+    expect(startsFromDisks ? checkEventLines(scenario) : validate(scenario)?.precondition).toBe(precondition);
   });
 
   it('has a rejected run for every switch in its scope', () => {
@@ -130,9 +140,7 @@ it.each([
   ['forget-vote-ballot', 'report-last-vote'],
   ['believe-commit-index', 'vote-quorum'],
 ])('the voting rules reject the event lines of %s for %s', (name, precondition) => {
-  const { header, journal, startEvent } = load(PAXOS_REJECTIONS[name]![1]);
-  const { problems } = checkRun({ header, journal, events: startEvent + 100 });
-  expect(problems.find((problem) => problem.precondition !== undefined)?.precondition?.name).toBe(precondition);
+  expect(checkEventLines(PAXOS_REJECTIONS[name]![1])).toBe(precondition);
 });
 
 describe('a run of the search', () => {
