@@ -13,8 +13,8 @@ const frame = (event: number, leader: number | null, commitIndex: number, senten
     log: { first: 1, commitIndex, truth: Array.from({ length: 20 }, (_, i) => ({ text: `x=${i + 1}` })), gaps: [] },
     nodes: [],
     flights: [
-      { id: 7, arrivesAt: 30, from: 1, to: 2, type: 'Accept', label: 'Accept 3 x=3', ballot: null, duplicate: false },
-      { id: 8, arrivesAt: 10, from: 1, to: 3, type: 'Accept', label: 'Accept 3 x=3', ballot: null, duplicate: false },
+      { id: 7, arrivesAt: 30, from: 1, to: 2, label: 'Accept 3 x=3', content: { detail: null }, duplicate: false },
+      { id: 8, arrivesAt: 10, from: 1, to: 3, label: 'Accept 3 x=3', content: { detail: null }, duplicate: false },
     ],
     violation: null,
   }) as unknown as Frame;
