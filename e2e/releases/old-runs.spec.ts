@@ -77,13 +77,14 @@ for (const [engine, name] of Object.entries(TRACE_BY_ENGINE)) {
 
       await test.step('its continuation takes actions, and the original stays', async () => {
         await bannerOf(lab).getByRole('button', { name: 'Continue on engine 7' }).click();
-        await expect(lab.notice('This is a new run on engine 7')).toContainText('diverges at event');
+        await expect(lab.notice('This is a new run')).toContainText('diverges at event');
         await expect(bannerOf(lab)).toBeHidden();
         const continued = await lab.run();
         expect(continued.id).not.toBe(id);
         await lab.command('Power failure');
         await expect.poll(async () => (await lab.run()).acts).toBe(continued.acts + 1);
-        await expect((await lab.openDrawer('My runs')).getByText(title, { exact: true })).toHaveCount(2);
+        const runs = await lab.openDrawer('My runs');
+        for (const each of [title, `${title} (continued)`]) await expect(runs.getByText(each, { exact: true })).toHaveCount(1);
       });
     },
   );

@@ -32,7 +32,7 @@ const listOffers = (): unknown[] => useRunState.getState().notices.map(({ action
 
 async function continueFromBanner(): Promise<void> {
   fireEvent.click(within(screen.getByRole('region', { name: 'Run status' })).getByRole('button', { name: 'Continue on engine 7' }));
-  await waitFor(() => expect(useRunState.getState().notices.at(-1)?.title).toBe('This is a new run on engine 7'));
+  await waitFor(() => expect(useRunState.getState().notices.at(-1)?.title).toBe('This is a new run'));
   await settle();
 }
 
@@ -72,7 +72,7 @@ it('continues an assignment with its answer and its course item, and the result 
     await settle();
   }
   await continueFromBanner();
-  expect(openRun()).toMatchObject({ author: 'Ada', notes: 'n1 and n3' });
+  expect(openRun()).toMatchObject({ title: 'Stop n2 (continued)', author: 'Ada', notes: 'n1 and n3' });
   expect([findRunOrigin(original.id), findRunOrigin(openRun().id)]).toEqual([null, origin]);
   expect(screen.getByText('Who is left?')).toBeDefined();
 

@@ -5,7 +5,7 @@ import type { TraceDigest } from '../core/history/branch.ts';
 import type { Moment } from '../core/history/moment.ts';
 import type { Bookmark, BranchPoint } from '../core/history/run-annotations.ts';
 import { collectBranchInputs, type Run, type RunBranch } from '../core/history/run.ts';
-import type { AnyEventRecord, InputJournalEntry } from '../core/sim/index.ts';
+import type { AnyEventRecord, InputJournalEntry, Violation } from '../core/sim/index.ts';
 
 const EVENTS_PER_DIGEST = 500;
 
@@ -72,6 +72,11 @@ export class BranchMove {
 
   get tip(): EventNumber {
     return this.moment.event;
+  }
+
+  /** The first violated invariant of the original branch and of the new one. */
+  get violations(): { readonly before: Violation | null; readonly after: Violation | null } {
+    return { before: this.original.violation, after: this.moment.violation };
   }
 
   /** Moves the branch up to its tip or its last planned input, and yields the number of its original events so far. */

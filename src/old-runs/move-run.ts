@@ -8,6 +8,7 @@ import { ENGINE_VERSION, type RunHeader } from '../core/sim/index.ts';
 import { findRunHeaderError } from '../core/sim/validate-input.ts';
 import type { ExportChunk } from '../core/trace/exports/exports.ts';
 import type { TraceFile } from '../core/trace/version.ts';
+import { invariantNameOf } from '../core/view/labels.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { BranchMove } from './branch-move.ts';
 
@@ -86,11 +87,18 @@ function assembleFile({ lectureEnd: _, ...run }: Run, branches: readonly BranchM
 function describeChanges(branches: readonly BranchMove[]): readonly string[] {
   const [first] = branches.filter((b) => b.divergesAt !== null).sort((a, b) => a.divergesAt! - b.divergesAt!);
   if (first === undefined) return [`On engine ${ENGINE_VERSION} every event is the same.`];
-  const divergence = `On engine ${ENGINE_VERSION} “${first.old.name}” diverges at event ${formatEventNumber(first.divergesAt!)}.`;
   const skipped = branches.reduce((sum, b) => sum + b.skippedInputs, 0);
-  if (skipped === 0) return [divergence];
+  const hasLaterBookmarks = branches.some(({ bookmarks, divergesAt }) => bookmarks.some(({ event }) => event > (divergesAt ?? Infinity)));
   return [
-    divergence,
-    `${skipped === 1 ? 'One input' : `${skipped} inputs`} could not be applied and ${skipped === 1 ? 'was' : 'were'} skipped.`,
+    `On engine ${ENGINE_VERSION} “${first.old.name}” diverges at event ${formatEventNumber(first.divergesAt!)}.`,
+    ...branches.flatMap(describeOtherViolation).slice(0, 1),
+    ...(skipped > 0 ? [`${skipped === 1 ? 'One action' : `${skipped} actions`} could not be repeated.`] : []),
+    ...(hasLaterBookmarks ? ['Later bookmarks may show other steps.'] : []),
   ];
+}
+
+function describeOtherViolation({ old, violations: { before, after } }: BranchMove): string[] {
+  if (after !== null)
+    return after.invariant === before?.invariant ? [] : [`“${old.name}” now violates ${invariantNameOf(after.invariant)}.`];
+  return before === null ? [] : [`“${old.name}” no longer violates ${invariantNameOf(before.invariant)}.`];
 }

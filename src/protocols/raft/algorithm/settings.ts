@@ -15,7 +15,7 @@ export const RAFT_RULE_SWITCHES = {
     'A follower deletes its unapplied entries after the preceding entry, even if they match the new entries (rule RL3 off).',
   'no-consistency-check': 'A server appends entries without checking that the preceding entry matches (rule RL3 off).',
   'commit-earlier-terms':
-    'A new leader skips its no-op, and commits entries from earlier terms once a majority stores them (rule RC2 off).',
+    'A new leader skips its no-op if its log has entries, and commits entries from earlier terms once a majority stores them (rule RC2 off).',
   'trust-heartbeat-commit': 'A follower believes a heartbeat’s commit index for entries that were not checked to match (rule RC3 off).',
   'read-without-quorum': 'A leader serves a read without confirming its leadership with a majority (rule RR1 off).',
   'no-joint-consensus': 'A leader changes several members in one step, without a joint configuration (rule RM3 off).',

@@ -1,5 +1,6 @@
 // Repeats the inputs of a read-only old run on the current engine, as a new run.
 import { verbatim } from '../../../base/index.ts';
+import { ANNOTATION_LIMITS } from '../../../core/history/run-annotations.ts';
 import { ENGINE_VERSION } from '../../../core/sim/engines.ts';
 import { engine } from '../engine/engine-client.ts';
 import { isOldRun, useRunState } from '../engine/run-state.ts';
@@ -12,6 +13,10 @@ import { replaceRun } from './open-run.ts';
 /** The second press of a double click waits for the first, and then finds an ordinary run. */
 export const continueOldRun = (): Promise<void> => afterTransitions(() => runTransition(moveOpenRun));
 
+const TITLE_SUFFIX = ' (continued)';
+
+const titleOfContinuation = (title: string): string => title.slice(0, ANNOTATION_LIMITS.title - TITLE_SUFFIX.length) + TITLE_SUFFIX;
+
 async function moveOpenRun(): Promise<void> {
   const state = useRunState.getState();
   if (!isOldRun(state)) return;
@@ -19,10 +24,12 @@ async function moveOpenRun(): Promise<void> {
   const forLesson = useUiState.getState().lesson !== '';
   const move = async (): Promise<void> => {
     const { says } = await engine.request('move-run');
+    // A lesson recognizes its run by the title.
+    if (!forLesson) await engine.request('rename-run', { run: useRunState.getState().run!.id, title: titleOfContinuation(original.title) });
     for (const onOldRunContinued of listFeatureHooks('onOldRunContinued')) await onOldRunContinued(original);
     const isKept = original.storage.kind === 'indexeddb' && !forLesson;
     const text = isKept ? `${says} The original stays in My runs.` : says;
-    showNotice({ id: 'continued', tone: 'warning', title: `This is a new run on engine ${ENGINE_VERSION}`, text });
+    showNotice({ id: 'continued', tone: 'warning', title: 'This is a new run', text });
   };
   await replaceRun(`“${verbatim(original.title)}” on engine ${ENGINE_VERSION}`, move, { forLesson, confirm: !forLesson });
 }

@@ -7,8 +7,7 @@ import { showNotice } from '../page/notices.ts';
 export const OLD_RUN_TITLE = 'This run is read-only';
 export const OLD_RUN_END_TITLE = 'End of the recorded run';
 
-export const OLD_RUN_EXPLANATION =
-  'It was made with an earlier version of the simulator, whose events differ from today’s. To change it, continue it as a new run.';
+export const OLD_RUN_EXPLANATION = `It is from an earlier Synod, and today’s simulator, engine ${ENGINE_VERSION}, would give other events. You can still present and export it.`;
 
 export const CONTINUE_OLD_RUN: NoticeAction = {
   label: `Continue on engine ${ENGINE_VERSION}`,
@@ -18,7 +17,13 @@ export const CONTINUE_OLD_RUN: NoticeAction = {
 /** Shows the offer and returns true if the open run is an old run. */
 export function offerToContinueOldRun(title = OLD_RUN_TITLE): boolean {
   if (!isOldRun(useRunState.getState())) return false;
-  showNotice({ id: 'old-run', title, text: OLD_RUN_EXPLANATION, action: CONTINUE_OLD_RUN, showsInDialog: true });
+  showNotice({
+    id: 'old-run',
+    title,
+    text: 'A new run can repeat its actions, and go on from there.',
+    action: CONTINUE_OLD_RUN,
+    showsInDialog: true,
+  });
   return true;
 }
 

@@ -272,10 +272,11 @@ function OffBranchWarning() {
 /** Says which actions and solvers the student may use. */
 function AssignmentRules({ assignment, isReviewing }: { readonly assignment: HomeworkAssignment; readonly isReviewing: boolean }) {
   const { solversOff, solversUsed } = assignment;
+  const isOld = useRunState(isOldRun);
   return (
     <>
       {assignment.allowed !== undefined && <p className="kit-sentence">{describeAllowed(assignment.allowed, currentMode())}</p>}
-      {!isReviewing && (
+      {!isReviewing && !isOld && (
         <p className="kit-sentence">
           Click a node or a message to act on it. The Tools menu has the other actions. Then press Next or Play.
         </p>
