@@ -52,7 +52,9 @@ describe.each(OLD_ENGINE_VERSIONS)('a released trace of engine %i', (engine) => 
 
 it('says that a violation is gone, and that bookmarks show other steps', () => {
   const { says } = drainGenerator(moveRun(read(readOldTrace(3, 'lesson-who-counts-run-2')).run));
-  expect(says).toMatchInlineSnapshot(`"On engine 7 “First run” diverges at event 21. “First run” no longer violates Stable choice (I5). Later bookmarks may show other steps."`);
+  expect(says).toMatchInlineSnapshot(
+    `"On engine 7 “First run” diverges at event 21. “First run” no longer violates Stable choice (I5). Later bookmarks may show other steps."`,
+  );
 });
 
 it('moves the end of a lecture with its bookmark', () => {
