@@ -5,6 +5,7 @@ import { resolve } from 'node:path';
 import type { Worker } from 'node:worker_threads';
 import { normalizePath } from 'vite';
 import { createVitest, type TestModule } from 'vitest/node';
+import { SETUP_FILES } from '../setup-files.ts';
 import { applyMutant, formatMutant, type Mutant } from './mutants.ts';
 
 export interface TestSuite {
@@ -47,7 +48,7 @@ export async function startMutantTestRunner(): Promise<MutantTestRunner> {
       isolate: false,
       bail: 1,
       include: ['src/**/*.test.ts'],
-      setupFiles: ['tools/tests/property-test-seed.ts', 'src/protocols/register/all.ts'],
+      setupFiles: SETUP_FILES,
       env: { REWRITE: '' },
       update: 'none',
       testTimeout: 0,
