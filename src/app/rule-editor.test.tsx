@@ -4,12 +4,13 @@ import 'fake-indexeddb/auto';
 import { readFileSync } from 'node:fs';
 import { EditorView } from '@codemirror/view';
 import { act, fireEvent, screen, waitFor } from '@testing-library/react';
-import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { RULE_PROPERTIES } from '../core/rule-code/properties.ts';
 import { REFERENCE_FUNCTIONS, REFERENCE_SOURCE } from '../core/rule-code/reference.ts';
 import { withRuleCode } from '../core/scenario/rule-code.ts';
 import { initContentStore, contentStore } from '../ui/state/content/content.ts';
 import { LEVELS, NAIVE_SOURCE, LADDER_ID } from '../addons/build-paxos/model/ladder/levels.ts';
+import * as jobs from '../runtime/jobs/run-job.ts';
 import { readDraft, saveDraftNow } from '../addons/build-paxos/state/drafts.ts';
 import { markLevelPassed } from '../addons/build-paxos/state/level-progress.ts';
 import { editRules, openAssignmentEditor, openLadder } from '../addons/build-paxos/state/open-editor.ts';
@@ -17,7 +18,7 @@ import { serveJobsInProcess } from '../runtime/jobs/testing.ts';
 import { startBoardRequests } from '../ui/state/engine/board-request.ts';
 import { engine } from '../ui/state/engine/engine-client.ts';
 import { openTraceFile } from '../ui/state/runs/open-file.ts';
-import { openScenarioPaused } from '../ui/state/runs/open-run.ts';
+import { openScenarioPaused, replaceRun } from '../ui/state/runs/open-run.ts';
 import { useRunState } from '../ui/state/engine/run-state.ts';
 import { showStep } from '../ui/state/playback/step-playback.ts';
 import { useUiState } from '../ui/state/ui-state.ts';
@@ -229,6 +230,40 @@ it('links no definition that gives away the rule of a level', async () => {
   await waitFor(() => expect(captionText()).toContain('while n2 has a promise'));
   expect(document.querySelector('[data-term=ballot]')).not.toBeNull();
   expect(document.querySelector('[data-term=promise]')).toBeNull();
+});
+
+const OTHER_SCENARIO = `${CLUSTER}\ntimeout n1\nrun until leader n1\ncommand x=1 to n1\nrun 300ms`;
+
+async function expectOtherRunAtItsEnd() {
+  await settle();
+  const { run } = useRunState.getState();
+  expect(run!.title).toBe('The other run');
+  expect(currentFrame().event).toBe(run!.tipEvent);
+  expect(document.querySelector('.rule-editor')).toBeNull();
+}
+
+it('shows the run that the user is opening when a check ends', async () => {
+  const runJob = vi.spyOn(jobs, 'runJob');
+  onTestFinished(() => runJob.mockRestore());
+  await act(async () => {
+    const level = openLadder();
+    const other = replaceRun('The other run', async () => {
+      await runJob.mock.results[0]!.value;
+      await engine.request('open-scenario', { title: 'The other run', scenario: OTHER_SCENARIO });
+    });
+    await Promise.all([level, other]);
+  });
+  await expectOtherRunAtItsEnd();
+});
+
+it('shows the run that the user opens while the run of a check is opening', async () => {
+  await act(async () => {
+    const isOpening = new Promise((resolve) =>
+      onTestFinished(useRunState.subscribe(({ pendingOpens }) => pendingOpens > 0 && resolve(null))),
+    );
+    await Promise.all([openLadder(), isOpening.then(() => openScenarioPaused('The other run', OTHER_SCENARIO))]);
+  });
+  await expectOtherRunAtItsEnd();
 });
 
 it('gives an assignment its own draft, and returns to its run', async () => {

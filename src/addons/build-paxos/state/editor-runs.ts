@@ -4,7 +4,7 @@ import { LAST_STEP_INDEX, type StepPosition } from '../../../core/view/board/ste
 import { openDrawerAndFocus } from '../../../ui/kit/focus.ts';
 import { engine } from '../../../ui/state/engine/engine-client.ts';
 import { frameSource } from '../../../ui/state/engine/frame-source.ts';
-import { openScenarioPaused } from '../../../ui/state/runs/open-run.ts';
+import { openScenario } from '../../../ui/state/runs/open-run.ts';
 import { playUntil, startPlayback } from '../../../ui/state/playback/playback.ts';
 import { useRunState } from '../../../ui/state/engine/run-state.ts';
 import { goToBookmark } from '../../../ui/state/playback/step-playback.ts';
@@ -35,28 +35,34 @@ export async function replaceOwnRun(open: () => Promise<{ readonly ok: boolean }
   return ok;
 }
 
-async function openOwnRun(title: string, scenario: string): Promise<boolean> {
-  const isOpened = await replaceOwnRun(() => openScenarioPaused(title, scenario));
-  if (isOpened) useEditor.setState({ ownRun: useRunState.getState().run!.id, positions: null });
-  return isOpened;
+/** Opens a scenario, paused. No other run opens before `prepare` has ended. */
+function openOwnRun(title: string, scenario: string, prepare?: () => Promise<void>): Promise<boolean> {
+  return replaceOwnRun(() =>
+    openScenario(title, scenario, async () => {
+      await engine.request('pause');
+      useEditor.setState({ ownRun: useRunState.getState().run!.id, positions: null });
+      await prepare?.();
+    }),
+  );
 }
 
 /** Opens a check's run, paused at its start. A scenario opens at its end, which must not appear first. */
-export function openCheckedRun(
+export async function openCheckedRun(
   title: string,
   { scenario, startEvent, endEvent }: CheckedRun,
   { reported, harm }: RunEvidence,
 ): Promise<RunPositions | null> {
-  const open = async (): Promise<RunPositions | null> => {
-    if (!(await openOwnRun(title, scenario))) return null;
+  let positions: RunPositions | null = null;
+  const showStart = async (): Promise<void> => {
     const steps = await engine.request('steps-between', { from: 0, to: endEvent });
     const start = { event: steps.findLast(({ event }) => event <= startEvent)?.event ?? startEvent, index: LAST_STEP_INDEX };
     await engine.request('show-step', { to: start });
     const branch = useRunState.getState().run!.branches.find(({ current }) => current)!.id;
     const last = steps.at(-1) ?? start;
-    return { branch, start, wrongCall: reported?.inRun?.position, end: harm?.position ?? last };
+    positions = { branch, start, wrongCall: reported?.inRun?.position, end: harm?.position ?? last };
   };
-  return runTransition(() => frameSource.holdDuring(open));
+  await runTransition(() => frameSource.holdDuring(() => openOwnRun(title, scenario, showStart)));
+  return positions;
 }
 
 /** The user's own actions may have started another branch. */

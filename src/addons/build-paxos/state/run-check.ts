@@ -3,15 +3,13 @@ import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { isPhoneLayout } from '../../../ui/kit/layout-mode.ts';
 import { isMotionReduced } from '../../../ui/kit/reduced-motion.ts';
 import { playUntil } from '../../../ui/state/playback/playback.ts';
+import { waitForPendingOpens } from '../../../ui/state/runs/open-run.ts';
 import { findLevel } from '../model/ladder/levels.ts';
 import { saveDraftNow } from './drafts.ts';
 import { goToPosition, openCheckedRun } from './editor-runs.ts';
 import { checkJob, currentDocument, revealRule, sourceOf, useEditor } from './editor-store.ts';
 import { markLevelPassed } from './level-progress.ts';
 import { notationOfRun } from '../../../ui/state/page/notation.ts';
-
-/** Canceling a check does not stop the opening of its run, so the next check waits for it. */
-let opening: Promise<unknown> = Promise.resolve();
 
 const withoutSpaces = (source: string): string => source.replace(/\s/g, '');
 
@@ -26,12 +24,12 @@ export function runCheck({ opensLevel = false } = {}): Promise<void> {
   return checkJob.run(
     async ({ signal }) => {
       const check = await runJob('checkDraft', { source: sourceOf(document), levelId, oneValue }, { signal, notation: notationOfRun() });
-      await Promise.allSettled([opening]);
+      // A run that the user is opening closes the editor, which cancels the check.
+      await waitForPendingOpens();
       signal.throwIfAborted();
       const title = levelId === null ? 'A run with your code' : `Build Paxos: ${findLevel(levelId)!.title}`;
-      const opened = check.run && openCheckedRun(title, check.run, check);
-      opening = opened ?? opening;
-      const positions = await opened;
+      const positions = check.run && (await openCheckedRun(title, check.run, check));
+      await waitForPendingOpens();
       signal.throwIfAborted();
       const [problem] = check.problems;
       if (levelId !== null && problem === undefined) markLevelPassed(draftKey, levelId);

@@ -5,7 +5,7 @@ import type { WorldConfig } from '../../../core/sim/types.ts';
 import { engine, EngineLostError } from '../engine/engine-client.ts';
 import { showNotice } from '../page/notices.ts';
 import { endRunScope } from './run-scope.ts';
-import { useRunState } from '../engine/run-state.ts';
+import { useRunState, type PageNotice } from '../engine/run-state.ts';
 import { saveRunAsFile } from './save-run.ts';
 import { leaveLesson, useUiState } from '../ui-state.ts';
 import { confirmReplaceRun } from './unsaved-changes.ts';
@@ -26,6 +26,15 @@ interface OpenRunOptions {
   readonly forLesson?: boolean;
 }
 
+/** Resolves when the latest call of `replaceRun` has ended. */
+let lastOpen: Promise<unknown> = Promise.resolve();
+
+/** Resolves when no run is opening. A job waits for this before it shows its result, which the new run may have made obsolete. */
+export async function waitForPendingOpens(): Promise<void> {
+  while (useRunState.getState().pendingOpens > 0) await lastOpen;
+}
+
+/** Runs open one at a time, so everything that `request` asks of the engine acts on its own run. `request` must not call `replaceRun`. */
 export async function replaceRun(
   label: string,
   request: () => Promise<unknown>,
@@ -36,8 +45,19 @@ export async function replaceRun(
   if (answer === 'keep') return { ok: false, error: 'The current run was kept.' };
   if (answer === 'save-first') await saveRunAsFile();
   useRunState.setState(({ pendingOpens }) => ({ pendingOpens: pendingOpens + 1 }));
+  const opened = lastOpen.then(() => openInTurn(label, request, oldNotices, forLesson));
+  lastOpen = Promise.allSettled([opened]);
+  return runTransition(() => opened);
+}
+
+async function openInTurn(
+  label: string,
+  request: () => Promise<unknown>,
+  oldNotices: readonly PageNotice[],
+  forLesson: boolean,
+): Promise<OpenRunResult> {
   try {
-    await runTransition(request);
+    await request();
   } catch (error) {
     const text = errorMessageOf(error);
     if (!(error instanceof EngineLostError)) showNotice({ id: 'open', tone: 'error', title: `${label} was not opened`, text });
@@ -76,7 +96,7 @@ interface PlayOptions {
 const playOrPause = ({ isRequested, paused = isRequested ? waitsForUser() : startsPaused(), ...speed }: PlayOptions = {}): Promise<null> =>
   paused ? engine.request('pause') : engine.request('play', { ...selectedSpeed(), ...speed, mayStand: true });
 
-const openScenario = (
+export const openScenario = (
   title: string,
   scenario: string,
   afterOpening: () => Promise<unknown>,

@@ -14,11 +14,14 @@ const resets = new Set<() => void>();
 
 /** Calls `reset` whenever another run has opened. `reset` must cancel the feature's job and clear its result. */
 export function scopeToRun(reset: () => void): RunScope {
-  resets.add(reset);
+  let keepCount = 0;
+  resets.add(() => {
+    if (keepCount === 0) reset();
+  });
   return {
     keepDuring: (open) => {
-      resets.delete(reset);
-      return open().finally(() => resets.add(reset));
+      keepCount++;
+      return open().finally(() => keepCount--);
     },
   };
 }
