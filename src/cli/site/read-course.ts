@@ -11,7 +11,7 @@ import { selectCourseFiles, type CourseFile } from './course-files.ts';
 import { SETTINGS_FILE } from './course-settings.ts';
 import { isMarkdownFile, prepareMaterial, withTitle, type Material } from './prepare-material.ts';
 import { readInputText } from '../files.ts';
-import { findSolvedAssignment } from './find-solution.ts';
+import { findSolvedAssignment, listAssignmentStarts } from './find-solution.ts';
 import { itemNameOf, nameItems, type ItemName } from './item-names.ts';
 import { isMediaFile, MEDIA_EXTENSIONS } from './media-formats.ts';
 import { prepareMedia, type PreparedMedia } from './prepare-media.ts';
@@ -60,11 +60,12 @@ export async function readCourse(folder: string, reporter: ProgressReporter): Pr
 
   const materials = prepared.flatMap((file) => ('item' in file ? file : (file.embedded ?? [])));
   const published: PreparedFile[] = [];
+  const assignmentStarts = await listAssignmentStarts(materials);
   for (const file of prepared) {
     const material = 'item' in file ? file : file.embedded;
     try {
       const solved =
-        material === null || file.entry?.allowsSolution === true ? null : await findSolvedAssignment(material, materials, reporter);
+        material === null || file.entry?.allowsSolution === true ? null : await findSolvedAssignment(material, assignmentStarts, reporter);
       if (solved === null) published.push(file);
       else exclude(file, `it solves the assignment “${solved.item.title}”. If students may see it, list it with publish-solution.`);
     } catch (error) {

@@ -14,7 +14,9 @@ import { describeRemovedMaterial, writeSite } from './write-site.ts';
 import { parseLesson } from '../../addons/classroom/lessons/model/parse-lesson.ts';
 import { buildStandalonePage } from '../../core/trace/standalone-page.ts';
 import { PdfFile } from '../../runtime/pdf/pdf-file.ts';
-import { KNOWN_ENGINES } from '../../core/sim/engines.ts';
+import { isOldEngine, KNOWN_ENGINES } from '../../core/sim/engines.ts';
+import { drainGenerator } from '../../core/history/searching.ts';
+import { loadOldRuns } from '../../runtime/engines/load-old-runs.ts';
 
 const START = 'cluster 3 exact election=lazy\ntimeout n1\nrun until leader n1\n';
 const CHALLENGE = `# SECRET\ntitle Elect n3\nquestion Make n3 the leader.\ngoal leader n3\nfrom below\n${START}# SECRET\n`;
@@ -240,6 +242,18 @@ describe('a solution', () => {
     });
     expect([reading.errors, idsOf(reading)]).toEqual([[], ['lecture', 'task']]);
     expect(reading.omissions).toEqual(Array(3).fill(expect.stringContaining('it solves the assignment')));
+  });
+
+  eachByTier(
+    it,
+    { quick: 1, slow: 'all' },
+    KNOWN_ENGINES.filter(isOldEngine),
+  )('is recognized after it has moved from engine %i to the current one', async (engine) => {
+    const { moveRun } = await loadOldRuns();
+    const text = asSavedBy(engine, await record(`engine ${engine}\n${START}${ACTIONS}`));
+    const { run, digests } = drainGenerator(moveRun(readTraceOrThrow({ name: '', text }).run)).file;
+    const { omissions } = await read({ 'a.synod': writeTrace(run, digests), 'task.txt': CHALLENGE });
+    expect(omissions).toEqual([expect.stringContaining('a.synod: it solves the assignment')]);
   });
 
   it.each([
