@@ -35,13 +35,13 @@ export async function replaceOwnRun(open: () => Promise<{ readonly ok: boolean }
   return ok;
 }
 
-/** Opens a scenario, paused. No other run opens before `prepare` has ended. */
-function openOwnRun(title: string, scenario: string, prepare?: () => Promise<void>): Promise<boolean> {
+/** Opens a scenario, paused, as the editor's run. Calls `afterOpening` before any other run can open. */
+function openOwnRun(title: string, scenario: string, afterOpening?: () => Promise<void>): Promise<boolean> {
   return replaceOwnRun(() =>
     openScenario(title, scenario, async () => {
       await engine.request('pause');
       useEditor.setState({ ownRun: useRunState.getState().run!.id, positions: null });
-      await prepare?.();
+      await afterOpening?.();
     }),
   );
 }

@@ -24,7 +24,7 @@ export function runCheck({ opensLevel = false } = {}): Promise<void> {
   return checkJob.run(
     async ({ signal }) => {
       const check = await runJob('checkDraft', { source: sourceOf(document), levelId, oneValue }, { signal, notation: notationOfRun() });
-      // A run that the user is opening closes the editor, which cancels the check.
+      // If the user is opening another run, that run will close the editor and abort `signal`.
       await waitForPendingOpens();
       signal.throwIfAborted();
       const title = levelId === null ? 'A run with your code' : `Build Paxos: ${findLevel(levelId)!.title}`;

@@ -26,15 +26,18 @@ interface OpenRunOptions {
   readonly forLesson?: boolean;
 }
 
-/** Resolves when the latest call of `replaceRun` has ended. */
-let lastOpen: Promise<unknown> = Promise.resolve();
+/** Serializes the calls of `replaceRun`. Resolves when the last queued call has finished. */
+let openQueue: Promise<unknown> = Promise.resolve();
 
-/** Resolves when no run is opening. A job waits for this before it shows its result, which the new run may have made obsolete. */
+/** Resolves when all queued calls of `replaceRun` have finished, and have canceled the background jobs of the runs that they replaced. */
 export async function waitForPendingOpens(): Promise<void> {
-  while (useRunState.getState().pendingOpens > 0) await lastOpen;
+  while (useRunState.getState().pendingOpens > 0) await openQueue;
 }
 
-/** Runs open one at a time, so everything that `request` asks of the engine acts on its own run. `request` must not call `replaceRun`. */
+/**
+ * Calls `request`, which opens a run in the engine. Calls are queued, so no other run can open until `request` has finished. Calling
+ * `replaceRun` from `request` would deadlock.
+ */
 export async function replaceRun(
   label: string,
   request: () => Promise<unknown>,
@@ -45,12 +48,12 @@ export async function replaceRun(
   if (answer === 'keep') return { ok: false, error: 'The current run was kept.' };
   if (answer === 'save-first') await saveRunAsFile();
   useRunState.setState(({ pendingOpens }) => ({ pendingOpens: pendingOpens + 1 }));
-  const opened = lastOpen.then(() => openInTurn(label, request, oldNotices, forLesson));
-  lastOpen = Promise.allSettled([opened]);
+  const opened = openQueue.then(() => performOpen(label, request, oldNotices, forLesson));
+  openQueue = Promise.allSettled([opened]);
   return runTransition(() => opened);
 }
 
-async function openInTurn(
+async function performOpen(
   label: string,
   request: () => Promise<unknown>,
   oldNotices: readonly PageNotice[],
@@ -96,6 +99,7 @@ interface PlayOptions {
 const playOrPause = ({ isRequested, paused = isRequested ? waitsForUser() : startsPaused(), ...speed }: PlayOptions = {}): Promise<null> =>
   paused ? engine.request('pause') : engine.request('play', { ...selectedSpeed(), ...speed, mayStand: true });
 
+/** Opens a scenario, and calls `afterOpening` before any other run can open. */
 export const openScenario = (
   title: string,
   scenario: string,
