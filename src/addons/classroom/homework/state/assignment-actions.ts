@@ -11,7 +11,7 @@ import { buildTraceLink } from '../../../../ui/state/sharing/share-link.ts';
 import type { SharedItem } from '../../../../ui/state/sharing/share.ts';
 import { printDraft, restartAssignmentDraft, useAssignmentDraft, type AssignmentDraft } from './assignment-draft.ts';
 import { pausePlayback } from '../../../../ui/state/playback/playback.ts';
-import { setRunOrigin, findRunOrigin } from '../../lessons/state/run-origins.ts';
+import { openNewAttempt } from '../../lessons/state/run-origins.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { goToBookmark } from '../../../../ui/state/playback/step-playback.ts';
 import { openDialog } from '../../../../ui/state/ui-state.ts';
@@ -80,9 +80,7 @@ export async function openVariant(title: string, student: string): Promise<void>
   const text = await requestOrShowError('Your variant could not be created', async () =>
     runJob('makeVariant', { trace: (await engine.request('save')).text, student }),
   );
-  const origin = findRunOrigin(useRunState.getState().run?.id);
-  if (text === null || !(await openTraceFile({ name: title, text })).ok) return;
-  if (origin !== null) setRunOrigin(useRunState.getState().run!.id, origin);
+  if (text !== null) await openNewAttempt({ name: title, text });
 }
 
 /** Downloads the run as a submission file named after the student. An assignment of levels needs `submittedCode`. */
