@@ -258,7 +258,9 @@ export class RunBranches {
 
   /** Returns an error if adding `more` branches would exceed the limit. */
   checkCapacity(more = 1): Result<null> {
-    return this.size + more <= MAX_BRANCHES ? ok(null) : errorResult(`The run has ${MAX_BRANCHES} branches; remove one first.`);
+    return this.size + more <= MAX_BRANCHES
+      ? ok(null)
+      : errorResult(`A run has at most ${MAX_BRANCHES} branches. Delete one under “All branches”, or start a new run.`);
   }
 
   rename(id: number, name: string): Result<null> {

@@ -11,7 +11,6 @@ import type { TrendCollector } from '../../core/metrics/trend.ts';
 import type { GoalTracker } from '../../core/scenario/goal-tracker.ts';
 import type { EngineRequest } from './check-request.ts';
 import type { Playhead } from './playback/playhead.ts';
-import { BRANCH_LIMIT_NOTICE, isNearBranchLimit } from './actions/story-branches.ts';
 
 export interface EngineHostDeps {
   /** Opens the stored runs. `home` is the directory path of the page's URL. */
@@ -71,10 +70,6 @@ export function queueMutation<T>(context: HandlerContext, task: (run: LiveRun) =
     try {
       return await task(run);
     } finally {
-      if (!run.hasWarnedOfBranchLimit && isNearBranchLimit(run.timeline) && run.isStory) {
-        run.hasWarnedOfBranchLimit = true;
-        context.sender.sendNotice(BRANCH_LIMIT_NOTICE);
-      }
       context.sender.scheduleUpdate(true);
       // Under load, every further slice of playback adds rows to store, and the result would wait for those too.
       if (context.playhead.playing && run.timeline.shown.load.isHeavy) await context.sender.sendNow();

@@ -15,7 +15,6 @@ import { TimelineMarkerCollector } from './playback/time-track.ts';
 import { StepCursor } from './playback/step-cursor.ts';
 import type { Bookmark } from '../../core/history/run-annotations.ts';
 import { findRunningScript } from '../../core/history/running-script.ts';
-import { makeRoomForBranch } from './actions/story-branches.ts';
 import { formatBranchName } from './queries/branch-names.ts';
 import { findTimelineStory } from '../../core/steps/story/stories.ts';
 import { modeOf } from '../../core/sim/protocol/protocol-catalog.ts';
@@ -85,7 +84,6 @@ export class LiveRun {
   readonly steps: StepCursor;
   /** The most recently removed branches, kept so that they can be restored. */
   lastDeletedBranches: DeletedBranches | null = null;
-  hasWarnedOfBranchLimit = false;
 
   constructor(timeline: Timeline, runObserver: RunObserver, recorder: RunPersister) {
     this.timeline = timeline;
@@ -145,7 +143,6 @@ export class LiveRun {
   /** Records checked inputs as one action at the displayed state, without executing them. */
   record(inputs: readonly InputJournalEntry[], joined = false): Result<JournaledAction & { readonly keptBranch: string | undefined }> {
     if (this.readOnlyReason !== null) return errorResult(this.readOnlyReason);
-    if (this.isStory) makeRoomForBranch(this.timeline, this.recorder);
     const keptBranch = hasNotableFuture(this.timeline) ? formatBranchName(this.timeline.current, this.timeline.header.config) : undefined;
     const stepsBefore = this.steps.index;
     const action = this.timeline.record(inputs, joined);

@@ -182,19 +182,19 @@ describe.each([
   });
 });
 
-it('stays below the limit on branches, however often a visitor changes the past', { tags: ['soak'] }, async () => {
+it('deletes no branch at the limit, but refuses an action in the past', { tags: ['soak'] }, async () => {
   const page = await openStory('story');
   await goTo(page, 'summary');
-  for (let i = 0; i < MAX_BRANCHES + 10; i++) {
+  const changeThePast = async (value: number) => {
     const { event } = page.frame.frame;
     for (const offset of [2, 1]) await page.request('show-step', { to: { event: event + offset, index: 0 } });
-    expect(await setSync(page, 2_000 + i)).not.toEqual({ forked: null });
-  }
-  expect(page.notices).toEqual([expect.stringMatching(/branch/)]);
-  const before = await page.request('digest');
+    return setSync(page, value);
+  };
+  for (let i = 1; i < MAX_BRANCHES; i++) await changeThePast(2_000 + i);
+  await expect(changeThePast(3_000)).rejects.toThrow('at most 100 branches');
   page.kill();
   const reopened = await openStory('story', page.device);
-  expect([await reopened.request('digest'), reopened.notices]).toEqual([before, []]);
+  expect(reopened.run.branches).toHaveLength(MAX_BRANCHES);
   await pressNextUntil(reopened);
   expect(storyOf(reopened).status).toBe('finished');
 });
