@@ -72,6 +72,7 @@ export const CLI_EXPORT_FORMAT_IDS = CLI_EXPORT_FORMATS.map(({ id }) => id);
 const branch = textOption('B', 'name', 'the branch, by name or number (default: the current branch)');
 const paper = withDefault('a4', choiceOption('P', ['a4', 'letter'], 'the paper size of pdf and latex: a4 or letter'));
 const out = textOption('FILE', 'file', 'write the output to FILE (default, or -: standard output)');
+const force = flagOption('replace an exam, an answer key, a backup, or a run with lecture steps or notes');
 const notation = option('LINE', parseNotationOption, 'the course’s notation, such as "names=S1 ballots=2.5" (docs/reference/notation.md)');
 const progress = flagOption('report progress on standard error even if it is not a terminal');
 
@@ -152,6 +153,7 @@ export const COMMANDS = {
       until: durationOption('run until this virtual time, such as 500ms or 2.5s'),
       notation,
       out,
+      force,
       progress,
     },
     problem: 'an invariant is violated (the trace is still written)',
@@ -167,6 +169,7 @@ export const COMMANDS = {
       branch,
       notation,
       out,
+      force,
       progress,
     },
     problem: 'an invariant is violated, or the digests differ',
@@ -192,6 +195,7 @@ export const COMMANDS = {
       delimiter: textOption('R', 'regular expression', 'svg of a ShiViz log: the regular expression that separates executions'),
       execution: textOption('E', 'name', 'svg of a ShiViz log: the execution to draw, by name or number (default: the first)'),
       out,
+      force,
       progress,
     },
   },
@@ -199,7 +203,7 @@ export const COMMANDS = {
     usage: 'SCENARIO',
     description: 'convert a scenario to text or JSON',
     examples: ['world:leader-dies --out failover.txt'],
-    options: { json: flagOption('write JSON instead of text'), out },
+    options: { json: flagOption('write JSON instead of text'), out, force },
   },
   table: {
     usage: 'TABLE',
@@ -226,6 +230,7 @@ export const COMMANDS = {
     options: {
       json: flagOption('print the report as JSON'),
       run: textOption('FILE', 'file', 'write the trace of a run that shows the harm of a finding to FILE'),
+      force,
     },
     problem: 'a function violates a property, or a call fails',
   },
@@ -241,6 +246,7 @@ export const COMMANDS = {
       json: flagOption('print the results as JSON'),
       out: textOption('FILE', 'file', 'write the executions to FILE as the branches of a trace'),
       scenario: textOption('FILE', 'file', 'write the execution that violates an invariant to FILE as a scenario'),
+      force,
       progress,
     },
     problem: 'an invariant can be violated',
@@ -269,7 +275,7 @@ export const COMMANDS = {
     usage: 'TRACE',
     description: 'replay an older trace on the current engine, as a new trace',
     examples: ['run.synod --out new.synod'],
-    options: { out, progress },
+    options: { out, force, progress },
   },
   lesson: {
     usage: 'LESSON…',
@@ -289,6 +295,7 @@ export const COMMANDS = {
       paper,
       onePerPage: flagOption('start a new page after each question of a worksheet'),
       out,
+      force,
       progress,
     },
   },
@@ -312,6 +319,7 @@ export const COMMANDS = {
       notation,
       paper,
       out: textOption('FILE', 'file', 'write the exam to FILE; required for pdf (default: standard output)'),
+      force,
       progress,
     },
   },
@@ -323,6 +331,7 @@ export const COMMANDS = {
     options: {
       json: flagOption('print only the JSON, without the table'),
       out: textOption('FILE', 'file', 'write the gradebook to FILE as CSV, with the grades filled in'),
+      force,
       marks: textOption('CSV', 'file', 'marks and comments for the written answers, in the CSV that Grade submissions saves'),
       gradebook: textOption('CSV', 'file', 'a Moodle or Canvas export (or .xlsx) to fill in, which also verifies student IDs'),
       ...FILL_OPTIONS,

@@ -1,6 +1,6 @@
 // `synod exam`: generates variants of an exam with an answer key.
 import { randomInt } from 'node:crypto';
-import { extname, format as formatPath, parse as parsePath } from 'node:path';
+import { extname } from 'node:path';
 import { currentNotation, DEFAULT_NOTATION, notate } from '../base/index.ts';
 import type { PrintDocument } from '../core/print/document.ts';
 import { toLatex } from '../core/print/to-latex.ts';
@@ -25,6 +25,7 @@ import { printStderr, writeOutput } from './output.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { isSameFile, rejectInputAsOutput } from './input-protection.ts';
 import { readSubject } from './table-command.ts';
+import { defaultKeyFile, rejectWorkAsOutput } from './work-protection.ts';
 
 const FORMATS_BY_EXTENSION: Readonly<Record<string, ExamFormat>> = { '.tex': 'latex', '.xml': 'moodle' };
 
@@ -46,6 +47,7 @@ export async function examCommand(options: CommandOptions<'exam'>): Promise<Exit
   const keyFile = request.format === 'moodle' ? null : (key ?? defaultKeyFile(out!));
   if (keyFile !== null && isSameFile(keyFile, out ?? '-'))
     throw new UserFacingError(`${keyFile} is named for both the sheets and the answer key; expected two files.`);
+  rejectWorkAsOutput(keyFile);
   const work = async (reporter: ProgressReporter): Promise<void> => {
     const variants: ExamVariant[] = [];
     for (const variant of generateVariants(request)) {
@@ -104,12 +106,6 @@ function checkUsage({ questions, title, format }: ExamRequest, { out, key }: Com
   if (format === 'pdf' && out === null) throw new UsageError('exam has no --out; expected a file such as exam.pdf, exam.tex or exam.xml.');
   if (format !== 'moodle' && (out ?? '-') === '-' && key === null)
     throw new UsageError('exam has no --key; expected a file for the answer key.');
-}
-
-/** `exam.pdf` becomes `exam-key.pdf`. */
-function defaultKeyFile(out: string): string {
-  const { dir, name, ext } = parsePath(out);
-  return formatPath({ dir, name: `${name}-key`, ext });
 }
 
 const render = async (document: PrintDocument, format: ExamFormat): Promise<string | Uint8Array> =>

@@ -13,6 +13,7 @@ import { printStdout, printStderr } from './output.ts';
 import { PACKAGE_ROOT } from './built-page.ts';
 import { InterruptedError } from './progress-reporter.ts';
 import { clearRecordedInputs } from './input-protection.ts';
+import { startWorkProtection, type OutputOptions } from './work-protection.ts';
 
 /** A handler throws `UsageError` for an invalid combination of options, before it reads or writes a file. */
 type CommandHandler<Name extends CommandName> = (options: CommandOptions<Name>) => Promise<ExitCode>;
@@ -76,6 +77,7 @@ async function runCommand<Name extends CommandName>(name: Name, args: readonly s
   await import('../protocols/register/all.ts');
   const handler = await COMMAND_LOADERS[name]();
   clearRecordedInputs();
+  startWorkProtection(options as OutputOptions);
   setCurrentNotation(('notation' in options && (options.notation as Notation | null)) || {});
   return handler(options).finally(() => setCurrentNotation({}));
 }

@@ -7,6 +7,7 @@ import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import type { ChunkedTask } from '../runtime/traces/trace-operations.ts';
 import { rejectInputAsOutput, resolveLinks, type FormatTest } from './input-protection.ts';
 import { toOutputText } from '../runtime/files/write-text.ts';
+import { rejectWorkAsOutput } from './work-protection.ts';
 
 /** Messages quote the user's files, so control characters are replaced. */
 export const printStderr = (line: string): boolean => process.stderr.write(`${sanitizeForTerminal(toOutputText(line))}\n`);
@@ -26,6 +27,7 @@ export async function writeOutput(
   hasOutputFormat?: FormatTest,
 ): Promise<void> {
   rejectInputAsOutput(out, hasOutputFormat);
+  rejectWorkAsOutput(out);
   const target = out === null || out === '-' ? null : out;
   try {
     if (target === null) await writeAll(STANDARD_OUTPUT, texts, reporter);

@@ -358,7 +358,7 @@ describe('media files', () => {
     ['Failover', false, /^The course has no errors/],
   ])('reports a PDF titled %s, with answers: %s', async (title, showsAnswers, message) => {
     const font = readFileSync('node_modules/dejavu-fonts-ttf/ttf/DejaVuSansMono.ttf');
-    const pdf = await new PdfFile(title, { regular: font, bold: font, mono: font }, showsAnswers).finish();
+    const pdf = await new PdfFile(title, { regular: font, bold: font, mono: font }, showsAnswers ? 'synod:answers' : null).finish();
     expect((await check('a.pdf', new Uint8Array(await pdf.arrayBuffer()))).err).toMatch(message);
   });
 

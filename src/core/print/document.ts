@@ -55,6 +55,8 @@ export interface PrintSection {
 export interface PrintDocument {
   /** The title in the file's metadata. It is not printed. */
   readonly title: string;
+  /** Set for the sheets of an exam, which a PDF file records in its metadata. */
+  readonly isExam?: boolean;
   /** Defaults to A4. */
   readonly paper?: 'a4' | 'letter';
   /** Adds blank pages so that every section starts on a new sheet when printed on both sides. */

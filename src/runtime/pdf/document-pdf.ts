@@ -19,6 +19,7 @@ import { PRINT_COLORS } from '../../core/print/figure-style.ts';
 import { lineShape, rectShape, type ImageShape } from '../../core/view/drawing/shapes.ts';
 import { truncateToWidth } from '../../core/view/drawing/text-width.ts';
 import { PdfFile } from './pdf-file.ts';
+import { EXAM_KEYWORD } from './pdf-info.ts';
 import type { PdfFonts } from './pdf-text.ts';
 
 const TEXT_SIZE = 10.5;
@@ -41,7 +42,7 @@ interface Row {
 }
 
 export function writeDocumentPdf(document: PrintDocument, fonts: PdfFonts): Promise<Blob> {
-  const file = new PdfFile(document.title, fonts);
+  const file = new PdfFile(document.title, fonts, document.isExam === true ? EXAM_KEYWORD : null);
   const { width, height } = paperSize(document);
   const layout = new BlockLayout(file, document, width - 2 * PAGE_MARGIN);
   const marginText = (text: string): string => truncateToWidth(text, MARGIN_TEXT_SIZE, width - 3 * PAGE_MARGIN);

@@ -22,7 +22,7 @@ const MAX_EXPANDED_PIXELS = 25_000_000;
 
 /** Writes one page for each image, of exactly the image's size. */
 export function writeImagesPdf(title: string, images: Iterable<VectorImage>, fonts: PdfFonts, showsAnswers = false): Promise<Blob> {
-  const file = new PdfFile(title, fonts, showsAnswers);
+  const file = new PdfFile(title, fonts, showsAnswers ? ANSWERS_KEYWORD : null);
   for (const image of images) {
     file.addPage(image.width, image.height);
     file.drawImage(image, 0, 0, 1);
@@ -42,9 +42,9 @@ export class PdfFile {
   readonly text: PdfTypesetter;
   readonly #pdf: SearchableDocument;
 
-  constructor(title: string, fonts: PdfFonts, showsAnswers = false) {
+  constructor(title: string, fonts: PdfFonts, keyword: string | null = null) {
     // An empty font name keeps PDFKit from loading Helvetica, which is not bundled.
-    const info = { Title: title, Creator: PDF_CREATOR, ...(showsAnswers && { Keywords: ANSWERS_KEYWORD }) };
+    const info = { Title: title, Creator: PDF_CREATOR, ...(keyword !== null && { Keywords: keyword }) };
     this.#pdf = new SearchableDocument({ autoFirstPage: false, font: '', pdfVersion: '1.7', displayTitle: true, info });
     this.text = new PdfTypesetter(this.#pdf, fonts);
   }

@@ -1,8 +1,10 @@
-// The document information in Synod's PDF files. `synod site` reads it to warn about a file that is not meant for students.
+// The document information in Synod's PDF files. The CLI reads it to recognize a file that it must not publish or replace.
 
 export const PDF_CREATOR = 'Synod';
 /** Marks slides that show the answer to a question. */
 export const ANSWERS_KEYWORD = 'synod:answers';
+/** Marks the sheets of an exam. */
+export const EXAM_KEYWORD = 'synod:exam';
 
 /** `pdf` has one character for each byte. Returns null unless the file is as Synod wrote it. */
 export function readPdfInfo(pdf: string): { readonly title: string; readonly keywords: string } | null {

@@ -76,7 +76,7 @@ export function buildExamSheets(request: ExamRequest, variants: readonly ExamVar
       ...questions.map((question, i) => group([...renderQuestion(request, question, i), ...answerSpace(i)])),
     ],
   }));
-  return notateDocument({ title, paper: request.paper, duplex: request.duplex, sections });
+  return notateDocument({ title, paper: request.paper, duplex: request.duplex, isExam: true, sections });
 }
 
 /** A narrow table is beside the text, which saves about a third of the paper. */
