@@ -19,9 +19,6 @@ export async function waitForFirstLessonStop(lab: LabPage, lesson: Lesson): Prom
   return player;
 }
 
-/** Display position of an answer option after shuffling. */
-const shuffledOptionIndex = (lesson: Lesson, stop: number, option: number): number => optionDisplayOrder(lesson, stop).indexOf(option);
-
 /** Presses Next for each step between two stops, until `destination` is visible. */
 export async function stepUntilVisible(destination: Locator): Promise<void> {
   await expect(async () => {
@@ -51,7 +48,7 @@ export async function answerLessonStop(player: Locator, lesson: Lesson, i: numbe
   const option = question.options[chosen]!;
   // The start of the step's text must be visible without scrolling.
   await expect(player.locator('.lesson-prose')).toBeInViewport();
-  const position = shuffledOptionIndex(lesson, i, chosen);
+  const position = optionDisplayOrder(question).indexOf(chosen);
   await expect(player.page().locator('.answer').nth(position)).toBeEnabled();
   await player.page().keyboard.press(String(position + 1));
   const reply = player.locator('.lesson-reply').filter({

@@ -17,6 +17,8 @@ export interface MoodleQuestion {
   /** Shown after any answer. */
   readonly feedbackHtml: string;
   readonly options: readonly { readonly html: string; readonly feedbackHtml: string; readonly right: boolean }[];
+  /** True if Moodle gives each student another order of the options. */
+  readonly shufflesOptions?: boolean;
 }
 
 /** Wraps a value in `<text>`, escaped so that the importer does not parse it as elements. */
@@ -55,7 +57,7 @@ export function renderMoodleQuestion(question: MoodleQuestion): string {
   return `<question type="multichoice">
 ${renderCommonElements(question)}
 <single>true</single>
-<shuffleanswers>true</shuffleanswers>
+<shuffleanswers>${question.shufflesOptions === true}</shuffleanswers>
 <answernumbering>abc</answernumbering>
 ${answers.join('\n')}
 </question>

@@ -54,7 +54,11 @@ export function convertRunToLessonText(
   const blocks = [
     `# ${inline(run.title) || 'Untitled lesson'}`,
     ...writeParagraphs(run.notes.split('\n')),
-    `- Engine: ${run.header.config.engine}\n${skipsSteps ? '- Other steps: skipped' : writeSpeed(DEFAULT_SPEED_MILLIS)}`,
+    [
+      `- Engine: ${run.header.config.engine}`,
+      skipsSteps ? '- Other steps: skipped' : writeSpeed(DEFAULT_SPEED_MILLIS),
+      ...(firstAsked < 0 ? [] : ['- Option order: as written']),
+    ].join('\n'),
     ...stops,
   ];
   return ok(`${blocks.filter((block) => block !== '').join('\n\n')}\n`);

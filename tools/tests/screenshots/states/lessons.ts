@@ -42,8 +42,10 @@ async function goToNextStop(player: Locator, stop: number, option?: number): Pro
 }
 
 /** Display position of the first option whose correctness equals `isCorrect`. */
-const optionPosition = (stop: number, isCorrect: boolean): number =>
-  optionDisplayOrder(SAMPLE_LESSON, stop).findIndex((option) => SAMPLE_LESSON.stops[stop]!.question!.options[option]!.right === isCorrect);
+function optionPosition(stop: number, isCorrect: boolean): number {
+  const question = SAMPLE_LESSON.stops[stop]!.question!;
+  return optionDisplayOrder(question).findIndex((option) => question.options[option]!.right === isCorrect);
+}
 
 async function answerAtOnce(t: PageDriver, isCorrect: boolean): Promise<void> {
   const stop = SAMPLE_LESSON.stops.findIndex((s) => s.question?.answered === 'at-once');

@@ -58,6 +58,7 @@ function renderQuestion(question: ExamQuestion, settings: QuestionSettings, id: 
   if (isOpen) return renderMoodleEssay({ ...common, html: showsAnswerOptions(settings) ? html + list : html });
   return renderMoodleQuestion({
     ...common,
+    shufflesOptions: true,
     options: question.options.map((option, index) => {
       const right = index === question.correctIndex;
       return { html: paragraph(option.text), feedbackHtml: paragraph(right ? 'Correct.' : describeWrongOption(option)), right };

@@ -63,7 +63,7 @@ describe('Moodle export', () => {
         expect(textOf(onlyChild(q, part))).not.toBe('');
       }
       expect(onlyChild(q, 'single').text).toBe('true');
-      expect(['true', 'false']).toContain(onlyChild(q, 'shuffleanswers').text);
+      expect(onlyChild(q, 'shuffleanswers').text).toBe('false');
       expect(NUMBERING).toContain(onlyChild(q, 'answernumbering').text);
       ids.add(onlyChild(q, 'idnumber').text);
       expect(onlyChild(q, 'idnumber').text.length).toBeLessThanOrEqual(100);

@@ -1,5 +1,6 @@
 // Exports lesson questions as a question bank in Moodle XML format.
 import { rightAnswerOf, type Lesson, type LessonStop, type LessonQuestion } from '../../lessons/model/lesson.ts';
+import { listDisplayedOptions } from '../../lessons/model/option-order.ts';
 import {
   makeMoodleIdAllocator,
   MOODLE_XML_END,
@@ -62,7 +63,7 @@ const renderRecallQuestion = (lesson: Lesson, question: LessonQuestion, number: 
 
 const renderAnswers = (question: LessonQuestion): Pick<MoodleQuestion, 'feedbackHtml' | 'options'> => ({
   feedbackHtml: renderBlocksHtml([rightAnswerOf(question).reason]),
-  options: question.options.map(({ text, feedback, right }) => ({
+  options: listDisplayedOptions(question).map(({ text, feedback, right }) => ({
     html: `<p>${renderInlineHtml(text)}</p>`,
     feedbackHtml: renderBlocksHtml([feedback]),
     right,

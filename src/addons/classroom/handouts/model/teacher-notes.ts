@@ -4,6 +4,7 @@ import { optionLabel } from '../../../../core/print/document.ts';
 import { escapeXml } from '../../../../core/view/drawing/to-svg.ts';
 import { estimateLessonMinutes } from '../../lessons/model/duration.ts';
 import { rightAnswerOf, type Lesson, type LessonQuestion, type LessonStop } from '../../lessons/model/lesson.ts';
+import { listDisplayedOptions } from '../../lessons/model/option-order.ts';
 import { COURSE_QUESTIONS } from '../../lessons/model/questions.ts';
 import { generateHandoutPage } from './handout-page.ts';
 import { renderHtmlWithInlineStart, renderInlineHtml } from './markup.ts';
@@ -20,7 +21,7 @@ function renderLesson(lesson: Lesson): string {
     ['Learning goal', renderHtmlWithInlineStart(lesson.intro)],
     ['Duration', `About ${pluralize(estimateLessonMinutes(lesson), 'minute')} of self-study`],
     ['Questions covered', topics.map(({ ask }) => escapeXml(ask)).join('<br>')],
-    ['Handout key', worksheet.map(formatKeyEntry).join(', ')],
+    ['Handout key', worksheet.map(formatKeyEntry).join('<br>')],
   ] as const;
   const steps = lesson.stops.map((step, i) => renderStep(step, i + 1, worksheet.find((question) => question.step === step)?.number));
   return `<section class="lesson">
@@ -32,8 +33,10 @@ ${steps.join('')}</section>
 `;
 }
 
-const formatKeyEntry = ({ number, options }: WorksheetQuestion): string =>
-  `${number}&nbsp;${optionLabel(options.findIndex((option) => option.right))}`;
+function formatKeyEntry({ number, options }: WorksheetQuestion): string {
+  const index = options.findIndex((option) => option.right);
+  return `${number}&nbsp;${optionLabel(index)} ${renderInlineHtml(options[index]!.text)}`;
+}
 
 function renderStep({ title, highlights, question, task }: LessonStop, number: number, worksheetNumber: number | undefined): string {
   const labels = highlights.map(({ label }) => label).filter((label) => label !== '');
@@ -49,12 +52,13 @@ function renderStep({ title, highlights, question, task }: LessonStop, number: n
 function renderAnswer(question: LessonQuestion, worksheetNumber: number | undefined): string {
   const { text, reason } = rightAnswerOf(question);
   const place = worksheetNumber === undefined ? 'not on the handout' : `handout question ${worksheetNumber}`;
-  const mistakes = question.options.filter(({ right }) => !right);
+  const options = listDisplayedOptions(question).map((option, i) => ({ ...option, label: optionLabel(i) }));
+  const mistakes = options.filter(({ right }) => !right);
   return `<p><strong>Ask</strong> (${place}): ${renderInlineHtml(question.ask)}</p>
-<div><strong>Correct answer:</strong> ${renderOption(text, reason)}</div>
+<div><strong>Correct answer:</strong> ${options.find(({ right }) => right)!.label} ${renderOption(text, reason)}</div>
 <h3>Common mistakes</h3>
 <ul>
-${mistakes.map((option) => `<li>${renderOption(option.text, option.feedback)}</li>`).join('\n')}
+${mistakes.map((option) => `<li>${option.label} ${renderOption(option.text, option.feedback)}</li>`).join('\n')}
 </ul>`;
 }
 

@@ -20,7 +20,8 @@ import type { VectorImage } from '../../../../core/view/drawing/shapes.ts';
 import type { Frame } from '../../../../core/view/frame.ts';
 import { buildViewFrame } from '../../../../core/view/project-frame.ts';
 import { declaredNotation } from '../../lessons/model/lesson-scenarios.ts';
-import { optionDisplayOrder, type Lesson, type LessonQuestion, type LessonStop } from '../../lessons/model/lesson.ts';
+import type { Lesson, LessonQuestion, LessonStop } from '../../lessons/model/lesson.ts';
+import { listDisplayedOptions } from '../../lessons/model/option-order.ts';
 import { lastLessonStopPerRun, visitLessonStops } from '../../lessons/model/stop-scenario.ts';
 import { refersToGlobalView } from '../../../../core/view/board/conclusions.ts';
 
@@ -81,7 +82,7 @@ export function listWorksheetQuestions(lesson: Lesson): WorksheetQuestion[] {
     const details = worksheet?.details ?? [];
     const defaultText = index === firstIndex ? openingText : [...captionBlocksOf(step), ...details];
     const text = worksheet?.text === undefined ? defaultText : [worksheet.text, ...details];
-    const options = optionDisplayOrder(lesson, index).map((i) => question.options[i]!);
+    const options = listDisplayedOptions(question);
     const isPrepared = index === firstIndex || worksheet?.text !== undefined || worksheet?.mode !== undefined;
     return [{ step, text, ask: question.ask, options, isPrepared }];
   });

@@ -6,7 +6,7 @@ import { LESSON_TEXTS } from './texts.ts';
 
 export type { Lesson, LessonStop, LessonQuestion } from './lesson.ts';
 export { estimateLessonMinutes } from './duration.ts';
-export { optionDisplayOrder } from './lesson.ts';
+export { optionDisplayOrder } from './option-order.ts';
 export { inlineToPlainText } from '../../../../core/markdown/markup.ts';
 export { findLessonsForQuestion, COURSE_QUESTIONS } from './questions.ts';
 export { lastLessonStopPerRun, scenarioUpToLessonStop } from './stop-scenario.ts';

@@ -14,6 +14,7 @@ const LESSON_FIELDS = {
   'other steps': 'Other steps',
   engine: 'Engine',
   hide: 'Hide',
+  'option order': 'Option order',
 } as const;
 const STOP_FIELDS = {
   'look at': 'Look at',
@@ -24,6 +25,7 @@ const STOP_FIELDS = {
   board: 'Board',
   'later steps': 'Later steps',
   hide: 'Hide',
+  'option order': 'Option order',
   // `FIELD_PATTERN` tries the names in order, so the longer name comes first.
   'worksheet text': 'Worksheet text',
   worksheet: 'Worksheet',

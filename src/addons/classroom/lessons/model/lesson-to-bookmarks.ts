@@ -6,7 +6,8 @@ import {
   type Bookmark,
   type BookmarkQuestion,
 } from '../../../../core/history/run-annotations.ts';
-import { rightAnswerOf, optionDisplayOrder, type Lesson } from './lesson.ts';
+import { rightAnswerOf, type Lesson } from './lesson.ts';
+import { listDisplayedOptions } from './option-order.ts';
 import { blocksToPlainText, inlineToPlainText } from '../../../../core/markdown/markup.ts';
 import { firstLessonStopInRun, lastLessonStopInRun, visitLessonStops } from './stop-scenario.ts';
 import { hiddenAtLessonStop } from './stop-question.ts';
@@ -71,7 +72,7 @@ function bookmarkAtStop(lesson: Lesson, stop: number, event: number): StopBookma
 function questionAtStop(lesson: Lesson, stop: number): BookmarkQuestion | null {
   const { question } = lesson.stops[stop]!;
   if (question === null) return null;
-  const answers = optionDisplayOrder(lesson, stop).map((i) => question.options[i]!);
+  const answers = listDisplayedOptions(question);
   return {
     ask: lastSentences(inlineToPlainText(question.ask), ANNOTATION_LIMITS.ask),
     answers: answers.map(({ text, right }) => ({ text: truncateText(inlineToPlainText(text), ANNOTATION_LIMITS.answer), right })),

@@ -1,7 +1,7 @@
 // The parsed form of a lesson (docs/reference/lessons.md). A lesson divides one or more runs into steps, called stops. Each has the actions
 // and condition that lead to it, text, panels to highlight, and an optional question and task. Conditions and scenario lines use the
 // scenario language (src/core/scenario).
-import { makeRandomStream, shuffled, type ClientId, type NodeId, type Slot } from '../../../../base/index.ts';
+import type { ClientId, NodeId, Slot } from '../../../../base/index.ts';
 import type { InFlightMessageAction, SimulationInput } from '../../../../core/sim/types.ts';
 import { escapeMarkdownBlockStart } from '../../../../core/markdown/escape-markdown.ts';
 import type { BoardView } from '../../../../core/history/run-annotations.ts';
@@ -123,8 +123,10 @@ export interface LessonQuestion {
    * answers.
    */
   readonly answered: 'as-it-happens' | 'at-once';
-  /** Options are shuffled for display, so their text must not refer to another option's position. */
+  /** In the written order, by which answers are stored. option-order.ts has the displayed order. */
   readonly options: readonly LessonAnswerOption[];
+  /** True if the step or the lesson has the field `Option order: shuffled`. */
+  readonly isShuffled?: boolean;
 }
 
 export interface LessonAnswerOption {
@@ -173,20 +175,3 @@ export function rightAnswerOf({ options }: LessonQuestion): { readonly text: str
     reason: VERDICT.test(feedback) ? escapeMarkdownBlockStart(feedback.replace(VERDICT, '')).replace(/^\\?\n+/, '') : feedback,
   };
 }
-
-/** Returns the display order of a lesson stop's options, as indexes into `options`. Answers are stored by those indexes. */
-export function optionDisplayOrder(lesson: Lesson, stop: number): readonly number[] {
-  const { id, question } = lesson.stops[stop]!;
-  return shuffledIndexes(question?.options.length ?? 0, `${lesson.id}/${id}`);
-}
-
-export const reviewQuestionOptionOrder = (lesson: Lesson, questionIndex: number): readonly number[] =>
-  shuffledIndexes(lesson.reviewQuestions![questionIndex]!.options.length, `${lesson.id}/${questionIndex}`);
-
-/** Each question is shuffled independently, so the positions of earlier answers say nothing about the next one. */
-function shuffledIndexes(length: number, name: string): readonly number[] {
-  const indexes = Array.from({ length }, (_, i) => i);
-  return shuffled(makeRandomStream(SEED, name), indexes);
-}
-
-const SEED = 96;

@@ -5,7 +5,7 @@ import { parseCondition, type ScenarioCondition } from '../../../../core/scenari
 import type { ScenarioRunner } from '../../../../core/scenario/runner.ts';
 import { USER_CLIENT_ID } from '../../../../base/index.ts';
 import { glossaryOf } from '../../../../protocols/glossary.ts';
-import { reviewQuestionOptionOrder, turnOf } from './lesson.ts';
+import { turnOf } from './lesson.ts';
 import {
   findLessonsForQuestion,
   LESSONS,
@@ -155,11 +155,11 @@ describe('the course', () => {
   });
 
   const rightPositionsByLesson = LESSONS.map((lesson) => [
-    ...lesson.stops.flatMap(({ question }, i) =>
-      question === null ? [] : [optionDisplayOrder(lesson, i).findIndex((option) => question.options[option]!.right)],
+    ...lesson.stops.flatMap(({ question }) =>
+      question === null ? [] : [optionDisplayOrder(question).findIndex((option) => question.options[option]!.right)],
     ),
-    ...(lesson.reviewQuestions ?? []).map(({ options }, i) =>
-      reviewQuestionOptionOrder(lesson, i).findIndex((option) => options[option]!.right),
+    ...(lesson.reviewQuestions ?? []).map((question) =>
+      optionDisplayOrder(question).findIndex((option) => question.options[option]!.right),
     ),
   ]);
 
@@ -182,13 +182,9 @@ describe('the course', () => {
     });
   });
 
-  it('shows each option once, in a stable order', () => {
-    for (const lesson of LESSONS)
-      lesson.stops.forEach(({ question }, i) => {
-        const order = optionDisplayOrder(lesson, i);
-        expect([...order].sort()).toEqual((question?.options ?? []).map((_, option) => option));
-        expect(optionDisplayOrder(lesson, i)).toEqual(order);
-      });
+  it('shuffles the options of every question', () => {
+    const questions = LESSONS.flatMap(({ stops, reviewQuestions = [] }) => [...stops.flatMap((s) => s.question ?? []), ...reviewQuestions]);
+    expect(questions.filter(({ isShuffled }) => isShuffled !== true)).toEqual([]);
   });
 
   it("estimates a lesson's duration from its text", () => {

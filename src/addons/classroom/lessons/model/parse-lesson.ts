@@ -25,6 +25,7 @@ import {
   scenarioLinesByLessonStop,
 } from './lesson-scenarios.ts';
 import { WORKSHEET_MODES, type Lesson, type LessonStop, type LessonQuestion } from './lesson.ts';
+import { isRightOptionAlwaysFirst, OPTION_ORDERS } from './option-order.ts';
 import { blocksToPlainText } from '../../../../core/markdown/markup.ts';
 import { lastLessonStopPerRun } from './stop-scenario.ts';
 import type { QuestionKind, SourceLine } from './lesson-lines.ts';
@@ -212,6 +213,8 @@ class LessonParser {
     if (field === 'look at') part.highlights.push({ line, text });
     else if (part.fields.has(field)) this.reportError(line, `The field “${LESSON_FIELD_LABELS[field]}” appears twice.`);
     else if (text === '') this.reportError(line, `The field “${LESSON_FIELD_LABELS[field]}” has no value.`);
+    else if (field === 'option order' && !OPTION_ORDERS.some((order) => order === text.toLowerCase()))
+      this.reportError(line, `Found ${quoted(text)}; expected ${OPTION_ORDERS.map(quoted).join(' or ')}.`);
     else part.fields.set(field, { line, text });
   }
 
@@ -226,7 +229,8 @@ class LessonParser {
     const stops = this.stops.map((s, i) => this.stop(s, i, declaredNotation(runs[i]!.map((l) => l.text))));
     const field = (name: LessonField): string | undefined => head.fields.get(name)?.text;
     const list = (name: LessonField): string[] => (field(name) ?? '').split(/[\s,]+/).filter((w) => w !== '');
-    const reviewQuestions = this.reviewDrafts.map((r) => this.question(r));
+    const reviewQuestions = this.reviewDrafts.map((r) => this.question(r, head));
+    this.warnIfGuessable(head);
     const engine = this.numberField(head, 'engine');
     const { scenario = '', ...first } = stops[0]!;
     return {
@@ -286,7 +290,7 @@ class LessonParser {
         if (typeof lookAt === 'string') this.reportError(line, lookAt);
         return typeof lookAt === 'string' ? [] : [lookAt];
       }),
-      question: part.questionDraft === null ? null : this.question(part.questionDraft),
+      question: part.questionDraft === null ? null : this.question(part.questionDraft, part),
       ...(hide !== null && { hide }),
       ...(boardStep !== null && { boardStep }),
       task,
@@ -305,7 +309,19 @@ class LessonParser {
     return { worksheet: { details: questionDetails, ...(textField && { text: textField.text }), ...(mode && { mode }) } };
   }
 
-  private question({ line, kind, ask, options }: QuestionDraft): LessonQuestion {
+  /** An `Option order` field shows that the author has chosen the order. */
+  private warnIfGuessable(head: SectionDraft): void {
+    if (head.fields.has('option order')) return;
+    const drafts = [...this.stops.flatMap((s) => (s.fields.has('option order') ? [] : (s.questionDraft ?? []))), ...this.reviewDrafts];
+    if (isRightOptionAlwaysFirst(drafts))
+      this.diagnostics.warn(
+        head.line,
+        'The correct option is always the first. Reorder the options, or add “- Option order: shuffled” below the title.',
+      );
+  }
+
+  private question({ line, kind, ask, options }: QuestionDraft, { fields }: SectionDraft): LessonQuestion {
+    const order = fields.get('option order') ?? this.head!.fields.get('option order');
     const right = options.filter((o) => o.right);
     if (options.length < 2 || options.length > MAX_OPTIONS)
       this.reportError(
@@ -324,6 +340,7 @@ class LessonParser {
       ask,
       answered: kind === 'predict' ? 'as-it-happens' : 'at-once',
       options: options.map(({ text, right, feedback }) => ({ text, right, feedback })),
+      ...(order?.text.toLowerCase() === 'shuffled' && { isShuffled: true }),
     };
   }
 

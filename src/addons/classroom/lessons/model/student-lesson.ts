@@ -31,7 +31,8 @@ function removeUnusedFrontMatter(text: string, title: string | undefined): strin
     .filter((line) => !/^(---|\.\.\.)?\s*$/.test(line));
   if (written.length === used.length && !written.some((line) => /[#{]/.test(line))) return text;
   const fields = used.map(([key, value]) => `${key.replaceAll(' ', '-')}: ${JSON.stringify(value.text)}`);
-  return ['---', ...fields, '---', ...splitLessonLines(text).slice(length)].join('\n');
+  const body = splitLessonLines(text).slice(length).join('\n');
+  return fields.length === 0 && !/^\s*---/.test(body) ? body.replace(/^\n+/, '') : ['---', ...fields, '---', body].join('\n');
 }
 
 /** A comment with its line if it has one to itself, or else the comment alone. An unclosed comment extends to the end. */

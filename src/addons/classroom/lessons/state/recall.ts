@@ -1,5 +1,5 @@
 // Spaced repetition of questions about earlier lessons: missed questions first, then unasked ones, then those answered correctly long ago.
-import { reviewQuestionOptionOrder, type Lesson, type LessonQuestion } from '../model/lesson.ts';
+import type { Lesson, LessonQuestion } from '../model/lesson.ts';
 import type { LessonProgress, RecallQuizResults } from '../../../../ui/state/content/content-items.ts';
 import { EMPTY_LESSON_PROGRESS, scoreLesson } from './progress.ts';
 
@@ -8,8 +8,6 @@ export interface ReviewQuestionCard {
   readonly key: string;
   readonly lesson: Lesson;
   readonly question: LessonQuestion;
-  /** Option indexes in display order. */
-  readonly order: readonly number[];
 }
 
 /** Number of other questions asked before a correctly answered question is repeated. */
@@ -21,12 +19,7 @@ interface LearningHistory {
 }
 
 const cardsOf = (lesson: Lesson): readonly ReviewQuestionCard[] =>
-  (lesson.reviewQuestions ?? []).map((question, i) => ({
-    key: `${lesson.id}/${i}`,
-    lesson,
-    question,
-    order: reviewQuestionOptionOrder(lesson, i),
-  }));
+  (lesson.reviewQuestions ?? []).map((question, i) => ({ key: `${lesson.id}/${i}`, lesson, question }));
 
 /**
  * Picks up to `maxCards` questions for the end of lesson `after`, from completed lessons and from all prerequisites of `after`. A missed

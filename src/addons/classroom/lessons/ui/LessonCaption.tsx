@@ -5,7 +5,6 @@ import { FittedText } from '../../../../ui/kit/FittedText.tsx';
 import { QuestionCaption } from '../../../../ui/panels/guided/QuestionCaption.tsx';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
-import { optionDisplayOrder } from '../model/lesson.ts';
 import { answerLessonQuestion, findLessonById, isOnOwnRun, useLesson } from '../state/player.ts';
 import { answerAtLessonStop, EMPTY_LESSON_PROGRESS, findOpenTurn } from '../state/progress.ts';
 import { useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
@@ -47,7 +46,6 @@ export function LessonCaption({ children }: { readonly children: ReactNode }) {
     <div className="lesson-answers" lang={lesson.language}>
       <PredictionAnswers
         question={question}
-        order={optionDisplayOrder(lesson, stop)}
         chosen={answerAtLessonStop(lesson, progress, stop)?.option ?? null}
         disabled={phase !== 'there'}
         onChoose={(option) => answerLessonQuestion(lesson, option)}

@@ -23,7 +23,7 @@ import {
   useUiState,
 } from '../../../../ui/state/ui-state.ts';
 import { openProtocolWhatIf } from '../../../experiments/what-if/state/side-by-side.ts';
-import { taskWithinStopOf, findFinishingStop, optionDisplayOrder, type Lesson, type LessonHighlight } from '../model/lesson.ts';
+import { taskWithinStopOf, findFinishingStop, type Lesson, type LessonHighlight } from '../model/lesson.ts';
 import { buildLessonSequence } from '../state/lesson-sequence.ts';
 import {
   answerLessonQuestion,
@@ -172,7 +172,6 @@ function StopContent({ lesson, stop, isTaskDone }: { readonly lesson: Lesson; re
   const questionInPanel = question !== null && (
     <PredictionQuestion
       question={question}
-      order={optionDisplayOrder(lesson, stop)}
       chosen={givenAnswer?.option ?? null}
       disabled={isMoving}
       onChoose={(option) => answerLessonQuestion(lesson, option)}

@@ -111,7 +111,7 @@ export function ReviewQuestions({ cards, onDone }: ReviewQuestionsProps) {
   const [at, setAt] = useState(0);
   const [chosen, setChosen] = useState<number | null>(null);
   const card = cards[at]!;
-  const { lesson, question, order, key } = card;
+  const { lesson, question, key } = card;
   const option = chosen === null ? null : question.options[chosen]!;
   const last = at === cards.length - 1;
   const continueButton = useRef<HTMLButtonElement>(null);
@@ -136,7 +136,7 @@ export function ReviewQuestions({ cards, onDone }: ReviewQuestionsProps) {
       <p className="kit-fine-print">
         From “{verbatim(lesson.title)}”{cards.length > 1 && ` · question ${at + 1} of ${cards.length}`}
       </p>
-      <PredictionQuestion key={key} question={question} order={order} chosen={option} onChoose={choose} />
+      <PredictionQuestion key={key} question={question} chosen={option} onChoose={choose} />
       {option !== null && (
         <Button ref={continueButton} variant="primary" icon={ArrowRight} onClick={advance}>
           {last ? 'Done' : 'Next question'}

@@ -2,6 +2,7 @@
 import { useEffect, useId } from 'react';
 import { Check, X } from 'lucide-react';
 import { rightAnswerOf, type LessonAnswerOption, type LessonQuestion } from '../model/lesson.ts';
+import { optionDisplayOrder } from '../model/option-order.ts';
 import type { LessonAnswer } from '../state/progress.ts';
 import { verbatim } from '../../../../base/index.ts';
 import { inlineToPlainText } from '../../../../core/markdown/markup.ts';
@@ -12,15 +13,13 @@ import { Status } from '../../../../ui/kit/Status.tsx';
 
 interface PredictionQuestionProps {
   readonly question: LessonQuestion;
-  /** Option indexes in display order. */
-  readonly order: readonly number[];
   /** The selected option, or null. */
   readonly chosen: LessonAnswerOption | null;
   readonly disabled?: boolean;
   readonly onChoose: (option: number) => void;
 }
 
-export function PredictionAnswers({ question, order, chosen, disabled = false, onChoose }: PredictionQuestionProps) {
+export function PredictionAnswers({ question, chosen, disabled = false, onChoose }: PredictionQuestionProps) {
   const revealed = chosen !== null && question.answered === 'at-once';
   const ask = verbatim(inlineToPlainText(question.ask));
   const isOpen = !disabled && chosen === null;
@@ -29,12 +28,15 @@ export function PredictionAnswers({ question, order, chosen, disabled = false, o
     if (isOpen) queueAnnouncement('question', `Question: ${ask}`, { key });
     return () => cancelAnnouncement(key);
   }, [ask, isOpen, key]);
+  const order = optionDisplayOrder(question);
   const answers = order.map((index) => {
     const option = question.options[index]!;
     const content = <InlineMarkdown source={option.text} inButton />;
     return { content, isChosen: option === chosen, isRight: revealed ? option.right : undefined };
   });
-  return <AnswerList answers={answers} question={ask} labels="digits" isLocked={!isOpen} onChoose={(i) => onChoose(order[i]!)} />;
+  // Options in the written order may refer to each other by the letters that the projector and the handout show.
+  const labels = question.isShuffled === true ? 'digits' : 'letters';
+  return <AnswerList answers={answers} question={ask} labels={labels} isLocked={!isOpen} onChoose={(i) => onChoose(order[i]!)} />;
 }
 
 /** Shows the feedback too, unless the run has yet to reveal the answer. */

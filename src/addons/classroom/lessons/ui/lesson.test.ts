@@ -87,7 +87,7 @@ describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, courseIt
       expect([id, isAwaitingAnswer(courseItem, progress, i)]).toEqual([id, question !== null]);
       if (question === null) return;
       expect([id, rightAnswerOf(question).reason]).toEqual([id, expect.stringMatching(/^(?!Right\b).+\.$/)]);
-      const chosen = optionDisplayOrder(courseItem, i).find((option) => question.options[option]!.right === right)!;
+      const chosen = optionDisplayOrder(question).find((option) => question.options[option]!.right === right)!;
       progress = withLessonAnswer(progress, i, chosen);
       expect(answerAtLessonStop(courseItem, progress, i)?.option.right).toBe(right);
     });
