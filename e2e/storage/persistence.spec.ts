@@ -69,7 +69,7 @@ test('without IndexedDB the run is held in memory, and a notice says so', { tag:
   });
   await lab.open();
   await expect(findPageText(page, 'Not saved', { exact: true })).toBeVisible();
-  await expect(lab.notice('Stored in memory only')).toBeVisible();
+  await expect(lab.notice('Your work is not saved')).toBeVisible();
   await lab.world(HEALTHY_SCENARIO);
   await page.keyboard.press('x');
   await lab.until('leader n2 or leader n3');
@@ -94,4 +94,40 @@ test('the first action requests persistent storage, and a file is offered if Saf
   const downloading = page.waitForEvent('download');
   await lab.notice('Save this run to keep it').getByRole('button', { name: 'Save the run as a file' }).click();
   expect((await downloading).suggestedFilename()).toBe('a-calm-cluster.synod.json');
+});
+
+test('reloads with full storage lose nothing, and show one notice that can store the run again', async ({ lab, page }) => {
+  await lab.openWorld(HEALTHY_SCENARIO);
+  const devtools = await page.context().newCDPSession(page);
+  const setQuota = (quota: { quotaSize?: number }): Promise<unknown> =>
+    devtools.send('Storage.overrideQuotaForOrigin', { origin: new URL(page.url()).origin, ...quota });
+  const act = (kind: 'crash' | 'restart'): Promise<unknown> => page.evaluate((k) => window.synod.input({ kind: k, node: 2 }), kind);
+  const reload = async (): Promise<void> => {
+    await page.reload();
+    await lab.ready();
+  };
+  const notices = page.locator('.kit-notice');
+  await setQuota({ quotaSize: 1000 });
+  // Chromium caches the free space for 30 seconds.
+  test.setTimeout(120_000);
+  await expect(async () => {
+    await act('crash');
+    await act('restart');
+    expect((await lab.run()).storage.kind).toBe('memory');
+  }).toPass({ timeout: 60_000 });
+  await act('crash');
+  const { acts } = await lab.run();
+  for (let visit = 0; visit < 2; visit++) {
+    await expect(notices).toHaveText([/^Your work is not saved/]);
+    await reload();
+    expect((await lab.run()).acts).toBe(acts);
+  }
+  await act('restart');
+  await notices.getByRole('button', { name: 'Try again' }).click();
+  await expect(notices).toHaveText([/^Your work is still not saved/]);
+  await setQuota({});
+  await notices.getByRole('button', { name: 'Try again' }).click();
+  await expect(notices).toHaveText([/^Your work is saved again/]);
+  await reload();
+  expect(await lab.run()).toMatchObject({ acts: acts + 1, storage: { kind: 'indexeddb' } });
 });

@@ -15,7 +15,7 @@ import { connectEngine } from '../ui/state/engine/connect.ts';
 import { JOB_WORKER_NAME } from '../runtime/jobs/job.ts';
 import { setJobWorkerFactory } from '../runtime/jobs/run-job.ts';
 import type { FallbackRun } from '../runtime/host/protocol.ts';
-import { describeUnsavedChanges, markRunSaved, useReplaceRunPrompt } from '../ui/state/runs/unsaved-changes.ts';
+import { confirmLeavingUnsavedRun, markRunSaved } from '../ui/state/runs/unsaved-changes.ts';
 import { markStartupComplete } from './console.ts';
 import { renderApp } from './render-app.tsx';
 import { isSelfContainedLink, navigate, startRouter, whileOpeningLink } from './router.ts';
@@ -59,7 +59,7 @@ async function startEngine(lecture: string | null): Promise<void> {
   if (!hasOwnLink) await keepDialogDuring(() => navigate(parseFragment(fragment)));
   if (!useUiState.getState().embed) showStandaloneNotice();
   if (assignment === undefined) showNotesIfPresent();
-  warnOnUnsavedChanges();
+  confirmLeavingUnsavedRun();
   markStartupComplete();
 }
 
@@ -83,14 +83,6 @@ function showNotesIfPresent(): void {
     title: 'Notes on this run',
     text: verbatim(truncateText(run.notes, MAX_SHOWN_NOTES)),
     ...(run.notes.length > MAX_SHOWN_NOTES && { action }),
-  });
-}
-
-/** Makes the browser confirm before closing a page with unsaved changes. */
-function warnOnUnsavedChanges(): void {
-  window.addEventListener('beforeunload', (unloadEvent) => {
-    if (describeUnsavedChanges(useRunState.getState().run, useReplaceRunPrompt.getState().savedFingerprint) !== '')
-      unloadEvent.preventDefault();
   });
 }
 

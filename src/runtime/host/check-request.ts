@@ -99,6 +99,8 @@ const requestSchema = v.variant('type', [
   withFields('open-run', { run: shortText }),
   withFields('rename-run', { run: shortText, title: runTitle }),
   withFields('remove-run', { run: shortText }),
+  // Stores the open run again, after a storage failure has moved it into memory.
+  withoutFields('retry-storage'),
   // Exports a stored run as trace text.
   withFields('save-run', { run: shortText }),
   // Starts a new run. The previous run stays stored. Lessons and assignments set `ignoresStory`, because they start at the scenario's end.

@@ -2,6 +2,7 @@
 import '../../protocols/register/current-engine.ts';
 import { actionHandlers } from './actions/action-handlers.ts';
 import { addSecondStageHandlers } from './host.ts';
+import { storageHandlers } from './persistence/storage-handlers.ts';
 import { advanceHandlers } from './playback/advance-handlers.ts';
 import { queryHandlers } from './queries/query-handlers.ts';
 import { openHandlers } from './runs/open-handlers.ts';
@@ -9,4 +10,4 @@ import { openHandlers } from './runs/open-handlers.ts';
 export { readScenarioJson } from '../../core/scenario/scenario-json.ts';
 export { timelineFromTrace } from './runs/replay-trace.ts';
 
-addSecondStageHandlers({ ...actionHandlers, ...advanceHandlers, ...openHandlers, ...queryHandlers });
+addSecondStageHandlers({ ...actionHandlers, ...advanceHandlers, ...openHandlers, ...queryHandlers, ...storageHandlers });

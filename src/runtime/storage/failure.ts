@@ -1,14 +1,15 @@
 // Handles browser storage errors: maps them to a reason and a message that says what to do, retries them, or logs them.
 
 const MESSAGES = {
-  quota: 'The browser’s storage for this site is full. Free some space, then try again. Data that is already stored is safe.',
+  quota: 'The browser’s storage for this site is full. Free some space, then try again.',
   blocked: 'Opening the stored run timed out. Another tab or window may be using it. Close the other Synod tabs, then try again.',
   newer: 'The run was stored by a newer version of Synod. Reload the page to get that version.',
-  closed: 'The browser or another tab closed the connection to the stored run. Open the run again. Data that is already stored is safe.',
-  aborted: 'The browser canceled a write to the stored run. That write was not saved, but earlier data is safe.',
+  closed: 'The browser or another tab closed the connection to the stored run.',
+  aborted: 'The browser canceled a write to the stored run.',
   unavailable: 'The browser does not let this page store anything. Either its settings block site data, or its storage is damaged.',
   'read-only': 'The run is open in another tab. Only that tab can change it.',
   taken: 'Another tab has taken over the run.',
+  diverged: 'The browser has stored other work in the place of this run. Save the run as a file to keep both.',
   unknown: 'The stored run could not be written.',
 };
 type StorageFailureReason = keyof typeof MESSAGES;

@@ -18,12 +18,6 @@ export const STORAGE_NOTICES = {
   rebuiltFromBehind: (title: string) => rebuilt(`The IndexedDB data of “${verbatim(title)}” was out of date. ${REBUILT_TEXT}`),
   rebuiltFromUnreadable: (title: string, why: string) =>
     rebuilt(`The IndexedDB data of “${verbatim(title)}” could not be read. ${why} ${REBUILT_TEXT}`),
-  rebuiltInMemory: (title: string, why: string) =>
-    warning(
-      'rebuilt',
-      'The run was rebuilt in memory',
-      `${why} “${verbatim(title)}” was replayed from its backup journal. Its disks are in memory only.`,
-    ),
   rowsRebuilt: (nodes: readonly NodeId[]) =>
     warning(
       'rows-rebuilt',
@@ -116,8 +110,6 @@ export const STORAGE_NOTICES = {
     ),
   noBackup: (why: string) =>
     info('no-second', 'No backup journal', `${why} If the browser loses its IndexedDB data, the run cannot be recovered.`),
-  inMemory: (why: string) =>
-    warning('memory', 'Stored in memory only', `${why} The run will be lost when this tab closes. Save it as a file to keep it.`),
   readOnly: () =>
     info(
       'read-only',
@@ -128,6 +120,6 @@ export const STORAGE_NOTICES = {
     warning(
       'second-lost',
       'The backup journal has stopped',
-      `The backup journal could not be written: ${why} The run is stored only in IndexedDB until you reopen it.`,
+      `The run is still stored, but without its second copy until you reopen it. ${why}`,
     ),
 } as const satisfies Readonly<Record<string, (...args: never[]) => Notice>>;

@@ -246,14 +246,14 @@ describe('[D8] unrecoverable loss', () => {
 });
 
 describe('platform failures', () => {
-  it('falls back to memory without IndexedDB, with a notice, and recovers from the backup journal', { tags: ['slow'] }, async () => {
+  it('falls back to memory without IndexedDB, and recovers from the backup journal', { tags: ['slow'] }, async () => {
     machine.change = (p) => ({ ...p, durable: () => Promise.reject(new StorageFailure('unavailable')) });
     const lab = await machine.start();
     expect([lab.store.kind, lab.store.why]).toEqual(['memory', new StorageFailure('unavailable').message]);
-    expect(ids(lab)).toEqual(['storage-memory']);
+    expect(ids(lab)).toEqual([]);
     const before = await runAndClose();
     const after = await machine.start();
-    expect(ids(after)).toEqual(['storage-rebuilt', 'storage-memory']);
+    expect(ids(after)).toEqual([]);
     await expectSameRun(after, before);
   });
 
@@ -374,7 +374,7 @@ describe('platform failures', () => {
     expect(marked.title).toBe('Lab');
     const after = await machine.start();
     const branches = [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip: 0 }];
-    const session = await after.store.begin({
+    await after.store.begin({
       ...makeRunAnnotations('Another'),
       header: HEADER,
       branches,
@@ -382,6 +382,7 @@ describe('platform failures', () => {
       cut: { branch: 0, event: 0, at: 0 },
       disks: durableRowsByNode(replayJournalToEvent(HEADER, [], 0)),
     });
+    const { session } = after.store;
     expect(session > marked.session).toBe(true);
     expect(machine.marker.marked).toEqual({ session, title: 'Another' });
     expect(before.journal.length).toBe(3);

@@ -107,16 +107,33 @@ export async function openRunStore(platform: StoragePlatform, options: OpenStore
   if (backends.token === null) return openReadOnly(platform, backends, options);
   const planned = planRecovery({ primary: backends.primaryState, backup: backends.backupState, marker: backends.marked });
   const outcome = await executeRecovery(planned, options.replay, backends);
-  const store = new RunStore({
-    ...makeStoreDeps(platform, backends, options),
-    ...(outcome.act === 'resume' ? { session: outcome.run.session, progress: outcome.progress } : {}),
-  });
-  const notices = [...outcome.notices, ...persistentNotices(backends)];
-  if (outcome.act === 'nothing') return { store, found: { kind: 'nothing', notices } };
-  const { run, lostDisks, write: rebuilt } = outcome;
-  if (rebuilt || backends.database.kind === 'memory') await writeRecoveredRun(store, run, notices);
+  const deps = makeStoreDeps(platform, backends, options);
+  if (outcome.act === 'nothing') {
+    const store = new RunStore(hasUnreachableRun(backends) ? withoutOtherCopies(deps) : deps);
+    return { store, found: { kind: 'nothing', notices: listNotices(outcome, store, backends) } };
+  }
+  const { run, progress, lostDisks, write: rebuilt } = outcome;
+  const store = new RunStore({ ...deps, session: run.session, progress });
+  if (rebuilt || backends.database.kind === 'memory') await writeRecoveredRun(store, run);
   else await store.writeBackup(run);
-  return { store, found: { kind: 'run', run, notices, rebuilt, lostDisks } };
+  return { store, found: { kind: 'run', run, notices: listNotices(outcome, store, backends), rebuilt, lostDisks } };
+}
+
+const hasUnreachableRun = ({ primaryState, backupState, marked }: OpenedBackends): boolean =>
+  primaryState.kind === 'unavailable' && (marked !== null || backupState.kind === 'run');
+
+/** For a new run in the store of a run that cannot be reached. With a backup journal, it would replace that run at the next start. */
+function withoutOtherCopies(deps: RunStoreDeps): RunStoreDeps {
+  deps.backup?.close();
+  return { ...deps, backup: null, marker: null };
+}
+
+/** Reports only the repairs that could be stored, and every loss. The page itself reports that a run is in memory. */
+function listNotices({ notices }: RecoveryOutcome, store: RunStore, { backupState }: OpenedBackends): readonly Notice[] {
+  if (store.kind === 'memory') return notices.filter(({ tone }) => tone === 'error');
+  if (backupState.kind === 'unavailable') return [...notices, STORAGE_NOTICES.noBackup(backupState.why)];
+  // Every notice with the tone `info` says that the backup journal was rebuilt.
+  return store.hasBackup ? notices : notices.filter(({ tone }) => tone !== 'info');
 }
 
 type RecoveryOutcome =
@@ -176,18 +193,27 @@ async function openBackends(platform: StoragePlatform, options: OpenStoreOptions
   return { ...opened, backup, backupState, marked, past };
 }
 
-async function openPrimary(
-  platform: StoragePlatform,
-  options: OpenStoreOptions,
-): Promise<Pick<OpenedBackends, 'database' | 'why' | 'primaryState' | 'token'>> {
+type OpenedPrimary = Pick<OpenedBackends, 'database' | 'why' | 'primaryState' | 'token'>;
+
+async function openPrimary(platform: StoragePlatform, options: OpenStoreOptions): Promise<OpenedPrimary> {
   const token = makeRandomToken();
+  const inMemory = (why: string, primaryState: DatabaseState): OpenedPrimary => ({
+    database: makeMemoryDatabase(),
+    why,
+    primaryState,
+    token,
+  });
+  let database: RunDatabase | undefined;
   try {
-    const database = await platform.durable();
+    database = await platform.durable();
     const isOwner = await claim(database, platform.tabs, token, options);
     return { database, why: null, primaryState: await loadPrimary(database), token: isOwner ? token : null };
   } catch (thrown) {
-    const why = toStorageFailure(thrown).message;
-    return { database: makeMemoryDatabase(), why, primaryState: { kind: 'unavailable', why }, token };
+    const { message: why, reason } = toStorageFailure(thrown);
+    // A full database refuses the claim, but can still be read.
+    const readable = database !== undefined && reason === 'quota' ? await loadPrimary(database) : null;
+    database?.close();
+    return inMemory(why, readable?.kind === 'run' ? readable : { kind: 'unavailable', why });
   }
 }
 
@@ -267,20 +293,12 @@ function makeStoreDeps(
   };
 }
 
-/** Returns notices about conditions that last as long as this tab is open. */
-function persistentNotices({ why, backupState }: OpenedBackends): Notice[] {
-  if (why !== null) return [STORAGE_NOTICES.inMemory(why)];
-  return backupState.kind === 'unavailable' ? [STORAGE_NOTICES.noBackup(backupState.why)] : [];
-}
-
-// Writes the rebuilt run to IndexedDB. On failure, falls back to memory and adds a notice.
-async function writeRecoveredRun(store: RunStore, run: StoredRun, notices: Notice[]): Promise<void> {
+// Writes the rebuilt run to IndexedDB. On failure, falls back to memory.
+async function writeRecoveredRun(store: RunStore, run: StoredRun): Promise<void> {
   try {
     await store.writeRecoveredRun(run);
   } catch (thrown) {
-    const why = toStorageFailure(thrown).message;
-    await store.retreat(run, why);
-    notices.push(STORAGE_NOTICES.inMemory(why));
+    await store.retreat(run, toStorageFailure(thrown).message);
   }
 }
 

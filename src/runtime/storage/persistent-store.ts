@@ -53,9 +53,14 @@ export class RunStore {
   /** True while a storage transaction is in progress. */
   private busy = false;
   private settled: Promise<unknown> = Promise.resolve();
+  /** A backup journal that could not be written. It may be the only copy of some changes, until IndexedDB has a later commit. */
+  private stoppedBackup: BackupJournal | null = null;
+  /** Once the run is in memory: the number of commits that it had then. IndexedDB has more only if another tab has written to it. */
+  private commitsAtRetreat: number;
 
   constructor(deps: RunStoreDeps) {
     this.deps = deps;
+    this.commitsAtRetreat = deps.progress.commits;
     if (deps.token !== null) deps.tabs.hold(deps.token, () => this.handOver());
   }
 
@@ -72,6 +77,9 @@ export class RunStore {
   get token(): string {
     return this.deps.token ?? '';
   }
+  get session(): string {
+    return this.deps.session;
+  }
   get past(): KeyframeStore {
     return this.deps.past;
   }
@@ -79,12 +87,13 @@ export class RunStore {
     return this.deps.backup !== null;
   }
 
-  /** Replaces the store's contents with this run. Resolves to its session ID once it is durable. */
-  begin(run: NewStoredRun): Promise<string> {
+  /** Replaces the store's contents with this run. The run gets a new session ID even if the write fails. */
+  begin(run: NewStoredRun): Promise<void> {
     return this.runExclusive(async () => {
       const session = nextStorageSessionId([this.deps.session]);
+      this.deps.past.begin(session);
+      this.deps.session = session;
       await this.writeEntireRun({ ...run, session, damage: [] }, NO_COMMITS);
-      return session;
     });
   }
 
@@ -101,7 +110,7 @@ export class RunStore {
         if (changes) this.withBackup((backup) => backup.retract());
         throw thrown;
       }
-      deps.progress = next;
+      this.acknowledge(next);
       this.withBackup((backup) => backup.mark(commit.cut, next));
       if (commit.about !== undefined) await this.mark({ session: deps.session, title: commit.about.title });
     });
@@ -116,7 +125,7 @@ export class RunStore {
         deps.database = await deps.reopen();
         await deps.database.claim(deps.token!);
       }
-      await this.writeEntireRun({ ...run, session: deps.session, damage: [] }, { ...deps.progress, commits: deps.progress.commits + 1 });
+      await this.writeAgain(run);
     });
   }
 
@@ -128,8 +137,39 @@ export class RunStore {
       deps.database = makeMemoryDatabase();
       await deps.database.claim(deps.token!);
       deps.why = why;
-      await this.writeEntireRun({ ...run, session: deps.session, damage: [] }, { ...deps.progress, commits: deps.progress.commits + 1 });
+      this.commitsAtRetreat = deps.progress.commits;
+      await this.writeAgain(run);
     });
+  }
+
+  /** Moves the run from memory back to IndexedDB, unless that would overwrite other work. On failure, the run stays in memory. */
+  leaveMemory(run: NewStoredRun): Promise<void> {
+    return this.runExclusive(async () => {
+      const { deps } = this;
+      const memory = deps.database;
+      const database = await deps.reopen();
+      try {
+        await this.assertReplaceable(database);
+        await database.claim(deps.token!);
+        deps.database = database;
+        await this.writeAgain(run);
+        deps.why = null;
+      } catch (thrown) {
+        database.close();
+        deps.database = memory;
+        throw thrown;
+      }
+    });
+  }
+
+  private async assertReplaceable(database: RunDatabase): Promise<void> {
+    const { token, tabs, session } = this.deps;
+    const owner = await database.owner();
+    if (owner !== '' && owner !== token && (await tabs.isThere(owner))) throw new StorageFailure('read-only');
+    const stored = await database.load({ rows: false });
+    if (stored === null) return;
+    const isEarlierVersion = 'run' in stored && stored.run.session === session && stored.progress.commits <= this.commitsAtRetreat;
+    if (!isEarlierVersion) throw new StorageFailure('diverged');
   }
 
   rows(node: NodeId, from: number, count: number): Promise<readonly StoredRow[]> {
@@ -151,16 +191,16 @@ export class RunStore {
 
   /** Releases ownership so that any tab can take over the run. */
   async close(): Promise<void> {
-    const { database, backup, past, token } = this.deps;
+    const { database, backup, past, token, tabs } = this.deps;
     this.deps.token = null;
     this.deps.backup = null;
-    backup?.close();
+    (backup ?? this.stoppedBackup)?.close();
+    this.stoppedBackup = null;
     past.close();
-    try {
-      if (token !== null) await database.claim('');
-    } finally {
-      database.close();
-    }
+    // A full storage keeps the token. Other tabs can still claim the run, because this tab stops answering them.
+    if (token !== null) await tryOrWarn('The run could not be released', () => database.claim(''), undefined);
+    tabs.release();
+    database.close();
   }
 
   // Hands the run to another tab after the write in progress completes.
@@ -181,12 +221,25 @@ export class RunStore {
     await this.writeEntireRun(run, this.deps.progress);
   }
 
+  private writeAgain(run: NewStoredRun): Promise<void> {
+    const { session, progress } = this.deps;
+    return this.writeEntireRun({ ...run, session, damage: [] }, { ...progress, commits: progress.commits + 1 });
+  }
+
   private async writeEntireRun(run: StoredRun, progress: StorageCommitCounts): Promise<void> {
     if (run.session !== this.deps.session) this.deps.past.begin(run.session);
     await this.deps.database.reset(run, progress);
     this.deps.session = run.session;
-    this.deps.progress = progress;
+    this.acknowledge(progress);
     await this.writeBackup(run);
+  }
+
+  /** Call after each write to the database. Once IndexedDB is ahead of a stopped backup journal, recovery must not use that journal. */
+  private acknowledge(progress: StorageCommitCounts): void {
+    this.deps.progress = progress;
+    if (this.kind === 'memory') return;
+    this.stoppedBackup?.abandon();
+    this.stoppedBackup = null;
   }
 
   // The run presence marker only helps detect data loss, so a failure to write it is ignored.
@@ -201,10 +254,9 @@ export class RunStore {
       operation(deps.backup);
     } catch (thrown) {
       if (thrown instanceof Error && thrown.name === 'AssertionFailure') throw thrown;
-      const why = toStorageFailure(thrown).message;
-      deps.backup.abandon();
+      this.stoppedBackup = deps.backup;
       deps.backup = null;
-      deps.notice(STORAGE_NOTICES.backupLost(why));
+      if (this.kind === 'indexeddb') deps.notice(STORAGE_NOTICES.backupLost(toStorageFailure(thrown).message));
     }
   }
 

@@ -80,7 +80,7 @@ const TABLE: readonly PlanCase[] = [
   { name: 'IndexedDB is empty', first: NOTHING, second: second(10), marker, act: 'rebuild', session: S1, notices: ['storage-rebuilt'] },
   { name: 'IndexedDB is behind', first: first(), second: second(11), act: 'rebuild', session: S1, notices: ['storage-rebuilt'] },
   { name: 'IndexedDB cannot be read', first: UNREADABLE, second: second(10), act: 'rebuild', session: S1, notices: ['storage-rebuilt'] },
-  { name: 'IndexedDB is not there', first: UNAVAILABLE, second: second(10), act: 'rebuild', session: S1, notices: ['storage-rebuilt'] },
+  { name: 'IndexedDB is not there', first: UNAVAILABLE, second: second(10), act: 'rebuild', session: S1, notices: [] },
   {
     name: 'IndexedDB has an earlier run',
     first: first(),

@@ -125,7 +125,7 @@ function planFromBackup(found: LoadedBackupJournal, first: DatabaseState): Recov
   const notices: Notice[] = [];
   const stored = first.kind === 'run' ? first.loaded : null;
   const wasStarting = found.acknowledged.commits === 0 && stored !== null && stored.run.session !== head.session;
-  if (!wasStarting) notices.push(rebuiltNotice(found.copy.about.title, first));
+  if (!wasStarting && first.kind !== 'unavailable') notices.push(rebuiltNotice(found.copy.about.title, first));
   if (!found.whole) notices.push(STORAGE_NOTICES.journalTruncated(found.damage));
   const otherwise: RecoveryPlan =
     stored === null ? { act: 'nothing', notices: [] } : planFromPrimary(stored, { kind: 'unavailable', why: '' });
@@ -144,7 +144,6 @@ function planFromBackup(found: LoadedBackupJournal, first: DatabaseState): Recov
 }
 
 function rebuiltNotice(title: string, first: DatabaseState): Notice {
-  if (first.kind === 'unavailable') return STORAGE_NOTICES.rebuiltInMemory(title, first.why);
   if (first.kind === 'unreadable') return STORAGE_NOTICES.rebuiltFromUnreadable(title, first.why);
   return first.kind === 'nothing' ? STORAGE_NOTICES.rebuiltFromNothing(title) : STORAGE_NOTICES.rebuiltFromBehind(title);
 }

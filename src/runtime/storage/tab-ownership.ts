@@ -22,6 +22,8 @@ export interface TabCoordinator {
   take(token: string): Promise<void>;
   /** Starts answering other tabs' liveness checks for `token`. Calls `release` when another tab requests the run. */
   hold(token: string, release: () => Promise<void>): void;
+  /** Stops answering other tabs. */
+  release(): void;
 }
 
 export const makeRandomToken = (): string =>
@@ -32,6 +34,7 @@ export const NOOP_TAB_COORDINATOR: TabCoordinator = {
   isThere: () => Promise.resolve(false),
   take: () => Promise.resolve(),
   hold: () => undefined,
+  release: () => undefined,
 };
 
 export function openTabCoordinator(name: string): TabCoordinator {
@@ -69,5 +72,6 @@ export function openTabCoordinator(name: string): TabCoordinator {
     isThere: (token) => sendAndWait({ ask: token }, token, PROBE_TIMEOUT_MS),
     take: async (token) => void (await sendAndWait({ take: token }, token, RELEASE_TIMEOUT_MS)),
     hold: (token, release) => (held = { token, give: release }),
+    release: () => (held = null),
   };
 }

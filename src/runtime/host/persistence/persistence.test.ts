@@ -235,30 +235,26 @@ describe('power failure', () => {
 });
 
 describe('a store that fails', () => {
-  it.each(['quota', 'unavailable', 'unknown'] as const)(
-    '%s: shows a notice and continues the full run in memory',
-    { tags: ['slow'] },
-    async (reason) => {
-      const device = new FakeBrowserStorage();
-      let left = 20;
-      device.wrap = (d) => ({ ...d, commit: (c, p) => (left-- > 0 ? d.commit(c, p) : Promise.reject(new StorageFailure(reason))) });
-      const page = await HostTestPage.open(device, loaded);
-      await page.request('play', { speed: 1 });
-      await page.advance(1500);
-      await page.request('pause');
-      expect(page.notices).toEqual(['storage-memory']);
-      expect(page.run.storage.kind).toBe('memory');
-      expect((await page.request('digest')).disksMatchStore).toBe(true);
-      expect(acknowledged(page)).toBeGreaterThan(20);
-      const plain = await HostTestPage.open(new FakeBrowserStorage(), loaded);
-      await plain.request('run-until', { condition: 'leader', speed: null });
-      await plain.request('play', { speed: 50 });
-      await plain.advance(50);
-      await plain.request('seek', { event: 500 });
-      await page.request('seek', { event: 500 });
-      expect((await page.request('digest')).digest).toBe((await plain.request('digest')).digest);
-    },
-  );
+  it.each(['quota', 'unavailable', 'unknown'] as const)('%s: continues the full run in memory', { tags: ['slow'] }, async (reason) => {
+    const device = new FakeBrowserStorage();
+    let left = 20;
+    device.wrap = (d) => ({ ...d, commit: (c, p) => (left-- > 0 ? d.commit(c, p) : Promise.reject(new StorageFailure(reason))) });
+    const page = await HostTestPage.open(device, loaded);
+    await page.request('play', { speed: 1 });
+    await page.advance(1500);
+    await page.request('pause');
+    expect(page.notices).toEqual([]);
+    expect(page.run.storage.kind).toBe('memory');
+    expect((await page.request('digest')).disksMatchStore).toBe(true);
+    expect(acknowledged(page)).toBeGreaterThan(20);
+    const plain = await HostTestPage.open(new FakeBrowserStorage(), loaded);
+    await plain.request('run-until', { condition: 'leader', speed: null });
+    await plain.request('play', { speed: 50 });
+    await plain.advance(50);
+    await plain.request('seek', { event: 500 });
+    await page.request('seek', { event: 500 });
+    expect((await page.request('digest')).digest).toBe((await plain.request('digest')).digest);
+  });
 
   it('reopens a lost connection without a notice', { tags: ['slow'] }, async () => {
     const device = new FakeBrowserStorage();

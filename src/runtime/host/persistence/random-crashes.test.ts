@@ -63,12 +63,7 @@ async function live(
   const { store } = await openRunStore(device.platform(), { replay: () => Promise.resolve({ ok: false, why: 'There is nothing yet.' }) });
   const watch = new RunObserver();
   const timeline = new Timeline(header, [], makeTimelineOptions(watch));
-  const recorder = new RunPersister(
-    store,
-    '',
-    () => undefined,
-    () => 0,
-  );
+  const recorder = new RunPersister(store, '', () => 0);
   await recorder.begin(timeline);
   const run = new LiveRun(timeline, watch, recorder);
   const chaos = new FaultInjector(seed);

@@ -7,12 +7,11 @@ import type { DeletedBranches, RunBranch } from '../../../core/history/run.ts';
 import type { JournaledAction, Timeline } from '../../../core/history/timeline.ts';
 import type { AnyEventRecord, SimulationInput } from '../../../core/sim/types.ts';
 import { toStorageFailure } from '../../storage/failure.ts';
-import { STORAGE_NOTICES } from '../../storage/notices.ts';
 import type { NewStoredRun } from '../../storage/open-store.ts';
 import type { RunStore } from '../../storage/persistent-store.ts';
 import type { StorageCommit, StorageCommitPoint } from '../../storage/run-database.ts';
 import { PersistedDiskTracker } from './disk-mirror.ts';
-import type { Notice, StorageState } from '../protocol.ts';
+import type { StorageState } from '../protocol.ts';
 
 const NO_CUT: StorageCommitPoint = { branch: -1, event: -1, at: 0 };
 const DISK_REWRITING_INPUTS: readonly SimulationInput['kind'][] = ['crash', 'restart', 'lose-disk', 'damage', 'free-disk'];
@@ -22,7 +21,6 @@ export class RunPersister {
   readonly id: string;
   /** The store's session ID for this run. */
   session = '';
-  private readonly notify: (notice: Notice) => void;
   private readonly now: () => number;
   private readonly mirror = new PersistedDiskTracker();
   private cut = NO_CUT;
@@ -37,10 +35,9 @@ export class RunPersister {
   private writing: Promise<void> | null = null;
   private writeStartedAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(store: RunStore, id: string, notify: (notice: Notice) => void, now: () => number) {
+  constructor(store: RunStore, id: string, now: () => number) {
     this.store = store;
     this.id = id;
-    this.notify = notify;
     this.now = now;
   }
 
@@ -65,10 +62,20 @@ export class RunPersister {
   async begin(t: Timeline): Promise<void> {
     if (this.readOnly) return this.capture(t);
     try {
-      this.session = await this.store.begin(this.snapshotRun(t));
+      await this.store.begin(this.snapshotRun(t));
     } catch (thrown) {
       await this.fallBackToMemory(t, thrown);
     }
+    this.session = this.store.session;
+  }
+
+  /** Stores a run that is in memory in IndexedDB again. @throws StorageFailure, and leaves the run in memory */
+  async leaveMemory(t: Timeline): Promise<void> {
+    while (this.writing !== null || !this.isSafe) await this.commit(t);
+    if (this.store.kind !== 'memory') return;
+    const moved = this.store.leaveMemory(this.snapshotRun(t));
+    this.writing = moved.catch(() => undefined).finally(() => (this.writing = null));
+    await moved;
   }
 
   /** Called for each newly executed event. Tracks whether disk rows became durable and which disks changed other than by appends. */
@@ -194,10 +201,8 @@ export class RunPersister {
     }
   }
 
-  private async fallBackToMemory(t: Timeline, thrown: unknown): Promise<void> {
-    const why = toStorageFailure(thrown).message;
-    await this.store.retreat(this.snapshotRun(t), why);
-    this.notify({ ...STORAGE_NOTICES.inMemory(why), title: 'The run continues in memory only' });
+  private fallBackToMemory(t: Timeline, thrown: unknown): Promise<void> {
+    return this.store.retreat(this.snapshotRun(t), toStorageFailure(thrown).message);
   }
 
   private snapshotRun(t: Timeline): NewStoredRun {

@@ -132,8 +132,8 @@ export function driveOpening<T>(context: HandlerContext, work: Generator<RunLoad
   return queue.drive(work, ({ done, total }) => sender.reportOpeningProgress({ done, total })).finally(() => sender.reportOpened());
 }
 
-const makeRecorder = ({ sender, deps }: HandlerContext, store: OpenedStore['store'], id: string): RunPersister =>
-  new RunPersister(store, id, (notice) => sender.sendNotice(notice), deps.now);
+const makeRecorder = ({ deps }: HandlerContext, store: OpenedStore['store'], id: string): RunPersister =>
+  new RunPersister(store, id, deps.now);
 
 const noReplay: OpenStoreOptions['replay'] = () => Promise.resolve({ ok: false, why: 'A new store is empty.' });
 

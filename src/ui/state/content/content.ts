@@ -1,7 +1,7 @@
 // Connects the content store to the page: shows its items in the zustand stores, saves changes to progress, and reports failures.
 import { create } from 'zustand';
 import { sameJson } from '../../../base/index.ts';
-import { dismissNotice, showNotice } from '../page/notices.ts';
+import { showNotice } from '../page/notices.ts';
 import { standalonePageData } from '../sharing/standalone.ts';
 import { useUiState } from '../ui-state.ts';
 import { CONTENT_STATE_FIELDS, contentItemsOfKind, contentKindFromKey, type ContentItemMap } from './content-items.ts';
@@ -16,6 +16,7 @@ import {
 import { readPersistedStoreState, toRecordOrEmpty } from '../persistence/local-storage.ts';
 import { findUserLesson, useUserLessons } from './user-lessons.ts';
 import { watchAnnotationDrafts } from '../runs/run-drafts.ts';
+import { useContentFailure } from '../persistence/storage-failure.ts';
 import { useStoragePersistence } from '../persistence/storage-persistence.ts';
 
 export const contentStore = new ContentStore({ changed: showItems, edited: reportEdit, synced: reportSync }, standalonePageData === null);
@@ -25,7 +26,6 @@ export const useContentItems = create<{ readonly items: ContentItemMap }>()(() =
 
 /** Set while stored items are copied into the UI state, so that the copy is not saved as an edit. */
 let showing = false;
-let failureReported = false;
 
 /** Resolves when the content is loaded, or has failed to load. */
 export async function initContentStore(): Promise<void> {
@@ -91,16 +91,7 @@ function reportEdit(key: string, value: unknown): void {
 }
 
 function reportSync(error: Error | null): void {
-  if (failureReported === (error !== null)) return;
-  failureReported = error !== null;
-  if (error === null) return dismissNotice('content-storage');
-  const cause = error.name === 'QuotaExceededError' ? 'is full' : 'is blocked or does not respond';
-  showNotice({
-    id: 'content-storage',
-    tone: 'error',
-    title: 'Your lessons, answers and marks cannot be saved',
-    text: `The browser’s storage for this site ${cause}. Before you close this tab, choose “Back up everything” in My runs.`,
-    action: { label: 'Open My runs', run: () => useUiState.setState({ drawer: 'runs', dialog: null }) },
-    showsInDialog: true,
-  });
+  if ((useContentFailure.getState().failure === null) === (error === null)) return;
+  const why = `The browser’s storage for this site ${error?.name === 'QuotaExceededError' ? 'is full' : 'is blocked or does not respond'}.`;
+  useContentFailure.setState({ failure: error && { why, retry: () => contentStore.sync() } });
 }

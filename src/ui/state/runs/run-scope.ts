@@ -28,7 +28,7 @@ export function scopeToRun(reset: () => void): RunScope {
 
 /** IDs, up to any colon, of notices that report unsaved, lost or outdated data, or whose Undo action holds the only copy of something. */
 const DATA_NOTICE_IDS =
-  /^(deleted|replaced|answers|lesson-conflict|content-storage|course-(copy|work)|backup-(busy|reminder)|storage-(memory|no-second|both-gone|later-gone|out-of-reach|unreadable|not-rebuilt))(:|$)/;
+  /^(deleted|replaced|answers|lesson-conflict|course-(copy|work)|backup-(busy|reminder)|storage-(memory|no-second|both-gone|later-gone|out-of-reach|unreadable|not-rebuilt))(:|$)/;
 
 const outlivesRun = ({ id, tone }: PageNotice): boolean =>
   DATA_NOTICE_IDS.test(id) || (tone === 'error' && (id === 'saved' || id === 'backup'));

@@ -58,10 +58,21 @@ export function describeUnsavedChanges(run: RunViewModel | null, saved: string):
   return formatWordList(parts);
 }
 
+function describeUnstoredChanges(): string {
+  const { run } = useRunState.getState();
+  return run?.storage.kind === 'indexeddb' ? '' : describeUnsavedChanges(run, useReplaceRunPrompt.getState().savedFingerprint);
+}
+
+/** Makes the browser ask before it leaves a run whose changes are only in memory. */
+export function confirmLeavingUnsavedRun(): void {
+  window.addEventListener('beforeunload', (event) => {
+    if (describeUnstoredChanges() !== '') event.preventDefault();
+  });
+}
+
 /** Resolves with the user's answer, or immediately with 'replace' if nothing would be lost. */
 export function confirmReplaceRun(what: string): Promise<ReplaceRunChoice> {
-  const { run } = useRunState.getState();
-  const loses = run?.storage.kind === 'indexeddb' ? '' : describeUnsavedChanges(run, useReplaceRunPrompt.getState().savedFingerprint);
+  const loses = describeUnstoredChanges();
   if (loses === '') return Promise.resolve('replace');
   return new Promise((resolve) => {
     const answer = (a: ReplaceRunChoice): void => {

@@ -49,7 +49,7 @@ export async function openWithoutIndexedDb(t: PageDriver): Promise<void> {
     await route.fulfill({ response, body });
   });
   await t.open();
-  await expect(t.lab.notice('Stored in memory only')).toBeVisible();
+  await expect(t.lab.notice('Your work is not saved')).toBeVisible();
 }
 
 /** Opens the app in a second, read-only tab. */
