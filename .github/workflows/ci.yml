@@ -2,10 +2,8 @@
 name: CI
 
 on:
-  # A push to the folder `course` alone needs no tests: pages.yml validates the course.
   push:
     branches: [main]
-    paths-ignore: ['course/**']
   # No path filter, because a required check that never starts would block the pull request.
   pull_request:
   workflow_dispatch:

@@ -15,7 +15,7 @@ import { dropFiles } from '../support/drop-files.ts';
 import { LabPage } from '../support/lab.ts';
 import { expect, test as base } from '../support/new-user.ts';
 import { backupPath, openReleasedProfile, readRecord } from '../releases/released-work.ts';
-import { ASSIGNMENT, COURSE_FIXTURES, type CourseFixtures } from '../support/sample-course.ts';
+import { ASSIGNMENT, COURSE_FIXTURES, withList, type CourseFixtures } from '../support/sample-course.ts';
 import type { TestServer } from '../support/test-server.ts';
 
 const test = base.extend<CourseFixtures>(COURSE_FIXTURES);
@@ -87,7 +87,7 @@ for (const release of ['0.2.0', '0.3.0']) {
 }
 
 test('a backup does not join a course with the same material and another title', async ({ lab, page, server, publish }) => {
-  await publish({ ...releasedFiles('0.3.0'), 'course.txt': 'title Databases' });
+  await publish({ ...releasedFiles('0.3.0'), 'course.txt': COURSE_FILES['course.txt'].replace('Distributed Systems', 'Databases') });
   const address = moveToRevision(server, 1);
   server.files = new Map([...server.files, ['course.json', Buffer.from(readRecord('0.3.0', 'course.json'))]]);
   await lab.open(address);
@@ -111,7 +111,7 @@ test('a backup of release 0.2.0 joins its course', async ({ lab, page, server, p
   const backup = readFileSync(backupPath('0.2.0'), 'utf8');
   const { items } = JSON.parse(backup) as { items: { data: [string, { name?: string; text: string }] }[] };
   const lesson = items.find(({ data }) => data[1].name === 'majorities')!.data[1].text;
-  await publish({ 'majorities.md': lesson, 'homework-1.txt': ASSIGNMENT });
+  await publish(withList({ 'homework-1.txt': ASSIGNMENT, 'majorities.md': lesson }));
   // The backup is from the path /. Like Moodle, the server still answers there.
   server.files = new Map([...server.files, ['/course.json', server.files.get('course.json')!]]);
   await lab.open(server.address);
@@ -123,7 +123,7 @@ test('a backup of release 0.2.0 joins its course', async ({ lab, page, server, p
 });
 
 test('work under an ID with “student-copy” stays at its address', async ({ lab, page, server, publish }) => {
-  await publish({ 'task-student-copy.txt': ASSIGNMENT, 'votes-student-copy.md': COURSE_FILES['lesson.md'] });
+  await publish(withList({ 'task-student-copy.txt': ASSIGNMENT, 'votes-student-copy.md': COURSE_FILES['lesson.md'] }));
   const site = server.files;
   const course = JSON.parse(String(site.get('course.json'))) as Course;
   const items = course.items.map((item) => ({ ...item, id: `${item.id}-student-copy`, aliases: [] }));

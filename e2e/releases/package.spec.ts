@@ -93,6 +93,7 @@ it('installed offline from a tarball, the package serves the lab and works as a 
   expect(project.synod('export', 'mine.synod', '--format', 'pdf')).toMatch(/^%PDF-[^]*DejaVuSansCondensed/);
   mkdirSync(project.at('course'));
   cpSync(project.at('mine.synod'), project.at('course/failover.synod'));
+  project.write('course/course.txt', 'publish failover.synod\n');
   expect(project.synod('site', 'course', '--out', 'site')).toMatch(/^#course=failover +Lecture: /);
   expect(readdirSync(project.at('site'))).toEqual(expect.arrayContaining(['assets', 'course.json', 'index.html']));
   // Bundled libraries and fonts must ship with their licenses.

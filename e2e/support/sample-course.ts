@@ -22,6 +22,14 @@ export const COURSE = {
   '03-homework-1.txt': ASSIGNMENT,
 };
 
+/** Adds a `course.txt` that lists all the files. */
+export const withList = (files: Readonly<Record<string, string>>): Record<string, string> => ({
+  ...files,
+  'course.txt': Object.keys(files)
+    .map((name) => `publish ${name}\n`)
+    .join(''),
+});
+
 /** Runs the CLI. Kills a hung command before the test times out, so that the error names the command. */
 export async function synod(...args: string[]): Promise<string> {
   const options = { cwd: ROOT, timeout: 4 * STEP_TIMEOUT_MS, killSignal: 'SIGKILL' } as const;

@@ -354,7 +354,7 @@ export const COMMANDS = {
       out: textOption('FOLDER', 'folder', 'a new or empty folder, or an earlier site (default: only validate the course)'),
       progress,
     },
-    problem: 'a file of the course has errors (nothing is written)',
+    problem: 'the course has no list, or a listed file is invalid or private (nothing is written)',
   },
 } as const satisfies Readonly<Record<string, Command>>;
 

@@ -1,5 +1,5 @@
 // `synod site`: validates a course folder, and writes the app and the course as a static site.
-import { isAbsolute, relative } from 'node:path';
+import { isAbsolute, join, relative } from 'node:path';
 import { kindLabelOf, listCourseEntries } from '../addons/classroom/learn/model/course.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { UsageError } from './arguments.ts';
@@ -7,12 +7,12 @@ import { resolveCurrentDist } from './built-page.ts';
 import { EXIT_CODES, type CommandOptions, type ExitCode } from './commands.ts';
 import { printStderr, printStdout } from './output.ts';
 import { withProgress } from './progress-reporter.ts';
+import { selectCourseFiles, type CourseSelection } from './site/course-files.ts';
+import { SETTINGS_FILE } from './site/course-settings.ts';
 import { readCourse } from './site/read-course.ts';
+import { suggestList } from './site/suggest-list.ts';
 import { describeRemovedMaterial, requireSiteFolder, writeSite } from './site/write-site.ts';
 import { resolveLinks } from './input-protection.ts';
-
-const NO_LIST_NOTICE =
-  'The course has no list, so Synod publishes every file that looks like course material. To choose the files yourself, add a line “publish FILE” to course.txt for each.';
 
 const NO_ID_NOTICE =
   'The course has no ID, so students’ work is stored under the site’s path. If that path can change, as in Moodle, add a line “id NAME” to course.txt, with a name that no other course on the server has.';
@@ -23,14 +23,13 @@ export async function siteCommand({ files: [folder], out, progress }: CommandOpt
     throw new UsageError(`The course ${folder} is inside ${out}, so all its files would be uploaded. Choose another folder for --out.`);
   try {
     if (out !== null) requireSiteFolder(out);
-    const reading = folder === undefined ? null : await withProgress('site', progress, (reporter) => readCourse(folder, reporter));
-    const { course = null, omissions = [], errors = [] } = reading ?? {};
-    for (const omission of omissions) printStderr(`Not published: ${omission}`);
-    if (reading?.hasList === false) printStderr(NO_LIST_NOTICE);
+    const selection = folder === undefined ? null : selectCourseFiles(folder);
+    if (selection?.settings.list === null) return await offerList(folder!, selection, progress);
+    for (const path of selection?.unlistedPaths ?? []) printStderr(`Not published: ${path}: ${SETTINGS_FILE} does not list it.`);
+    const reading = selection === null ? null : await withProgress('site', progress, (reporter) => readCourse(selection, reporter));
+    const { course = null, errors = [] } = reading ?? {};
     if (errors.length > 0) {
-      printStderr(
-        `${errors.join('\n')}\nNothing was written. Correct the errors, or ${reading?.hasList === true ? 'remove these files from the list' : 'move these files to a subfolder'}.`,
-      );
+      printStderr(`${errors.join('\n')}\nNothing was written. Correct the errors, or remove these files from the list.`);
       return EXIT_CODES.problemFound;
     }
     const entries = course === null ? null : listCourseEntries(course);
@@ -48,6 +47,19 @@ export async function siteCommand({ files: [folder], out, progress }: CommandOpt
   } catch (error) {
     throw error instanceof Error && 'syscall' in error ? new UserFacingError(`The site was not completed: ${error.message}.`) : error;
   }
+}
+
+/** Only the list goes to standard output. */
+async function offerList(folder: string, { unlistedPaths, errors }: CourseSelection, progress: boolean): Promise<ExitCode> {
+  const { lines, omissions } = await withProgress('site', progress, (reporter) => suggestList(unlistedPaths, reporter));
+  for (const message of [...errors, ...omissions.map((omission) => `Not suggested: ${omission}`)]) printStderr(message);
+  const advice =
+    lines.length === 0
+      ? 'Add a line “publish FILE” for each file that students may see.'
+      : 'Copy the lines of the files that students may see into it:';
+  printStderr(`Nothing was written, because Synod publishes only the files that ${join(folder, SETTINGS_FILE)} lists. ${advice}`);
+  for (const line of lines) printStdout(line);
+  return EXIT_CODES.problemFound;
 }
 
 function isInside(parent: string, child: string): boolean {

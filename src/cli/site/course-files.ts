@@ -1,4 +1,4 @@
-// Selects the files of a course folder: those that `course.txt` lists, or without a list, everything directly in the folder.
+// Selects the files of a course folder: those that `course.txt` lists.
 import { readdirSync, statSync } from 'node:fs';
 import { join, sep, win32 } from 'node:path';
 import { errorResult, ok, type Result } from '../../base/index.ts';
@@ -7,13 +7,11 @@ import { catchRejection, UserFacingError } from '../../runtime/host/rejected-err
 import { readInputText } from '../files.ts';
 import { parseCourseSettings, SETTINGS_FILE, type CourseSettings, type ListEntry } from './course-settings.ts';
 
-export interface CourseFile {
+interface CourseFile extends ListEntry {
   readonly path: string;
-  /** Null if the course has no list. */
-  readonly entry: ListEntry | null;
 }
 
-interface CourseSelection {
+export interface CourseSelection {
   readonly settings: CourseSettings;
   readonly files: readonly CourseFile[];
   /** The visible files and folders that the list leaves out. */
@@ -34,10 +32,9 @@ export function selectCourseFiles(folder: string): CourseSelection {
   const reportError = (line: number, message: string): void => void errors.push(`${settingsPath}, line ${line}: ${message}`);
   if (!text.ok) errors.push(text.error);
   for (const { line, message } of settings.errors) reportError(line, message);
-  if (settings.list === null) return { settings, files: paths.map((path) => ({ path, entry: null })), unlistedPaths: [], errors };
 
   const entriesByPath = new Map<string, ListEntry>();
-  for (const entry of settings.list) {
+  for (const entry of settings.list ?? []) {
     const path = findListedFile(folder, entry.name);
     const earlier = path.ok ? entriesByPath.get(path.value) : undefined;
     if (!path.ok) reportError(entry.line, path.error);
@@ -45,7 +42,7 @@ export function selectCourseFiles(folder: string): CourseSelection {
     else if (earlier !== undefined) reportError(entry.line, `“${entry.name}” is already listed on line ${earlier.line}.`);
     else entriesByPath.set(path.value, entry);
   }
-  const files = [...entriesByPath].map(([path, entry]) => ({ path, entry }));
+  const files = [...entriesByPath].map(([path, entry]) => ({ ...entry, path }));
   return { settings, files, unlistedPaths: findUnlistedPaths(paths, [...entriesByPath.keys()]), errors };
 }
 

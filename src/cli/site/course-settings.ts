@@ -7,7 +7,7 @@ export interface ListEntry {
   /** The path as typed, relative to the course folder. */
   readonly name: string;
   readonly line: number;
-  /** True for `publish-solution`, which confirms that students may see a solution. */
+  /** True for `publish-solution`, which confirms that students may see the file's answers and notes. */
   readonly allowsSolution: boolean;
 }
 
@@ -59,7 +59,7 @@ export function parseCourseSettings(text: string, fileExists: (name: string) => 
       else errors.push({ line, message: notation.error });
     }
   }
-  // Commenting out the last entry must not publish the whole folder.
+  // Commenting out the last entry empties the course, which is how a teacher withdraws it.
   const disabledNames = lines.flatMap((content) => DISABLED_ENTRY.exec(content)?.[1] ?? []).map(unquote);
   const hasList = entries.length > 0 || disabledNames.some(fileExists);
   return {

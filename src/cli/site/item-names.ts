@@ -14,7 +14,7 @@ const withoutCopySuffix = (name: string): string => name.replace(STUDENT_COPY_SU
 const stemOf = (path: string): string => basename(path).replace(/(\.synod)?\.\w+$/i, '');
 
 /** Two leading digits only set the order, so that reordering a course keeps its addresses. */
-export const itemNameOf = (path: string): string => stemOf(path).replace(ORDER_PREFIX, '');
+const itemNameOf = (path: string): string => stemOf(path).replace(ORDER_PREFIX, '');
 
 /** The exports of a run have the run's name, so the ID of a media file keeps its extension. */
 function toId(name: string, path: string): string {

@@ -34,6 +34,7 @@ import { recordScenarioTrace } from '../run-command.ts';
 import { withOptionNotation } from '../run-notation.ts';
 import { lastLessonStopPerRun } from '../../addons/classroom/lessons/model/stop-scenario.ts';
 import { titleOfFile } from './item-names.ts';
+import { findVisibleNoteReason } from './lesson-text.ts';
 import { toStudentLesson } from '../../addons/classroom/lessons/model/student-lesson.ts';
 import { hasRuleCode } from '../../core/syntax/has-rule-code.ts';
 
@@ -78,7 +79,7 @@ export function withTitle({ item }: Material, defaultTitle: string): Material['i
   return { ...item, title, text: writeTrace({ ...run, title }, digests) };
 }
 
-async function prepareLesson(path: string, text: string): Promise<Material> {
+export async function prepareLesson(path: string, text: string): Promise<Material> {
   const read = parseLesson(text);
   const mistakes = await findLessonMistakes(read);
   if (read.lesson === null || mistakes.length > 0)
@@ -86,7 +87,6 @@ async function prepareLesson(path: string, text: string): Promise<Material> {
   printLessonWarnings(path, read);
   const engine = declaredEngineVersion(read.scenarios.at(-1) ?? '') ?? ENGINE_VERSION;
   const published = toStudentLesson(text);
-  if (/<!--|-->/.test(published)) printStderr(`${path}: warning: some comments could not be removed, so students can read them.`);
   return {
     item: { kind: 'Lesson', title: read.lesson.title, description: read.lesson.about, text: withEngineVersionField(published, engine) },
     engine,
@@ -125,13 +125,13 @@ async function challengeToTrace(path: string, assignment: GradableAssignment, re
 }
 
 async function prepareTrace(name: string, complete: string, reporter: ProgressReporter): Promise<Material | string> {
-  readTraceOrThrow({ name, text: complete }); // Only a valid trace has a student copy.
+  const original = readTraceOrThrow({ name, text: complete }); // Only a valid trace has a student copy.
+  if (original.run.header.student !== undefined || (findAssignmentInTrace(original) !== null && !isUnstartedHomework(original)))
+    return 'it contains work on an assignment. Publish the file from Teach > Make an assignment instead.';
   const text = toStudentTrace(complete);
   const file = readTraceOrThrow({ name, text });
-  const { title, author, notes, branches, header } = file.run;
+  const { title, author, notes, branches } = file.run;
   const assignment = findAssignmentInTrace(file);
-  if (header.student !== undefined || (assignment !== null && !isUnstartedHomework(file)))
-    return 'it contains work on an assignment. Publish the file from Teach > Make an assignment instead.';
   await loadCodeForText(text);
   const verification = await runEngineTask(verifyTraceDigests({ name, text }), reporter);
   if (!verification.equal) throw new UserFacingError(`${name}: ${verification.says}`);
@@ -161,6 +161,8 @@ async function readContent({ files, event, teacherCopy }: CommandOptions<'export
   const kind = classifyText(text);
   if (kind === 'lesson') {
     const { item: lesson, engine } = await prepareLesson(name, text);
+    const reason = teacherCopy ? null : findVisibleNoteReason(lesson);
+    if (reason !== null) throw new UserFacingError(`${name}: ${reason} To include all notes, add --teacher-copy.`);
     const copy = teacherCopy ? withEngineVersionField(text, engine) : lesson.text;
     const fragment = formatFragment({
       notation: printNotation(currentNotation()) || null,

@@ -1,28 +1,30 @@
-// Validates the slides, pictures and videos of a course. They are published unchanged, so private content can only be reported.
+// Validates the slides, pictures and videos of a course. They are published unchanged, so private content cannot be removed from them.
 import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { extname } from 'node:path';
-import { formatInteger } from '../../base/index.ts';
+import { formatInteger, parseFragment } from '../../base/index.ts';
+import { drainGenerator } from '../../core/history/searching.ts';
+import { fromBase64url, inflateText } from '../../core/trace/compression.ts';
+import { toStudentLesson } from '../../addons/classroom/lessons/model/student-lesson.ts';
 import { listPrivateContent } from '../../core/scenario/student-copy.ts';
-import { findEmbeddedTrace } from '../../core/trace/standalone-page.ts';
+import { findEmbeddedFragment, findEmbeddedTrace } from '../../core/trace/standalone-page.ts';
 import type { CourseMedia } from '../../addons/classroom/learn/model/course.ts';
-import { UserFacingError } from '../../runtime/host/rejected-error.ts';
-import { ANSWERS_KEYWORD, readPdfInfo } from '../../runtime/pdf/pdf-info.ts';
+import { unwrapOrReject, UserFacingError } from '../../runtime/host/rejected-error.ts';
 import { recordInput } from '../input-protection.ts';
 import type { ProgressReporter } from '../progress-reporter.ts';
+import { identifyTeacherFile, TEACHER_FILE_LABELS } from '../teacher-files.ts';
+import { findVisibleNoteReason } from './lesson-text.ts';
 import { MEDIA_FORMATS } from './media-formats.ts';
-import { prepareMaterial, type Material } from './prepare-material.ts';
-import { findTitleWarning } from './private-names.ts';
+import { prepareLesson, prepareMaterial, type Material } from './prepare-material.ts';
 
 export interface PreparedMedia {
   readonly kind: CourseMedia['kind'];
   readonly content: Buffer;
   readonly checksum: string;
-  /** The run or assignment in a standalone page. */
+  /** The run, assignment or lesson in a standalone page. */
   readonly embedded: Material | null;
-  /** Why the file may give away answers. A warning completes “it is listed, but …”. */
-  readonly answersWarning: string | null;
-  readonly notesWarning: string | null;
+  /** Why the file is not for students, or null. It completes “it is listed, but …”. */
+  readonly privateReason: string | null;
 }
 
 const MAX_MEDIA_BYTES = 100_000_000;
@@ -40,34 +42,36 @@ export async function prepareMedia(path: string, reporter: ProgressReporter): Pr
   if (!signature.test(content.toString('latin1', 0, HEAD_BYTES)))
     throw new UserFacingError(`${path} does not have the format that its extension ${extension} names. Export it again, or rename it.`);
   const checksum = createHash('sha256').update(content).digest('hex').slice(0, 12);
-  const media = {
-    kind,
-    content,
-    checksum,
-    embedded: null,
-    answersWarning: kind === 'PDF' ? findPdfWarning(content) : null,
-    notesWarning: null,
-  };
+  const teacherKind = identifyTeacherFile(content);
+  // The sheets of an exam have no answers.
+  const privateReason = teacherKind === null || teacherKind === 'exam' ? null : `it is ${TEACHER_FILE_LABELS[teacherKind]}.`;
+  const media = { kind, content, checksum, embedded: null, privateReason };
   return kind === 'Web page' ? inspectWebPage(path, media, reporter) : media;
-}
-
-function findPdfWarning(content: Buffer): string | null {
-  const info = readPdfInfo(content.toString('latin1'));
-  if (info?.keywords === ANSWERS_KEYWORD)
-    return 'it shows the answers to its questions. To leave them out, export the slides without answers.';
-  return findTitleWarning(info?.title ?? '');
 }
 
 async function inspectWebPage(path: string, media: PreparedMedia, reporter: ProgressReporter): Promise<PreparedMedia | string> {
   const html = media.content.toString();
   const trace = findEmbeddedTrace(html);
-  const answersWarning = findTitleWarning(/<title>([^<]{0,500})<\/title>/i.exec(html)?.[1] ?? '');
-  if (trace === '') return { ...media, answersWarning };
-  const embedded = await prepareMaterial(path, trace, reporter);
-  if (typeof embedded === 'string') return embedded;
-  const notesWarning =
+  if (trace === '') return inspectLessonPage(path, media, findEmbeddedFragment(html));
+  const material = await prepareMaterial(path, trace, reporter);
+  if (typeof material === 'string') return material;
+  // Students get the page's own trace, not its student copy.
+  const embedded = material.item.kind === 'Run' ? { ...material, runTexts: [trace] } : material;
+  const privateReason =
     listPrivateContent(trace).length === 0
       ? null
       : 'it contains private notes or actions outside its lecture. List the saved run instead, or export a student copy.';
-  return { ...media, embedded, answersWarning, notesWarning };
+  return { ...media, embedded, privateReason };
+}
+
+async function inspectLessonPage(path: string, media: PreparedMedia, fragment: string): Promise<PreparedMedia> {
+  const packed = fromBase64url(parseFragment(fragment).get('lesson-text') ?? '');
+  if (packed === null || packed.length === 0) return media;
+  const text = unwrapOrReject(drainGenerator(inflateText(packed, 'Its lesson')));
+  const embedded = await prepareLesson(path, text);
+  const privateReason =
+    toStudentLesson(text) === text
+      ? findVisibleNoteReason(embedded.item)
+      : 'it contains the comments of its lesson. List the lesson instead, or export a student copy.';
+  return { ...media, embedded, privateReason };
 }

@@ -1,22 +1,15 @@
-// Decides which files of a course folder are published. Without a list, a doubtful file is left out. A listed file is never left out: a
-// warning about it is a warning, and a file that must not be published is an error.
-import { statSync } from 'node:fs';
+// Builds a course from the files that `course.txt` lists. A listed file is never left out: if it must not be published, that is an error.
 import { notate, withNotation, notationOf, printNotation } from '../../base/index.ts';
 import { isCourseMedia, MEDIA_FOLDER, type Course, type CourseEntry, type CourseItem } from '../../addons/classroom/learn/model/course.ts';
-import { isUserFacingError, UserFacingError } from '../../runtime/host/rejected-error.ts';
+import { UserFacingError } from '../../runtime/host/rejected-error.ts';
 import { readRunSettings, readTraceOrThrow } from '../../runtime/traces/open-source.ts';
 import { printStderr } from '../output.ts';
 import type { ProgressReporter } from '../progress-reporter.ts';
-import { selectCourseFiles, type CourseFile } from './course-files.ts';
+import type { CourseSelection } from './course-files.ts';
 import { SETTINGS_FILE } from './course-settings.ts';
-import { isMarkdownFile, prepareMaterial, withTitle, type Material } from './prepare-material.ts';
-import { readInputText } from '../files.ts';
-import { findSolvedAssignment, listAssignmentStarts } from './find-solution.ts';
-import { itemNameOf, nameItems, type ItemName } from './item-names.ts';
-import { isMediaFile, MEDIA_EXTENSIONS } from './media-formats.ts';
-import { prepareMedia, type PreparedMedia } from './prepare-media.ts';
-import { hasLessonSyntax, isDraftLesson } from './lesson-text.ts';
-import { findTitleWarning, isDraftNotice, isPrivateName } from './private-names.ts';
+import { withTitle, type Material } from './prepare-material.ts';
+import { nameItems, type ItemName } from './item-names.ts';
+import { describeFileError, screenFiles, type PreparedFile } from './screen-files.ts';
 import { formatBookmarkQuestion } from '../../core/history/run-annotations.ts';
 import { parseLesson } from '../../addons/classroom/lessons/model/parse-lesson.ts';
 
@@ -24,60 +17,21 @@ export interface CourseReading {
   readonly course: Course;
   /** The content of each media file, by its path in the site. */
   readonly mediaFiles: ReadonlyMap<string, Buffer>;
-  readonly hasList: boolean;
-  /** One line for each file or folder that is not published, with the reason. */
-  readonly omissions: readonly string[];
   readonly errors: readonly string[];
 }
 
-type PreparedFile = CourseFile & (Material | PreparedMedia);
-
-const MATERIAL_EXTENSION = /(\.synod)?\.(md|markdown|json|jsonl|synod|scenario|challenge|txt)$/i;
-
-export async function readCourse(folder: string, reporter: ProgressReporter): Promise<CourseReading> {
-  const { settings, files, unlistedPaths, errors: listErrors } = selectCourseFiles(folder);
-  const omissions = unlistedPaths.map((path) => `${path}: ${SETTINGS_FILE} does not list it.`);
-  const errors = [...listErrors];
-  const exclude = ({ path, entry }: CourseFile, reason: string): void => {
-    if (entry === null) omissions.push(`${path}: ${reason}`);
-    else errors.push(`${path} is listed on line ${entry.line} of ${SETTINGS_FILE}, but ${reason}`);
-  };
-  const reportError = ({ path }: CourseFile, error: unknown): void => {
-    if (!isUserFacingError(error)) throw error;
-    errors.push(error.message.startsWith(path) ? error.message : `${path}: ${error.message}`);
-  };
-
-  const prepared: PreparedFile[] = [];
-  for (const file of files) {
-    try {
-      const material = await prepareFile(file, reporter);
-      if (typeof material === 'string') exclude(file, material);
-      else prepared.push({ ...file, ...material });
-    } catch (error) {
-      reportError(file, error);
-    }
-  }
-
-  const materials = prepared.flatMap((file) => ('item' in file ? file : (file.embedded ?? [])));
-  const published: PreparedFile[] = [];
-  const assignmentStarts = await listAssignmentStarts(materials);
-  for (const file of prepared) {
-    const material = 'item' in file ? file : file.embedded;
-    try {
-      const solved =
-        material === null || file.entry?.allowsSolution === true ? null : await findSolvedAssignment(material, assignmentStarts, reporter);
-      if (solved === null) published.push(file);
-      else exclude(file, `it solves the assignment “${solved.item.title}”. If students may see it, list it with publish-solution.`);
-    } catch (error) {
-      reportError(file, error);
-    }
-  }
-
-  const { id, title, notation, list } = settings;
-  const names = nameItems(published.map((file) => ({ path: file.path, kind: 'item' in file ? file.item.kind : file.kind })));
+export async function readCourse(selection: CourseSelection, reporter: ProgressReporter): Promise<CourseReading> {
+  const { accepted, refused, errors: fileErrors } = await screenFiles(selection.files, reporter);
+  const errors = [
+    ...selection.errors,
+    ...fileErrors,
+    ...refused.map(({ file, reason }) => `${file.path} is listed on line ${file.line} of ${SETTINGS_FILE}, but ${reason}`),
+  ];
+  const { id, title, notation } = selection.settings;
+  const names = nameItems(accepted.map((file) => ({ path: file.path, kind: 'item' in file ? file.item.kind : file.kind })));
   const entriesByPath = new Map<string, CourseEntry>();
   const mediaFiles = new Map<string, Buffer>();
-  for (const [position, file] of published.entries()) {
+  for (const [position, file] of accepted.entries()) {
     const name = names[position]!;
     try {
       const entry = requireDistinct(file.path, toCourseEntry(file, name, position), entriesByPath);
@@ -85,18 +39,12 @@ export async function readCourse(folder: string, reporter: ProgressReporter): Pr
       if ('item' in file) warnOfOtherNotation(file.path, file.item, notation);
       else mediaFiles.set(MEDIA_FOLDER + name.releasedId, file.content);
     } catch (error) {
-      reportError(file, error);
+      errors.push(describeFileError(file.path, error));
     }
   }
   const entries = [...entriesByPath.values()];
   const items = entries.filter((entry): entry is CourseItem => !isCourseMedia(entry));
-  return {
-    course: { ...(id !== null && { id }), title, notation, items, media: entries.filter(isCourseMedia) },
-    mediaFiles,
-    hasList: list !== null,
-    omissions,
-    errors,
-  };
+  return { course: { ...(id !== null && { id }), title, notation, items, media: entries.filter(isCourseMedia) }, mediaFiles, errors };
 }
 
 function toCourseEntry(file: PreparedFile, { id, aliases, releasedId, defaultTitle }: ItemName, position: number): CourseEntry {
@@ -105,50 +53,6 @@ function toCourseEntry(file: PreparedFile, { id, aliases, releasedId, defaultTit
   // The file keeps its released name, because other pages may link directly to it.
   const url = `${MEDIA_FOLDER}${encodeURIComponent(releasedId)}?v=${file.checksum}`;
   return { ...ids, kind: file.kind, title: defaultTitle, url, bytes: file.content.length, position };
-}
-
-/** Returns the reason instead if the file is not published. Doubts come before validation, so that an unfinished draft is no error. */
-async function prepareFile({ path, entry }: CourseFile, reporter: ProgressReporter): Promise<Material | PreparedMedia | string> {
-  const stats = statSync(path, { throwIfNoEntry: false });
-  if (stats?.isDirectory() === true) return 'it is a subfolder.';
-  if (!(MATERIAL_EXTENSION.test(path) || isMediaFile(path)) || stats?.isFile() === false)
-    return `it is not a run, a lesson or an assignment.${entry === null ? '' : ` Other files must be one of ${MEDIA_EXTENSIONS.join(', ')}.`}`;
-  const checksNames = entry?.allowsSolution !== true;
-
-  const nameDoubt = checksNames && isPrivateName(itemNameOf(path)) ? 'its name suggests that it is not for students.' : null;
-  if (entry === null && nameDoubt !== null) return nameDoubt;
-
-  if (isMediaFile(path)) {
-    if (entry === null) return `a file of this kind is published only if ${SETTINGS_FILE} lists it.`;
-    const media = await prepareMedia(path, reporter);
-    if (typeof media !== 'string') printDoubts(path, [nameDoubt, checksNames ? media.answersWarning : null, media.notesWarning]);
-    return media;
-  }
-
-  const text = readInputText(path);
-  const contentDoubt = isMarkdownFile(path, text) ? findMarkdownWarning(text) : null;
-  if (entry === null && contentDoubt !== null) return contentDoubt;
-
-  const material = await prepareMaterial(path, text, reporter);
-  if (typeof material === 'string') return material;
-  const { title, description } = material.item;
-  const titleDoubt = checksNames ? findTitleWarning(title) : null;
-  if (entry === null && titleDoubt !== null) return titleDoubt;
-
-  const summaryDoubt = isDraftNotice(description) ? 'its first paragraph marks it as a draft.' : null;
-  if (entry === null && summaryDoubt !== null) return summaryDoubt;
-
-  printDoubts(path, [nameDoubt, contentDoubt, titleDoubt, summaryDoubt]);
-  return material;
-}
-
-function printDoubts(path: string, doubts: readonly (string | null)[]): void {
-  for (const warning of doubts) if (warning !== null) printStderr(`${path}: warning: it is listed, but ${warning}`);
-}
-
-function findMarkdownWarning(text: string): string | null {
-  if (isDraftLesson(text)) return 'its front matter marks it as a draft.';
-  return hasLessonSyntax(text) ? null : 'it is Markdown without a scenario or other lesson syntax.';
 }
 
 function warnOfOtherNotation(name: string, { kind, text }: Material['item'], line: string): void {

@@ -9,10 +9,13 @@ import { findByCourseId, listCourseEntries, type Course } from '../../addons/cla
 import { readTraceOrThrow } from '../../runtime/traces/open-source.ts';
 import { withProgress } from '../progress-reporter.ts';
 import { runCli, useTempFolder } from '../testing.ts';
+import { selectCourseFiles } from './course-files.ts';
 import { readCourse } from './read-course.ts';
 import { describeRemovedMaterial, writeSite } from './write-site.ts';
 import { parseLesson } from '../../addons/classroom/lessons/model/parse-lesson.ts';
 import { buildStandalonePage } from '../../core/trace/standalone-page.ts';
+import { deflateText, toBase64url } from '../../core/trace/compression.ts';
+import { ANSWERS_KEYWORD, EXAM_KEYWORD } from '../../runtime/pdf/pdf-info.ts';
 import { PdfFile } from '../../runtime/pdf/pdf-file.ts';
 import { isOldEngine, KNOWN_ENGINES } from '../../core/sim/engines.ts';
 import { drainGenerator } from '../../core/history/searching.ts';
@@ -35,11 +38,21 @@ function makeFolder(files: Readonly<Record<string, string | Uint8Array>>): strin
   return folder;
 }
 
-/** Discards the warnings, which the tests check through `runCli`. */
-function read(files: Readonly<Record<string, string>>): ReturnType<typeof readCourse> {
-  const stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
-  return withProgress('test', false, (reporter) => readCourse(makeFolder(files), reporter)).finally(() => stderr.mockRestore());
+/** Lists all visible files, unless `course.txt` has a list. */
+function makeCourse(files: Readonly<Record<string, string | Uint8Array>>): string {
+  const settings = String(files['course.txt'] ?? '');
+  const names = Object.keys(files).filter((name) => name !== 'course.txt' && !name.startsWith('.') && !name.includes('/'));
+  const list = /publish/i.test(settings) ? [] : names.map((name) => `publish ${name}`);
+  return makeFolder({ ...files, 'course.txt': [settings, ...list].join('\n') });
 }
+
+/** Discards the warnings, which the tests check through `runCli`. */
+function readFolder(folder: string): ReturnType<typeof readCourse> {
+  const stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  return withProgress('test', false, (reporter) => readCourse(selectCourseFiles(folder), reporter)).finally(() => stderr.mockRestore());
+}
+
+const read = (files: Readonly<Record<string, string>>): ReturnType<typeof readCourse> => readFolder(makeCourse(files));
 
 const record = async (scenario: string): Promise<string> => (await runCli(['run', '-'], scenario)).out;
 
@@ -53,15 +66,15 @@ describe('a course folder', () => {
     const lecture = editTrace(await record(`title Lecture\n${START}`), ({ current }) => ({
       bookmarks: [{ branch: current, event: 3, title: 'Prepare', text: 'SECRET' }],
     }));
-    const { course, errors, omissions } = await read({
+    const { course, errors } = await read({
       'course.txt': '# Spring\r\nTitle: Distributed Systems\r\nnotation ballots=2.5 names=S1\r\n',
-      'Week 10.synod.json': lecture,
-      'Week 9.scenario': `# SECRET\ntitle Start\n${START}`,
-      '02 Übung 1.txt': CHALLENGE,
       '01-majorities.md': LESSON,
+      '02 Übung 1.txt': CHALLENGE,
+      'Week 9.scenario': `# SECRET\ntitle Start\n${START}`,
+      'Week 10.synod.json': lecture,
       '.DS_Store': '\0',
     });
-    expect([errors, omissions]).toEqual([[], []]);
+    expect(errors).toEqual([]);
     expect(course).toMatchObject({ title: 'Distributed Systems', notation: 'names=S1 ballots=2.5' });
     expect(course.items.map(({ id, kind, title }) => `${id} ${kind} ${title}`)).toEqual([
       'majorities Lesson Majorities',
@@ -73,34 +86,33 @@ describe('a course folder', () => {
     expect(course.items[0]!.text).toMatch(/^- Engine: \d+$/m);
   });
 
-  it('leaves out what students must not see, and says why', { tags: ['slow'] }, async () => {
+  it('without a list is not published, and gets a list without what students must not see', { tags: ['slow'] }, async () => {
     const assignment = (await read({ 'a.txt': CHALLENGE })).course.items[0]!.text;
-    const { course, errors, omissions } = await read({
+    const folder = makeFolder({
       'homework.synod.json': assignment,
       'ada.synod.json': editTrace(assignment, () => ({ author: 'Ada', notes: 'My answer' })),
       'week-2.scenario': SOLUTION,
-      'homework_Solution2.md': LESSON,
-      'exam-key.md': LESSON,
-      'key-value.md': LESSON,
+      'week-10.txt': START,
+      'week-9.md': LESSON,
       'README.md': 'Notes',
       'grades.txt': 'Name,Email,Grade\nAda,ada@example.edu,1\n',
       'backup.json': '{"format":"synod-backup"}',
-      'exam.pdf': '%PDF',
+      'slides.pdf': '%PDF-1.7',
       'old/lecture.scenario': START,
     });
-    expect(errors).toEqual([]);
-    expect(course.items.map(({ id }) => id)).toEqual(['homework', 'key-value']);
-    expect(omissions.map((line) => line.replace(/^.*[/\\]/, '').slice(0, 42))).toEqual([
-      'ada.synod.json: it contains work on an ass',
-      'backup.json: it is a backup.',
-      'exam-key.md: its name suggests that it is ',
-      'exam.pdf: a file of this kind is published',
-      'grades.txt: it looks like a gradebook.',
-      'homework_Solution2.md: its name suggests t',
-      'old: it is a subfolder.',
-      'README.md: its name suggests that it is no',
-      'week-2.scenario: it solves the assignment ',
+    const { code, out, err } = await runCli(['site', folder, '--out', at('unlisted')]);
+    expect([code, existsSync(at('unlisted'))]).toEqual([1, false]);
+    expect(out).toBe('publish homework.synod.json\n# publish slides.pdf\npublish week-9.md\npublish week-10.txt\n');
+    expect(err.match(/(?<=^Not suggested: .*[/\\])[\w.-]+: \w+ \w+ \w+/gm)).toEqual([
+      'README.md: it is Markdown',
+      'ada.synod.json: it contains work',
+      'backup.json: it is a',
+      'grades.txt: it looks like',
+      'old: it is a',
+      'week-2.scenario: it solves the',
     ]);
+    writeFileSync(join(folder, 'course.txt'), out);
+    expect(idsOf(await readFolder(folder))).toEqual(['homework', 'week-9', 'week-10']);
   });
 
   it.each([
@@ -110,8 +122,8 @@ describe('a course folder', () => {
     ['engine 4', `engine 4\nfrom below\n${START}`],
     ['engine 3', `engine 3\nfrom below\ncluster 3\nrun until leader\n`],
   ])('publishes a challenge from %s as a run that the challenge can grade', { tags: ['slow'] }, async (_, from) => {
-    const folder = makeFolder({ 'task.txt': `title Task\ngoal crashed n2\n${from}\n`, 'starts/a.scenario': START });
-    const { course, errors } = await withProgress('test', false, (reporter) => readCourse(folder, reporter));
+    const folder = makeCourse({ 'task.txt': `title Task\ngoal crashed n2\n${from}\n`, 'starts/a.scenario': START });
+    const { course, errors } = await readFolder(folder);
     expect(errors).toEqual([]);
     const { text } = course.items[0]!;
     const file = readTrace(text);
@@ -124,7 +136,7 @@ describe('a course folder', () => {
     const files = { 'course.txt': 'notation names=S1', 'a.txt': `notation names=A\n${CHALLENGE}`, 'b.scenario': 'cluster 5\nrun 1ms' };
     const { items } = (await read(files)).course;
     expect(items.map(({ text }) => readTraceOrThrow({ name: '', text }).run.notation)).toEqual(['names=A', undefined]);
-    expect((await runCli(['site', makeFolder(files)])).err).toMatch(/^\S+a\.txt: warning: its own notation, names=A, .*\nThe course has/);
+    expect((await runCli(['site', makeCourse(files)])).err).toMatch(/^\S+a\.txt: warning: its own notation, names=A, .*\nThe course has/);
   });
 
   it('warns if a new version changes the course’s ID or the item at an address', async () => {
@@ -136,7 +148,7 @@ describe('a course folder', () => {
   });
 
   it('reports every invalid file, and writes nothing', async () => {
-    const folder = makeFolder({
+    const folder = makeCourse({
       'course.txt': 'title A\nnotation ballots=2:5\n',
       'a.md': LESSON.replace('timeout n1', 'timeout n7'),
       'b.txt': CHALLENGE.replace('goal leader', 'goal leder'),
@@ -166,7 +178,7 @@ const NOTES = '# Marks\n\nFor the staff.\n\n## Results\n\nAda has 2 points.\n';
 
 describe('the list in course.txt', () => {
   it('selects the files and their order, and the others are named but not read', { tags: ['slow'] }, async () => {
-    const reading = await read({
+    const folder = makeCourse({
       'course.txt': `publish z #1.txt\r\nPublish: "Übung 1.txt"\npublish .\\week 1\\01-a.md\npublish ${'é'.normalize('NFD')}.txt`,
       'z #1.txt': START,
       ['Übung 1.txt'.normalize('NFD')]: CHALLENGE,
@@ -175,8 +187,9 @@ describe('the list in course.txt', () => {
       'week 1/b.md': LESSON,
       'broken.synod': '\0',
     });
+    const reading = await readFolder(folder);
     expect([reading.errors, idsOf(reading)]).toEqual([[], ['z-1', 'ubung-1', 'a', 'e']]);
-    expect(reading.omissions).toEqual(['broken.synod', 'b.md'].map((name) => expect.stringContaining(`${name}: course.txt does not list`)));
+    expect((await runCli(['site', folder])).err.match(/[\w.]+(?=: course.txt does not list)/g)).toEqual(['broken.synod', 'b.md']);
   });
 
   it.each([
@@ -196,19 +209,23 @@ describe('the list in course.txt', () => {
     ['publish old/exam.pdf', 'does not have the format that its extension .pdf names'],
     ['publish slides.zip', 'Other files must be one of .pdf, '],
   ])('rejects %j', async (list, message) => {
-    const { errors } = await read({ 'course.txt': list, 'lecture.txt': START, 'old/exam.pdf': 'Text', 'slides.zip': '' });
+    const { errors } = await readFolder(makeFolder({ 'course.txt': list, 'lecture.txt': START, 'old/exam.pdf': 'Text', 'slides.zip': '' }));
     expect(errors).toEqual([expect.stringContaining(message)]);
   });
 
-  it('stays in force when its last entry is commented out', async () => {
-    expect(idsOf(await read({ 'course.txt': '# publish a.txt', 'a.txt': START }))).toEqual([]);
-    expect(idsOf(await read({ 'course.txt': '# publish on Monday', 'a.txt': START }))).toEqual(['a']);
+  it('is empty when its last entry is commented out, and missing if a comment only starts with “publish”', async () => {
+    const check = (comment: string): ReturnType<typeof runCli> => runCli(['site', makeFolder({ 'course.txt': comment, 'a.txt': START })]);
+    expect(await check('# publish a.txt')).toMatchObject({ code: 0, out: '' });
+    expect(await check('# publish on Monday')).toMatchObject({ code: 1, out: 'publish a.txt\n' });
   });
 
-  it('turns guesses into warnings', async () => {
-    const folder = makeFolder({ 'course.txt': 'publish answers.md', 'answers.md': NOTES.replace('Marks', 'Answer key') });
-    const { code, out, err } = await runCli(['site', folder]);
-    expect([code, out, err.match(/warning: it is listed/g)?.length]).toEqual([0, expect.stringContaining('#course=answers'), 3]);
+  it('is trusted, whatever the name or title of a file', async () => {
+    const folder = makeCourse({ 'answers-key.md': LESSON.replace('Majorities', 'Solution to Homework 1') });
+    expect(await runCli(['site', folder])).toEqual({
+      code: 0,
+      out: expect.stringContaining('#course=answers-key'),
+      err: expect.not.stringContaining('warning'),
+    });
   });
 
   it('publishes a solution only with publish-solution, and never a student’s work', async () => {
@@ -240,8 +257,8 @@ describe('a solution', () => {
       'lecture.md': lessonWith(start),
       'task.txt': CHALLENGE,
     });
-    expect([reading.errors, idsOf(reading)]).toEqual([[], ['lecture', 'task']]);
-    expect(reading.omissions).toEqual(Array(3).fill(expect.stringContaining('it solves the assignment')));
+    expect(idsOf(reading)).toEqual(['lecture', 'task']);
+    expect(reading.errors).toEqual(Array(3).fill(expect.stringContaining('it solves the assignment')));
   });
 
   eachByTier(
@@ -252,8 +269,8 @@ describe('a solution', () => {
     const { moveRun } = await loadOldRuns();
     const text = asSavedBy(engine, await record(`engine ${engine}\n${START}${ACTIONS}`));
     const { run, digests } = drainGenerator(moveRun(readTraceOrThrow({ name: '', text }).run)).file;
-    const { omissions } = await read({ 'a.synod': writeTrace(run, digests), 'task.txt': CHALLENGE });
-    expect(omissions).toEqual([expect.stringContaining('a.synod: it solves the assignment')]);
+    const { errors } = await read({ 'a.synod': writeTrace(run, digests), 'task.txt': CHALLENGE });
+    expect(errors).toEqual([expect.stringMatching(/a.synod is listed .* it solves the assignment/)]);
   });
 
   it.each([
@@ -263,8 +280,8 @@ describe('a solution', () => {
     ['allow nothing', 7],
   ])('is recognized for a saved assignment with “%s”', async (line, engine) => {
     const assignment = (await read({ 'a.txt': CHALLENGE.replace('from below', `${line}\nfrom below`) })).course.items[0]!.text;
-    const { omissions } = await read({ 'a.synod': asSavedBy(engine, assignment), 'b.md': lessonWith(START + ACTIONS) });
-    expect(omissions).toEqual([expect.stringContaining('b.md: it solves the assignment')]);
+    const { errors } = await read({ 'a.synod': asSavedBy(engine, assignment), 'b.md': lessonWith(START + ACTIONS) });
+    expect(errors).toEqual([expect.stringMatching(/b.md is listed .* it solves the assignment/)]);
   });
 
   it('is recognized if the start has other events on the current engine', { tags: ['slow'] }, async () => {
@@ -277,7 +294,7 @@ describe('a solution', () => {
     const challenge = `goal crashed n3\nfrom below\n${start}`;
     expect(await publishedOf({ 'task.txt': challenge, 'a.synod': old })).toEqual(['task']);
     const files = { 'task.txt': `engine 4\n${challenge}`, 'a.synod': old, 'b.synod': continued, 'c.txt': solution, 'start.txt': start };
-    expect(await publishedOf(files)).toEqual(['start', 'task']);
+    expect(await publishedOf(files)).toEqual(['task', 'start']);
   });
 });
 
@@ -290,16 +307,38 @@ describe('Markdown in a folder without a list', () => {
     ['a draft', `---\ndraft: true\n---\n${LESSON}`, 'a draft'],
     ['a draft with errors', `---\ntitle: a: b\nDraft: "yes" # for now\n---\n${lessonWith('crash n77\n')}`, 'a draft'],
     ['an unpublished page', `---\npublished: false\n---\n${LESSON}`, 'a draft'],
-    ['a titled solution', LESSON.replace('Majorities', 'Solution to Homework 1'), 'its title'],
-  ])('is left out and named if it is %s', async (_, text, reason) => {
-    expect(await read({ 'a.md': text })).toMatchObject({ course: { items: [] }, errors: [], omissions: [expect.stringContaining(reason)] });
+  ])('is not suggested if it is %s', async (_, text, reason) => {
+    expect(await runCli(['site', makeFolder({ 'a.md': text })])).toEqual({ code: 1, out: '', err: expect.stringContaining(reason) });
   });
 
   it.each([
     ['a question', `${NOTES}\n### Question: How many?\n\n- [ ] One\n- [x] Two\n  > Right.\n`],
     ['a field', NOTES.replace('## ', '- Engine: 6\n\n## ')],
     ['a scenario without a language', LESSON.replace('```scenario', '```')],
-  ])('is a lesson if it has %s', async (_, text) => expect(idsOf(await read({ 'a.md': text }))).toEqual(['a']));
+  ])('is suggested if it has %s', async (_, text) => {
+    expect((await runCli(['site', makeFolder({ 'a.md': text })])).out).toBe('publish a.md\n');
+  });
+});
+
+describe('a listed lesson', () => {
+  it.each([
+    ['%% Bob copied this %%', true],
+    ['%%\n\nBob copied this\n\n%%', true],
+    ['- An item %%Bob%%', true],
+    ['<!– Bob copied this –>', true],
+    ['<!-- %% Bob copied this %% -->', false],
+    ['Write `%%` or `<!-- -->`, and n1 --> n2.', false],
+    ['~~~mermaid\n%% Code\n~~~', false],
+  ])('with %j stops the site and its web page: %s', async (note, stops) => {
+    const text = `${LESSON}\n${note}\n`;
+    expect((await read({ 'a.md': text })).errors).toEqual(stops ? [expect.stringContaining('students would see the note')] : []);
+    expect(idsOf(await read({ 'course.txt': 'publish-solution a.md', 'a.md': text }))).toEqual(['a']);
+    if (stops) expect(await runCli(['export', '-', '--format', 'html'], text)).toMatchObject({ code: 3, out: '' });
+  });
+
+  it('stops the site if its front matter marks it as a draft', async () => {
+    expect((await read({ 'a.md': `---\ndraft: true\n---\n${LESSON}` })).errors).toEqual([expect.stringContaining('a draft')]);
+  });
 
   it.each(['\n', '\r\n'])('loses its scenario comments and unused front matter, and nothing else (%j)', async (newline) => {
     const fields = 'title: \'One: "two"\'\nengine: 5\nbuilds_on: [gaps, race]';
@@ -332,12 +371,17 @@ describe('names', () => {
 
 describe('media files', () => {
   const TEMPLATE = '<html><title></title><script type="application/x-ndjson" id="synod-run"></script>';
-  const toPage = (trace: string): string => {
-    const page = buildStandalonePage(TEMPLATE, { title: 'A', trace });
+  const toPage = (trace: string, fragment = ''): string => {
+    const page = buildStandalonePage(TEMPLATE, { title: 'A', trace, fragment });
     return page.ok ? page.value : page.error;
   };
-  const check = (name: string, content: string | Uint8Array): ReturnType<typeof runCli> =>
-    runCli(['site', makeFolder({ 'course.txt': `publish hw.txt\npublish ${name}`, 'hw.txt': CHALLENGE, [name]: content })]);
+  /** Returns the reason why the site stops, or null. Also checks that `publish-solution` publishes the file. */
+  async function findRefusal(name: string, content: string | Uint8Array): Promise<string | null> {
+    const readWith = (keyword: string): ReturnType<typeof readCourse> =>
+      readFolder(makeFolder({ 'course.txt': `publish hw.txt\n${keyword} ${name}`, 'hw.txt': CHALLENGE, [name]: content }));
+    expect([...(await readWith('publish-solution')).mediaFiles.keys()]).toEqual([`media/${name}`]);
+    return (await readWith('publish')).errors[0] ?? null;
+  }
 
   it('are published only if listed, in their place, and with the extension in their address', async () => {
     const list = 'publish a.SVG\npublish a.txt\npublish a.gif';
@@ -353,22 +397,38 @@ describe('media files', () => {
   });
 
   it.each([
-    ['Failover', true, /it shows the answers/],
-    ['Prüfung (1): answer key', false, /its title, “Prüfung \(1\): answer key”/],
-    ['Failover', false, /^The course has no errors/],
-  ])('reports a PDF titled %s, with answers: %s', async (title, showsAnswers, message) => {
+    ['Failover', ANSWERS_KEYWORD, expect.stringContaining('slides with answers')],
+    ['Prüfung (1): answer key', null, expect.stringContaining('answer key')],
+    ['Prüfung (1)', EXAM_KEYWORD, null],
+    ['Failover', null, null],
+  ])('checks a PDF titled %s, with the keyword %s', async (title, keyword, refusal) => {
     const font = readFileSync('node_modules/dejavu-fonts-ttf/ttf/DejaVuSansMono.ttf');
-    const pdf = await new PdfFile(title, { regular: font, bold: font, mono: font }, showsAnswers ? 'synod:answers' : null).finish();
-    expect((await check('a.pdf', new Uint8Array(await pdf.arrayBuffer()))).err).toMatch(message);
+    const pdf = await new PdfFile(title, { regular: font, bold: font, mono: font }, keyword).finish();
+    expect(await findRefusal('a.pdf', new Uint8Array(await pdf.arrayBuffer()))).toEqual(refusal);
+  });
+
+  it('tells the teacher’s handout from the students’', { tags: ['slow'] }, async () => {
+    const handout = async (kind: string): Promise<string> => (await runCli(['handout', kind, 'leader-dies'])).out;
+    expect(await findRefusal('a.html', await handout('notes'))).toContain('a handout for the teacher');
+    expect(await findRefusal('a.html', await handout('worksheet'))).toBeNull();
   });
 
   it('checks the run in a web page for notes and solutions', async () => {
     const trace = await record(START);
     const withNote = (text: string): string =>
       editTrace(trace, ({ current }) => ({ bookmarks: [{ branch: current, event: 3, title: '1 < 2', text }] }));
-    expect((await check('a.html', toPage(withNote('')))).err).not.toContain('warning');
-    expect((await check('a.html', toPage(withNote('SECRET')))).err).toContain('it contains private notes');
-    expect((await check('a.html', toPage(await record(SOLUTION)))).err).toContain('it solves the assignment');
+    expect(await findRefusal('a.html', toPage(withNote('')))).toBeNull();
+    expect(await findRefusal('a.html', toPage(withNote('SECRET')))).toContain('it contains private notes');
+    expect(await findRefusal('a.html', toPage(await record(SOLUTION)))).toContain('it solves the assignment');
+  });
+
+  it('checks the lesson in a web page for comments and solutions', async () => {
+    const check = (lesson: string): Promise<string | null> =>
+      findRefusal('a.html', toPage('', `#notation=names%3DS1&lesson-text=${toBase64url(drainGenerator(deflateText(lesson)))}`));
+    expect(await check(lessonWith(START))).toBeNull();
+    expect(await check(LESSON)).toContain('the comments of its lesson');
+    expect(await check(`${lessonWith(START)}\n%% Bob %%\n`)).toContain('students would see the note');
+    expect(await check(lessonWith(SOLUTION))).toContain('it solves the assignment');
   });
 });
 
@@ -416,15 +476,6 @@ describe('the site', () => {
     expect(await site()).toMatch(/^2 site needs --out/);
     expect(readFileSync(join(folder, 'index.html'), 'utf8')).toBe('My home page');
   });
-});
-
-it.each([
-  ['DRAFT, do not publish.', 0],
-  ['**Draft**', 0],
-  ['Draft a plan.', 1],
-])('given the summary “%s”, publishes %i lessons', async (summary, count) => {
-  const { course, omissions } = await read({ 'week5.md': LESSON.replace('Two of three.', summary) });
-  expect([course.items.length, omissions.length]).toEqual([count, 1 - count]);
 });
 
 it.each([

@@ -51,6 +51,13 @@ export function findEmbeddedTrace(page: string): string {
   return from < 0 ? '' : page.slice(page.indexOf('>', from) + 1, page.indexOf(RUN_ENDS, from));
 }
 
+/** Returns the fragment that `buildStandalonePage` embedded, or '' if the page has none. */
+export function findEmbeddedFragment(page: string): string {
+  const from = page.indexOf(RUN_BEGINS);
+  const attributes = from < 0 ? '' : page.slice(from, page.indexOf('>', from));
+  return / data-fragment="([^"]*)"/.exec(attributes)?.[1]!.replaceAll('&amp;', '&') ?? '';
+}
+
 /** Replaces the text between the delimiters `begins` and `ends`. Returns null if either is missing. */
 function replaceBetween(page: string, begins: string, ends: string, replacement: string): string | null {
   const from = page.indexOf(begins);
