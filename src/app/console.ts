@@ -62,9 +62,13 @@ const CONSOLE_API: BrowserConsoleApi = {
   async standAlone(options): Promise<string> {
     const { makeStandalonePage } = await import('../ui/state/sharing/standalone-export.ts');
     const { text } = await engine.request('save');
-    const { toStudentTrace } = await import('../core/scenario/student-copy.ts');
-    const trace = options?.teacherCopy === true ? text : toStudentTrace(text);
-    return (await makeStandalonePage(trace, useRunState.getState().run?.title ?? '', options)).text();
+    const { pageForAudience } = await import('../ui/state/sharing/shared-copy.ts');
+    const { trace, title, event } = await pageForAudience(
+      { audience: options?.teacherCopy === true ? 'teacher' : 'students' },
+      { trace: text, title: useRunState.getState().run?.title ?? '', event: options?.event ?? null },
+      'stored',
+    );
+    return (await makeStandalonePage(trace, title, { ...options, event })).text();
   },
   runUntil: (condition: string) => engine.request('run-until', { condition, speed: null }),
   killEngine: (powerFailure = false) => engine.restart({ powerFailure }),

@@ -30,6 +30,10 @@ export const WORKER_JOB_LOADERS = {
       ...submissionFiles.map(({ text }) => text),
     ]),
   makeVariant: async () => (await import('../addons/classroom/homework/job/assignment-jobs.ts')).startVariant,
+  unstartVariant: async () => {
+    const { makeStudentCopy } = await import('../addons/classroom/homework/job/student-copy.ts');
+    return (trace: string) => makeStudentCopy(trace);
+  },
   checkAssignment: async () =>
     withRunCode((await import('../addons/classroom/homework/job/assignment-jobs.ts')).checkAssignment, (trace) => [trace]),
   makeLevelAssignment: async () => (await import('../addons/classroom/homework/job/level-grading.ts')).makeLevelAssignment,

@@ -108,7 +108,7 @@ function expectPageWithOpenQuestion(question: AskedQuestion, output: string): vo
 async function expectSharingWithOpenQuestion(asked: AskedQuestion): Promise<void> {
   // The dialog's own text mentions the global view.
   const question = { ...asked, secrets: asked.secrets.filter((secret) => secret !== 'global view') };
-  expectNoSecret(question, (await buildRunLink({ audience: 'students', includesRest: false })).summary!, 'The summary of a link');
+  expectNoSecret(question, (await buildRunLink({ audience: 'students', privateContent: [] })).summary!, 'The summary of a link');
   await perform(() => openDialog('export'));
   for (const options of [
     { format: 'page' },
@@ -195,7 +195,7 @@ describe('a lecture whose steps are missing', () => {
     const { event, step } = bookmarks[4]!;
     for (const [{ fragment }, stop] of [
       [await buildTraceLink('', trace, event, `step-index=${step}`), bookmarks[4]!],
-      [await buildRunLink({ audience: 'students' }), bookmarks[0]!],
+      [await buildRunLink({ audience: 'students', privateContent: [] }), bookmarks[0]!],
     ] as const) {
       markRunSaved();
       await perform(() => navigate(parseFragment(`#${fragment}`)));

@@ -23,6 +23,9 @@ import { closeDialog, useUiState } from '../ui/state/ui-state.ts';
 import { describeUnsavedChanges, useReplaceRunPrompt } from '../ui/state/runs/unsaved-changes.ts';
 import { OPENED_FILES_MESSAGE } from '../runtime/files/opened-files.ts';
 import { importDroppedFiles } from './drop-and-paste.ts';
+import { readGradingAssignment } from '../addons/classroom/homework/job/load-assignment.ts';
+import { makeTestSubmission } from '../addons/classroom/homework/job/submission-testing.ts';
+import { installConsoleApi } from './console.ts';
 import { WORKER_JOB_LOADERS } from './jobs.ts';
 import { closePage, renderPage, settle } from './page-testing.tsx';
 
@@ -220,4 +223,51 @@ it('a student copy replays to the same state on one branch, and is shared again 
   expect(useRunState.getState().run!.branches).toHaveLength(1);
   act(() => runCommand('save'));
   expect((await takeOutput()).name).toBe('lecture.synod.json');
+});
+
+describe('the work on an assignment', () => {
+  const WORK_MARKERS = ['answer', 'id', 'input', 'name'];
+  const includeWork = (): Promise<boolean> => click('Include the work on the assignment', 'switch');
+
+  beforeAll(async () => {
+    const challenge = 'title Elect n3\ngoal leader n3\nvariants on\nfrom below\ncluster 3 exact\ntimeout n1\nrun until leader n1';
+    const base = readGradingAssignment('a.txt', challenge, () => '');
+    const text = makeTestSubmission(base, 'command x=SECRETinput to n1\nrun 50ms', {
+      author: 'SECRETname',
+      answer: 'SECRETanswer',
+      student: 'SECRETid',
+    });
+    await act(() => engine.request('open-trace', { name: 'work', text }));
+    await settle();
+  });
+
+  it.each([
+    ['a link', () => runCommand('link')],
+    ['a web page', () => openExport('page')],
+  ])('is in %s only by choice', async (_name, start) => {
+    expect(await markersOf(await share(start))).toEqual([]);
+    act(start);
+    await includeWork();
+    await click(/^(Copy the link|Export)$/);
+    expect(await markersOf(await takeOutput())).toEqual(WORK_MARKERS);
+  });
+
+  it('is in no other export without that choice', async () => {
+    for (const format of Object.keys(EXPORTS).filter((id) => id !== 'page') as ExportFormatId[]) {
+      act(() => openExport(format));
+      await screen.findByText(/^This format shows the work/);
+      expect(screen.getByRole('button', { name: 'Export' })).toHaveProperty('disabled', true);
+    }
+    act(() => openExport('events'));
+    await includeWork();
+    await click('Export');
+    expect(await markersOf(await takeOutput())).toContain('input');
+  });
+
+  it('is left out of the console’s web page, and kept in the user’s own file', async () => {
+    installConsoleApi();
+    expect(await markersOf(new File([await window.synod.standAlone()], 'page'))).toEqual([]);
+    act(() => runCommand('save'));
+    expect(await markersOf(await takeOutput())).toEqual(WORK_MARKERS);
+  });
 });

@@ -2,7 +2,7 @@
 import { runInNewContext } from 'node:vm';
 import { applyRunNotation, withOptionNotation } from './run-notation.ts';
 import { looksLikeVectorClockLog } from '../core/trace/external-log.ts';
-import { toStudentTrace } from '../core/scenario/student-copy.ts';
+import { makeStudentCopy } from '../addons/classroom/homework/job/student-copy.ts';
 import { toSvg } from '../core/view/drawing/to-svg.ts';
 import { UserFacingError, unwrapOrReject } from '../runtime/host/rejected-error.ts';
 import { describeLessonLimits, traceToLessonText } from '../features/export/job/lesson.ts';
@@ -96,7 +96,7 @@ async function renderLesson({ files, teacherCopy }: CommandOptions<'export'>): P
   const source = await prepareRunSource(readTraceSource(files[0]!, null, ['trace']));
   const text = withOptionNotation(source.text);
   const complete = traceToLessonText({ ...source, text });
-  const withoutNotes = traceToLessonText({ ...source, text: toStudentTrace(text) });
+  const withoutNotes = traceToLessonText({ ...source, text: await makeStudentCopy(text) });
   if (!teacherCopy && withoutNotes !== complete)
     printStderr('The lesson omits the private notes of its bookmarks. Use --teacher-copy to include them.');
   const limits = describeLessonLimits({ ...source, text });

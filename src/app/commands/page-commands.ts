@@ -42,7 +42,7 @@ export const PAGE_COMMANDS = {
     keywords: 'export download trace json',
     menu: { name: 'Share', order: 11 },
     shortcut: { key: 'S', group: 'Page' },
-    run: shareRunAsFile,
+    run: () => shareRunAsFile(),
   },
   link: {
     label: 'Copy a link to this run',

@@ -24,7 +24,7 @@ export function AudienceDialog({ prompt }: { readonly prompt: AudiencePrompt }) 
         </Button>
       }
     >
-      {prompt.isOpenRun && <OpenRunSummary />}
+      {prompt.isOpenRun && !prompt.privateContent.includes('work') && <OpenRunSummary />}
       {prompt.isOpenRun && <OtherBranchWarning />}
       <AudienceField copy={copy} onChange={setChoice} />
     </Dialog>

@@ -8,6 +8,7 @@ import { drainGenerator } from '../../core/history/searching.ts';
 import { isUnstartedHomework, printAssignment } from '../../core/scenario/assignment.ts';
 import { declaredEngineVersion } from '../../core/scenario/engine-line.ts';
 import { listPrivateContent, toStudentTrace } from '../../core/scenario/student-copy.ts';
+import { makeStudentCopy } from '../../addons/classroom/homework/job/student-copy.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 import { deflateText, toBase64url } from '../../core/trace/compression.ts';
 import { buildStandalonePage, standaloneTemplateNameOf, type EmbeddedRun } from '../../core/trace/standalone-page.ts';
@@ -175,11 +176,13 @@ async function readContent({ files, event, teacherCopy }: CommandOptions<'export
       ? await challengeToTrace(name, await loadChallenge(name, text), reporter)
       : (await toTrace(name, text, reporter)).trace,
   );
-  const copy = teacherCopy ? trace : toStudentTrace(trace);
+  const copy = teacherCopy ? trace : await makeStudentCopy(trace);
   const { title, branches, current } = readTraceOrThrow({ name, text: copy }).run;
   const { tip } = branches.find(({ id }) => id === current)!;
   if (event !== null && event > tip) throw new UserFacingError(`--event is ${event}; expected at most ${tip}, where the page’s run ends.`);
   if (!teacherCopy && listPrivateContent(trace).length > 0)
-    printStderr('The page omits private notes, deselected steps and actions outside its lecture. Use --teacher-copy to include them.');
+    printStderr(
+      'The page omits private notes, deselected steps, actions outside its lecture and work on an assignment. Use --teacher-copy to include them.',
+    );
   return { title, trace: copy, event };
 }

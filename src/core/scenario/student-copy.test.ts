@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import type { Bookmark } from '../history/run-annotations.ts';
 import { loadAndSetUpScenario } from './open-scenario.ts';
 import { listPrivateContent, toStudentTrace } from './student-copy.ts';
+import { truncateRun } from '../trace/truncate-run.ts';
 import { readTrace, writeTrace } from '../trace/trace-file.ts';
 
 const answers = [
@@ -20,13 +21,14 @@ function traceWith(bookmarks: readonly Bookmark[]): string {
   if (!opened.ok) throw new Error(opened.error);
   const { header, journal, startEvent } = opened.value;
   const branches = [{ id: 0, name: 'First run', parent: null, forkEvent: 0, tip: startEvent }];
-  const annotations = { title: 'bookmark', author: 'A', notes: 'For the class', bookmarks };
+  const annotations = { title: 'bookmark', author: '', notes: '', bookmarks };
   return writeTrace({ ...annotations, header, branches, journal: new Map([[0, journal]]), current: 0 }, new Map());
 }
 
 it('removes private notes, and keeps titles, questions, assignments and the run', () => {
-  const expected = [{ ...BOOKMARKS[0]!, text: '' }, BOOKMARKS[1]!];
-  const copy = toStudentTrace(traceWith(BOOKMARKS));
+  const assignment = { ...BOOKMARKS[1]!, event: BASE.branches[0]!.tip };
+  const expected = [{ ...BOOKMARKS[0]!, text: '' }, assignment];
+  const copy = toStudentTrace(traceWith([BOOKMARKS[0]!, assignment]));
   expect(copy).toBe(traceWith(expected));
   expect(readTrace(copy).ok).toBe(true);
 });
@@ -77,14 +79,39 @@ it('removes abandoned branches, and keeps the current branch and the path to eve
   );
 });
 
-it('keeps every branch of a run without bookmarks, and of an assignment', () => {
+it('cuts an assignment on any branch to what Make an assignment saves', () => {
+  fc.assert(
+    fc.property(branchedRuns, (run) => {
+      fc.pre(run.bookmarks.length > 0);
+      const { branch, event } = run.bookmarks.at(-1)!;
+      const assignment = { title: 'Homework', text: 'Why?\n\ngoal leader n2' };
+      const bookmarks = [...run.bookmarks.slice(0, -1), { branch, event, ...assignment, text: `${assignment.text}\nused table-solver` }];
+      const worked = { ...run, bookmarks, submittedCode: 'code', header: { ...run.header, student: 'ada' } };
+      const copy = toStudentTrace(writeTrace(worked, new Map()));
+      const expected = writeTrace(truncateRun(run, branch, event, assignment), new Map());
+      expect(
+        copy
+          .replaceAll(/"(branch|id|current)":0/g, '"$1":1')
+          .split('\n')
+          .map(parseLine),
+      ).toEqual(expected.split('\n').map(parseLine));
+      expect(listPrivateContent(copy)).toEqual([]);
+    }),
+    { numRuns: 100, seed: 1 },
+  );
+});
+
+const parseLine = (line: string): unknown => JSON.parse(line || 'null');
+
+it('keeps every branch of a run without bookmarks, and counts a branch of an assignment as work', () => {
   const branches = [...BASE.branches, { id: 1, name: 'Attempt', parent: 0, forkEvent: 3, tip: 3 }];
   const contents = [[], BOOKMARKS.slice(1), BOOKMARKS.slice(0, 1)].map((bookmarks) =>
     listPrivateContent(writeTrace({ ...BASE, bookmarks, branches }, new Map()), 'lecture'),
   );
-  expect(contents).toEqual([[], [], ['notes', 'branches']]);
+  expect(contents).toEqual([[], ['work'], ['notes', 'branches']]);
 });
 
-it('removes the private notes of a run without bookmarks', () => {
-  expect(readRun(toStudentTrace(writeTrace({ ...BASE, privateNotes: 'The answer is n1.' }, new Map())))).toEqual(BASE);
+it('removes the private notes of a run without bookmarks, and keeps its public ones', () => {
+  const run = { ...BASE, author: 'A', notes: 'For the class' };
+  expect(readRun(toStudentTrace(writeTrace({ ...run, privateNotes: 'The answer is n1.' }, new Map())))).toEqual(run);
 });

@@ -1,27 +1,32 @@
 // Makes the copy of a run that students receive. It edits the lines of the trace, so the copy keeps its engine, version and digests.
-import { sameJson, type EventNumber } from '../../base/index.ts';
-import { findLecture, type LectureRun } from '../history/lecture.ts';
+import { assert, sameJson, type EventNumber } from '../../base/index.ts';
+import { branchPathOf, findLecture, type LectureRun } from '../history/lecture.ts';
 import type { Bookmark, RunAnnotations } from '../history/run-annotations.ts';
 import type { RunBranch } from '../history/run.ts';
-import { parseAssignment } from './assignment.ts';
+import { parseAssignment, printAssignment } from './assignment.ts';
 
 export type Audience = 'students' | 'teacher';
 
-/** What a student copy can leave out. `comments` applies to a lesson, and the others to a run. */
-export type PrivateContent = 'notes' | 'deselected' | 'later' | 'branches' | 'comments';
+/** What a student copy can leave out. `comments` applies to a lesson, `work` to an assignment, and the others to any run. */
+export type PrivateContent = 'notes' | 'deselected' | 'later' | 'branches' | 'work' | 'comments';
 
-/** What a student copy keeps: the lecture up to its end, the current branch and those with a selected step, or every branch. */
-export type CopyExtent = 'lecture' | 'branch' | 'run';
+/**
+ * What a student copy keeps: the lecture up to its end, the current branch and those with a selected step, or every branch. Only `work`,
+ * which is otherwise like `run`, keeps the work on an assignment. `stored` is `lecture` if the trace stores the end of its lecture, or else `run`.
+ */
+export type CopyExtent = 'lecture' | 'branch' | 'run' | 'work' | 'stored';
 
-interface HeaderLine extends Pick<RunAnnotations, 'privateNotes' | 'lecture' | 'lectureEnd'> {
+interface HeaderLine extends Omit<RunAnnotations, 'bookmarks'> {
   readonly type?: undefined;
   readonly scripted?: number;
+  readonly student?: string;
 }
 
 interface EventLine {
   readonly type: 'input' | 'digest';
   readonly branch: number;
   readonly event: EventNumber;
+  readonly script?: unknown;
 }
 
 type TraceLine =
@@ -32,21 +37,44 @@ type TraceLine =
   | EventLine
   | { readonly type: 'end'; readonly current: number; readonly lines: number };
 
+type Outline = Omit<LectureRun, 'branches'> & HeaderLine & { readonly branches: readonly RunBranch[] };
+
 const holdsAssignment = ({ text }: Bookmark): boolean => parseAssignment(text) !== null;
 
 /** A bookmark's text is a private note, unless it holds an assignment. */
 export const hasPrivateNote = (bookmark: Bookmark): boolean => bookmark.text !== '' && !holdsAssignment(bookmark);
 
-const mayHavePrivateContent = (trace: string): boolean => /"(bookmark|privateNotes)"/.test(trace);
+const mayHavePrivateContent = (trace: string): boolean => /"(bookmark|privateNotes|student|submittedCode)"/.test(trace);
 
 /** A trace that stores no end of its lecture keeps every branch, because it may be a student copy that includes the rest of the run. */
-const defaultExtentOf = (lines: readonly TraceLine[]): CopyExtent => (outlineOf(lines).lectureEnd === undefined ? 'run' : 'lecture');
+const resolveExtent = (extent: CopyExtent, lines: readonly TraceLine[]): CopyExtent =>
+  extent !== 'stored' ? extent : outlineOf(lines).lectureEnd === undefined ? 'run' : 'lecture';
+
+/** Returns the bookmark that holds a valid trace's assignment. */
+export const findAssignmentBookmark = (trace: string): Bookmark | undefined =>
+  mayHavePrivateContent(trace) ? outlineOf(parseLines(trace)).bookmarks.find(holdsAssignment) : undefined;
+
+/** Whether the start of a valid trace's assignment is renamed for one student. */
+export const isVariantTrace = (trace: string): boolean => mayHavePrivateContent(trace) && isVariant(outlineOf(parseLines(trace)));
+
+function isVariant({ student, bookmarks }: Outline): boolean {
+  const bookmark = bookmarks.find(holdsAssignment);
+  return student !== undefined && bookmark !== undefined && parseAssignment(bookmark.text)!.variants !== undefined;
+}
+
+/** Even events without an action count as work, because they show what follows the start. */
+function hasWork({ student, author, notes, submittedCode, bookmarks, branches }: Outline): boolean {
+  const bookmark = bookmarks.find(holdsAssignment);
+  if (bookmark === undefined) return false;
+  const hasRecords = [student, submittedCode, parseAssignment(bookmark.text)!.solversUsed].some((field) => field !== undefined);
+  return hasRecords || author !== '' || notes !== '' || branches.length > 1 || branches[0]!.tip > bookmark.event;
+}
 
 /** Returns an empty list if the student copy has all inputs and texts of the run. */
-export function listPrivateContent(trace: string, requestedExtent?: CopyExtent): PrivateContent[] {
+export function listPrivateContent(trace: string, requestedExtent: CopyExtent = 'stored'): PrivateContent[] {
   if (!mayHavePrivateContent(trace)) return [];
   const lines = parseLines(trace);
-  const extent = requestedExtent ?? defaultExtentOf(lines);
+  const extent = resolveExtent(requestedExtent, lines);
   const { privateNotes = '', bookmarks } = outlineOf(lines);
   const kept = extent === 'lecture' ? endWithLecture(lines) : lines;
   const countInputs = (counted: readonly TraceLine[]): number => counted.filter(({ type }) => type === 'input').length;
@@ -54,20 +82,63 @@ export function listPrivateContent(trace: string, requestedExtent?: CopyExtent):
     ...(privateNotes !== '' || bookmarks.some(hasPrivateNote) ? (['notes'] as const) : []),
     ...(bookmarks.some(({ skipped }) => skipped) ? (['deselected'] as const) : []),
     ...(countInputs(kept) < countInputs(lines) ? (['later'] as const) : []),
-    ...(extent !== 'run' && findAbandonedBranches(outlineOf(kept)).size > 0 ? (['branches'] as const) : []),
+    ...(!keepsBranches(extent) && findAbandonedBranches(outlineOf(kept)).size > 0 ? (['branches'] as const) : []),
+    ...(extent !== 'work' && hasWork(outlineOf(lines)) ? (['work'] as const) : []),
   ];
 }
 
-/** Removes the private notes, the deselected bookmarks and everything beyond the extent from a valid trace. */
-export function toStudentTrace(trace: string, requestedExtent?: CopyExtent): string {
+const keepsBranches = (extent: CopyExtent): boolean => extent === 'run' || extent === 'work';
+
+/**
+ * Removes the private notes, the deselected bookmarks and everything beyond the extent from a valid trace. An assignment becomes the
+ * unstarted assignment. Undoing the renaming of a variant needs the engine, so a trace that may be a variant goes through `makeStudentCopy`.
+ */
+export function toStudentTrace(trace: string, requestedExtent: CopyExtent = 'stored'): string {
   if (!mayHavePrivateContent(trace)) return trace;
   const original = parseLines(trace);
-  const extent = requestedExtent ?? defaultExtentOf(original);
+  const extent = resolveExtent(requestedExtent, original);
+  if (extent !== 'work' && hasWork(outlineOf(original))) return printLines(withoutWork(original));
   let lines = (extent === 'lecture' ? endWithLecture(original) : original).flatMap(toStudentLines);
-  for (const [id, successor] of extent === 'run' ? [] : findAbandonedBranches(outlineOf(lines)))
+  if (extent !== 'work') lines = withoutStudent(lines);
+  for (const [id, successor] of keepsBranches(extent) ? [] : findAbandonedBranches(outlineOf(lines)))
     lines = successor === null ? lines.filter((line) => branchIdOf(line) !== id) : mergeIntoParent(lines, successor);
   const copy = withUpdatedCounts(lines, original);
-  return sameJson(copy, original) ? trace : copy.map((line) => `${printLine(line)}\n`).join('');
+  return sameJson(copy, original) ? trace : printLines(copy);
+}
+
+/** Keeps what Make an assignment saves: the events up to the start on one branch, and the assignment's bookmark. */
+function withoutWork(lines: readonly TraceLine[]): TraceLine[] {
+  const outline = outlineOf(lines);
+  assert(!isVariant(outline), 'a variant is converted to its base assignment before it is copied');
+  const { branch: startBranch, event, title, text } = outline.bookmarks.find(holdsAssignment)!;
+  const { solversUsed: _solversUsed, ...assignment } = parseAssignment(text)!;
+  const path = branchPathOf(outline.branches, startBranch);
+  const branch = outline.branches[0]!.id;
+  const events = lines
+    .filter((line): line is EventLine => line.type === 'input' || line.type === 'digest')
+    .filter((line) => path.has(line.branch) && precedes(line, Math.min(event, path.get(line.branch)!)))
+    // Both a branch and its parent can have the digest of the event at which the branch forks.
+    .filter((line) => line.branch === branch || !precedes(line, outline.branches.find(({ id }) => id === line.branch)!.forkEvent))
+    .map(({ script: _script, ...line }) => ({ ...line, branch }));
+  const scripted = events.filter(({ type }) => type === 'input').length;
+  const header = Object.fromEntries(Object.entries(lines[0]!).filter(([field]) => START_FIELDS.includes(field)));
+  const kept = withoutStudent([
+    { ...header, title, author: '', notes: '', ...(scripted > 0 && { scripted }) },
+    ...lines.filter(({ type }) => type === 'disk' || type === 'row'),
+    { type: 'branch', id: branch, name: 'First run', parent: null, forkEvent: 0, tip: event },
+    { type: 'bookmark', branch, event, title, text: printAssignment(assignment) },
+    ...events,
+  ]);
+  return [...kept, { type: 'end', current: branch, lines: kept.length }];
+}
+
+/** The fields of the header that determine how the start of an assignment runs and is displayed. */
+const START_FIELDS: readonly string[] = ['format', 'version', 'engine', 'notation', 'student', 'seed', 'config'];
+
+/** The digests go with the student ID, because the ID is part of each digest. */
+function withoutStudent(lines: readonly TraceLine[]): TraceLine[] {
+  const { student, submittedCode: _submittedCode, ...header } = lines[0] as HeaderLine;
+  return [header, ...lines.slice(1).filter(({ type }) => student === undefined || type !== 'digest')];
 }
 
 /** The inputs of a merged branch replace those of the scenario, and must not count as scripted. */
@@ -106,8 +177,9 @@ function toStudentLines(line: TraceLine): TraceLine[] {
   return [header];
 }
 
-/** The reader takes a raw U+FFFD as evidence of a wrong encoding. */
-const printLine = (line: TraceLine): string => JSON.stringify(line).replaceAll('\ufffd', '\\ufffd');
+/** Escapes the same characters as `writeTrace`. */
+const printLines = (lines: readonly TraceLine[]): string =>
+  lines.map((line) => `${JSON.stringify(line).replaceAll('\ufffd', '\\ufffd').replaceAll('\u2060', '\\u2060')}\n`).join('');
 
 /**
  * A branch of a lecture is abandoned if it is not current and has no bookmark after its last needed child forks. The result maps its ID to
@@ -129,7 +201,7 @@ function findAbandonedBranches({ branches, current, ...run }: LectureRun): Reado
 const parseLines = (trace: string): TraceLine[] => trace.match(/\S[^\r\n]*/g)!.map((text) => JSON.parse(text) as TraceLine);
 
 /** In a trace, parents come before their children. */
-const outlineOf = (lines: readonly TraceLine[]): LectureRun & HeaderLine => ({
+const outlineOf = (lines: readonly TraceLine[]): Outline => ({
   ...lines.find((line) => line.type === undefined)!,
   bookmarks: lines.filter((line) => line.type === 'bookmark'),
   branches: lines.filter((line) => line.type === 'branch'),

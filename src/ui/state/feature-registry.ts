@@ -153,6 +153,8 @@ export interface FeatureHooks {
   /** Called after a backup with runs has been merged into this browser's data. Must not reject. */
   readonly onBackupRestored?: (backup: RestoredBackup) => Promise<void>;
   readonly importText?: (name: string, text: string) => Promise<OpenRunResult | null>;
+  /** Returns the unstarted assignment from which a student's variant was derived. */
+  readonly unstartVariant?: (trace: string) => Promise<string>;
 
   readonly guide?: InstructionPanelSpec;
   /** Rendered below the cluster in All panels. */

@@ -27,6 +27,7 @@ export const homeworkManifest: Feature<{
     },
   },
   importDrop: async (dropped) => (await import('./state/import-drop.ts')).importDroppedSubmissions(dropped),
+  unstartVariant: async (trace) => (await import('../../../runtime/jobs/run-job.ts')).runJob('unstartVariant', trace),
   guide: {
     tabLabel: 'Assignment',
     Panel: lazyComponent(async () => (await import('./ui/AssignmentPanel.tsx')).AssignmentPanel),

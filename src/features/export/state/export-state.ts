@@ -6,7 +6,7 @@ import type { BoardView } from '../../../core/history/run-annotations.ts';
 import type { ExportId } from '../../../core/trace/exports/formats.ts';
 import { downloadFile } from '../../../ui/state/sharing/download.ts';
 import { showNotice } from '../../../ui/state/page/notices.ts';
-import { toStudentTrace, type Audience } from '../../../core/scenario/student-copy.ts';
+import type { Audience } from '../../../core/scenario/student-copy.ts';
 import { describeCopy, fileNameOfCopy, traceForAudience, type SharedCopy } from '../../../ui/state/sharing/shared-copy.ts';
 import type { VideoFormat } from '../model/video-timing.ts';
 import type { ExportJob, ExportProgress, ExportResult, ImageFileFormat } from '../job/export-types.ts';
@@ -108,15 +108,17 @@ const slot = new LatestJobController();
 /** Exports in a worker. Errors are shown in the dialog, or in a notice if it is closed. */
 export const startExport = (job: ExportJob, text: string, copy: SharedCopy): Promise<void> =>
   runExport('Reading the run', copy, async (signal) => {
-    const trace = selectJobTrace(job, text, copy);
+    const trace = await selectJobTrace(job, text, copy);
     const request = { title: useRunState.getState().run?.title ?? '', trace, job, fonts: listPageFonts() };
     return runJob('exportFile', request, { signal, onProgress: (progress) => setStatus({ stage: 'working', ...progress }) });
   });
 
-function selectJobTrace({ kind }: ExportJob, text: string, copy: SharedCopy): string {
+async function selectJobTrace({ kind }: ExportJob, text: string, copy: SharedCopy): Promise<string> {
   if (kind === 'image') return '';
   // An action after the lecture could change its last step: a run that continues has no summary there.
-  return kind === 'slides' || kind === 'video' ? toStudentTrace(text) : traceForAudience(copy, text, 'run');
+  return kind === 'slides' || kind === 'video'
+    ? traceForAudience({ ...copy, audience: 'students' }, text, 'stored')
+    : traceForAudience(copy, text, 'run');
 }
 
 /** Runs an export on the main thread, such as a standalone page. */

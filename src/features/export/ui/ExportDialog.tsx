@@ -40,6 +40,7 @@ import { Status } from '../../../ui/kit/Status.tsx';
 import { EXPORT_FORMATS } from '../../../core/trace/exports/formats.ts';
 import { formatBytes } from '../../../ui/kit/format.ts';
 import { AudienceField } from '../../../ui/panels/AudienceField.tsx';
+import { omitsWork } from '../../../ui/state/sharing/shared-copy.ts';
 import { isEventFormat } from './export-formats.ts';
 import { EntryField, FormatField, FormatSentence } from './FormatFields.tsx';
 import { DiagramWarningNote } from './DiagramWarningNote.tsx';
@@ -153,7 +154,7 @@ function prepareExport(settings: ExportSettings, title: string): (() => Promise<
   const { options, exported } = settings;
   const copy = toSharedCopy(settings);
   if (options.format === 'page') return () => startMainThreadExport(() => buildStandaloneHtmlExport(settings, title), copy);
-  const job = buildExportJob(settings);
+  const job = omitsWork(copy) ? null : buildExportJob(settings);
   return job && (() => startExport(job, exported.text, copy));
 }
 

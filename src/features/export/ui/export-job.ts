@@ -1,10 +1,11 @@
 // Converts the export dialog's settings into a worker job or a standalone page.
+import { titleToFileName } from '../../../base/index.ts';
 import { countQuestions, describeLectureCounts, type StepRange } from '../../../core/view/board/shared-steps.ts';
 import { describeSlides, planExport, type ExportPlan } from '../model/export-plan.ts';
 import { describeUnaskedQuestions } from '../model/lesson-questions.ts';
 import { MAX_EXPORTED_STEPS, TOO_MANY_STEPS_MESSAGE } from '../model/video-timing.ts';
 import type { ExportedRun } from './use-exported-run.ts';
-import { traceForAudience, type SharedCopy } from '../../../ui/state/sharing/shared-copy.ts';
+import { omitsWork, pageForAudience, type SharedCopy } from '../../../ui/state/sharing/shared-copy.ts';
 import { hasPrivateNote, type Audience, type PrivateContent } from '../../../core/scenario/student-copy.ts';
 import type { ExportDialogOptions } from '../state/export-state.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
@@ -118,6 +119,10 @@ export const planOf = (settings: ExportSettings): ExportPlan =>
 export function describeExport(settings: ExportSettings): string {
   const { options, exported } = settings;
   const { format } = options;
+  if (omitsWork(toSharedCopy(settings)))
+    return format === 'page'
+      ? 'The page has the unstarted assignment.'
+      : 'This format shows the work on the assignment. Include the work to export it.';
   if (format === 'page') return describeLectureCounts(exported.extent);
   if (format === 'picture' || format === 'messages' || contentOf(settings) === 'events')
     return exported.extent.questionCount > 0 ? 'Has no questions, but the board can show their answers.' : '';
@@ -143,6 +148,7 @@ export const toSharedCopy = (settings: ExportSettings): SharedCopy => ({
 function listPrivateExportContent(settings: ExportSettings): readonly PrivateContent[] {
   const { format } = settings.options;
   if (format === 'page') return settings.exported.privateContent;
+  if (settings.exported.privateContent.includes('work')) return ['work'];
   return format === 'lesson' && settings.bookmarks.some(hasPrivateNote) ? ['notes'] : [];
 }
 
@@ -151,6 +157,11 @@ export async function buildStandaloneHtmlExport({ options, exported }: ExportSet
   const { makeStandalonePage } = await import('../../../ui/state/sharing/standalone-export.ts');
   const { name, text, shownEvent } = exported;
   const event = options.opensAt === 'shown' && findLectureStart(useRunState.getState().run) === undefined ? shownEvent : null;
-  const file = await makeStandalonePage(traceForAudience(options, text), title, { event, embed: options.embed });
-  return { name: name.replace(/\.synod\.json$/, '.html'), file, note: 'The file works offline in any browser.' };
+  const page = await pageForAudience(options, { trace: text, title, event });
+  const file = await makeStandalonePage(page.trace, page.title, { event: page.event, embed: options.embed });
+  return {
+    name: page.title === title ? name.replace(/\.synod\.json$/, '.html') : `${titleToFileName(page.title)}.html`,
+    file,
+    note: 'The file works offline in any browser.',
+  };
 }

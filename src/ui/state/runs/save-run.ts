@@ -25,11 +25,11 @@ export async function saveRunAsFile(): Promise<void> {
 }
 
 /** Saves the run with all steps of its lecture. If the code for that cannot be loaded, saves the events that have been played. */
-export async function shareRunAsFile(): Promise<void> {
+export async function shareRunAsFile({ isForOthers = false } = {}): Promise<void> {
   const sharing = await import('../sharing/shared-run.ts').catch(() => undefined);
   const file = await sharing?.requestSharedRun().catch(() => undefined);
   if (sharing === undefined || file === undefined) return saveRunAsFile();
-  await shareTraceFile({ ...file, summary: sharing.describeExtent(file.extent) }, { isOpenRun: true });
+  await shareTraceFile({ ...file, summary: sharing.describeExtent(file.extent) }, { isOpenRun: true, isForOthers });
 }
 
 const mayHavePrivateContent = (trace: string): boolean => /"type":"bookmark"|"privateNotes":/.test(trace);
@@ -47,23 +47,32 @@ function saveCompleteTrace({ name, text, summary }: SavedTrace, onSaved?: () => 
 
 interface SharingOptions {
   readonly isOpenRun?: boolean;
+  /** Set for a file that is sent instead of a link. Otherwise, a file with work on an assignment is the user's own, and keeps everything. */
+  readonly isForOthers?: boolean;
   readonly extent?: CopyExtent;
 }
 
 /** Offers the student copy first. The open run counts as saved only if the file holds all of it. */
-export async function shareTraceFile(file: SavedTrace, { isOpenRun = false, extent = 'lecture' }: SharingOptions = {}): Promise<void> {
+export async function shareTraceFile(file: SavedTrace, options: SharingOptions = {}): Promise<void> {
+  const { isOpenRun = false, isForOthers = false, extent = 'lecture' } = options;
   const onSaved = isOpenRun ? markRunSaved : undefined;
   const saveComplete = (): void => saveCompleteTrace(file, onSaved);
   const copies = mayHavePrivateContent(file.text) ? await import('../sharing/shared-copy.ts').catch(() => undefined) : undefined;
   if (copies === undefined) return saveComplete();
+  const privateContent = copies.listPrivateTraceContent(file.text, extent);
+  if (privateContent.includes('work') && !isForOthers)
+    return saveCompleteTrace(
+      { ...file, summary: 'It has the work on the assignment. To pass on only the assignment, copy a link.' },
+      onSaved,
+    );
   await chooseCopy({
     title: 'Save the run as a file',
     confirmLabel: 'Save',
-    privateContent: copies.listPrivateTraceContent(file.text, extent),
+    privateContent,
     isOpenRun,
-    share(copy) {
+    async share(copy) {
       if (copy.privateContent.length === 0) return saveComplete();
-      copies.downloadCopy(file.name, copies.traceForAudience(copy, file.text, extent), copy);
+      copies.downloadCopy(file.name, await copies.traceForAudience(copy, file.text, extent), copy);
       if (copy.audience === 'teacher') onSaved?.();
     },
     onError: saveComplete,

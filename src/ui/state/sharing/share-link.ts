@@ -2,14 +2,14 @@
 // is bounded during decompression, and it is validated like any file.
 import { formatFragment, errorResult, type Result } from '../../../base/index.ts';
 import { deflateText, fromBase64url, inflateText, toBase64url } from '../../../core/trace/compression.ts';
-import type { PrivateContent } from '../../../core/scenario/student-copy.ts';
+import { findAssignmentBookmark, type PrivateContent } from '../../../core/scenario/student-copy.ts';
 import { showNotice } from '../page/notices.ts';
 import { openTraceFile } from '../runs/open-file.ts';
 import type { OpenRunResult } from '../runs/open-run.ts';
 import { useRunState } from '../engine/run-state.ts';
 import type { LinkContent } from './share.ts';
 import { describeExtent, describeOtherBranches, requestSharedRun, type SharedRun } from './shared-run.ts';
-import { listPrivateTraceContent, traceForAudience, type CopyChoice } from './shared-copy.ts';
+import { listPrivateTraceContent, omitsWork, traceForAudience, type SharedCopy } from './shared-copy.ts';
 import { useUrlParams } from './url-params.ts';
 import { findLectureStart, assignedBookmark } from '../lecture/bookmark-queries.ts';
 import { revealsCode } from '../../../core/syntax/has-rule-code.ts';
@@ -41,9 +41,10 @@ export async function listPrivateLinkContent(): Promise<readonly PrivateContent[
   return listPrivateTraceContent((await requestLinkedRun()).text, opensDialog() ? 'branch' : 'lecture');
 }
 
-export async function buildRunLink(choice: CopyChoice): Promise<LinkContent> {
+export async function buildRunLink(copy: SharedCopy): Promise<LinkContent> {
   const { text, event, extent } = await requestLinkedRun();
-  const shared = traceForAudience(choice, text, opensDialog() ? 'branch' : 'lecture');
+  const shared = await traceForAudience(copy, text, opensDialog() ? 'branch' : 'lecture');
+  if (omitsWork(copy)) return buildAssignmentLink(shared);
   const { run, frame } = useRunState.getState();
   const lectureStart = opensDialog() ? undefined : findLectureStart(run);
   const stepIndex = lectureStart === undefined && frame?.event === event ? displayedStepIndex(frame) : 0;
@@ -51,6 +52,12 @@ export async function buildRunLink(choice: CopyChoice): Promise<LinkContent> {
   const link = await buildTraceLink(run?.title ?? '', shared, lectureStart?.event ?? event ?? 0, fragment);
   if (opensDialog() || assignedBookmark(run) !== undefined) return link;
   return { ...link, supportsEmbedMode: true, summary: `${describeOtherBranches()} ${describeExtent(extent)}`.trim() };
+}
+
+/** Links to the start of an unstarted assignment. The run's title, the playhead and any open dialog belong to the work on it. */
+export async function buildAssignmentLink(trace: string): Promise<LinkContent> {
+  const { title, event } = findAssignmentBookmark(trace)!;
+  return { ...(await buildTraceLink(title, trace, event)), description: 'The link opens the assignment at its start.' };
 }
 
 /** `fragment` has further parameters for the link. */

@@ -4,7 +4,7 @@ import type { EventNumber } from '../../../base/index.ts';
 import type { PrivateContent } from '../../../core/scenario/student-copy.ts';
 import { chooseCopy, needsPrompt } from './audience-prompt.ts';
 import { findLectureStart } from '../lecture/bookmark-queries.ts';
-import type { CopyChoice, SharedCopy } from './shared-copy.ts';
+import type { SharedCopy } from './shared-copy.ts';
 import { writeToClipboard } from './clipboard.ts';
 import { useRunState, type NoticeAction } from '../engine/run-state.ts';
 import { shareRunAsFile } from '../runs/save-run.ts';
@@ -17,6 +17,8 @@ export interface LinkContent {
   readonly page?: { readonly trace: string; readonly event: EventNumber | null; readonly fragment: string };
   /** Whether the item can be shown without the header and the instruction panels. */
   readonly supportsEmbedMode?: boolean;
+  /** Replaces the item's description, if the chosen copy opens something else. */
+  readonly description?: string;
   /** Says which steps and answers a run contains. */
   readonly summary?: string;
   readonly includesCode?: boolean;
@@ -31,12 +33,12 @@ export interface SharedItem {
   readonly description: string;
   /** Lists what only the teacher copy contains. If there is anything, the user chooses a copy. */
   readonly listPrivateContent?: () => readonly PrivateContent[] | Promise<readonly PrivateContent[]>;
-  readonly build: (choice: CopyChoice) => LinkContent | Promise<LinkContent>;
+  readonly build: (copy: SharedCopy) => LinkContent | Promise<LinkContent>;
   /** Saves the item in its own file format. */
   readonly saveFile?: NoticeAction;
 }
 
-export interface BuiltLink extends SharedItem, LinkContent {
+export interface BuiltLink extends SharedItem, Omit<LinkContent, 'description'> {
   readonly copy: SharedCopy;
 }
 
@@ -53,8 +55,8 @@ export const copyRunLink = (): Promise<void> =>
     isOpenRun: true,
     description: `The link contains the run, and opens a copy of it at ${findLectureStart(useRunState.getState().run) ? 'the lecture’s start' : 'the same event'}.`,
     listPrivateContent: async () => (await import('./share-link.ts')).listPrivateLinkContent(),
-    build: async (choice) => (await import('./share-link.ts')).buildRunLink(choice),
-    saveFile: { label: 'Save the run as a file', run: () => void shareRunAsFile() },
+    build: async (copy) => (await import('./share-link.ts')).buildRunLink(copy),
+    saveFile: { label: 'Save the run as a file', run: () => void shareRunAsFile({ isForOthers: true }) },
   });
 
 export const copyShareLink = (item: SharedItem): Promise<void> => copyLink(buildLinkOrAsk(item));

@@ -1,6 +1,8 @@
 // The student and teacher copies in the page: what they contain, and how their files and notices tell them apart.
-import { formatWordList, verbatim } from '../../../base/index.ts';
+import { formatWordList, verbatim, type EventNumber } from '../../../base/index.ts';
 import {
+  findAssignmentBookmark,
+  isVariantTrace,
   listPrivateContent,
   type CopyExtent,
   toStudentTrace,
@@ -8,12 +10,13 @@ import {
   type PrivateContent,
 } from '../../../core/scenario/student-copy.ts';
 import { downloadUserText } from './download.ts';
+import { listFeatureHooks } from '../feature-registry.ts';
 import { showNotice } from '../page/notices.ts';
 import { revealsCode } from '../../../core/syntax/has-rule-code.ts';
 
 export interface CopyChoice {
   readonly audience: Audience;
-  /** Whether a student copy keeps the other branches and the actions after the lecture. */
+  /** Whether a student copy keeps the other branches, the actions after the lecture, and the work on an assignment. */
   readonly includesRest?: boolean;
 }
 
@@ -24,24 +27,48 @@ export interface SharedCopy extends CopyChoice {
   readonly includesCode?: boolean;
 }
 
+interface SharedPage {
+  readonly trace: string;
+  readonly title: string;
+  readonly event: EventNumber | null;
+}
+
 const CONTENT_NAMES: Readonly<Record<PrivateContent, string>> = {
   notes: 'your private notes',
   deselected: 'your text for deselected steps',
   later: 'the actions after the last step',
   branches: 'the branches outside the lecture',
+  work: 'the work on the assignment',
   comments: 'your comments',
 };
 
-export const isOutsideLecture = (content: PrivateContent): boolean => content === 'later' || content === 'branches';
+export const isOutsideLecture = (content: PrivateContent): boolean => content === 'later' || content === 'branches' || content === 'work';
 
 export const listPrivateTraceContent = (trace: string, extent: CopyExtent = 'lecture'): readonly PrivateContent[] =>
   listPrivateContent(trace, extent);
 
-export const traceForAudience = ({ audience, includesRest }: CopyChoice, trace: string, extent: CopyExtent = 'lecture'): string =>
-  audience === 'teacher' ? trace : toStudentTrace(trace, includesRest ? 'run' : extent);
+export async function traceForAudience(
+  { audience, includesRest }: CopyChoice,
+  trace: string,
+  extent: CopyExtent = 'lecture',
+): Promise<string> {
+  if (audience === 'teacher') return trace;
+  if (includesRest) return toStudentTrace(trace, 'work');
+  return isVariantTrace(trace) ? listFeatureHooks('unstartVariant')[0]!(trace) : toStudentTrace(trace, extent);
+}
+
+/** Returns the chosen copy with the title and the event at which it opens. Those of a run can tell of the work on its assignment. */
+export async function pageForAudience(choice: CopyChoice, page: SharedPage, extent?: CopyExtent): Promise<SharedPage> {
+  const trace = await traceForAudience(choice, page.trace, extent);
+  const start = choice.audience === 'teacher' || choice.includesRest ? undefined : findAssignmentBookmark(trace);
+  return start === undefined ? { ...page, trace } : { trace, title: start.title, event: start.event };
+}
 
 const listOmissions = ({ audience, privateContent, includesRest }: SharedCopy): readonly PrivateContent[] =>
   audience === 'teacher' ? [] : privateContent.filter((content) => !(includesRest && isOutsideLecture(content)));
+
+/** Whether the copy is the unstarted assignment of a run that has work on it. */
+export const omitsWork = (copy: SharedCopy): boolean => listOmissions(copy).includes('work');
 
 const omitsContent = (copy: SharedCopy): boolean => listOmissions(copy).length > 0;
 
@@ -52,6 +79,8 @@ export const describeCopy = (copy: SharedCopy): string =>
 function describePrivateContent(copy: SharedCopy): string {
   const name = (contents: readonly PrivateContent[]): string => formatWordList(contents.map((kind) => CONTENT_NAMES[kind]));
   if (copy.privateContent.length === 0) return '';
+  if (omitsWork(copy)) return 'This copy is the unstarted assignment, without the work on it.';
+  if (copy.privateContent.includes('work') && !omitsContent(copy)) return `This copy includes ${name(copy.privateContent)}.`;
   if (omitsContent(copy)) return `The student copy leaves out ${name(listOmissions(copy))}.`;
   return `The ${copy.audience === 'students' ? 'student' : 'teacher'} copy includes ${name(copy.privateContent)}.`;
 }

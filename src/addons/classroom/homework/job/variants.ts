@@ -178,6 +178,13 @@ export function toBaseAssignment(assignment: GradableAssignment): GradableAssign
   return withStart(renameTexts(assignment, inverse), baseStart, null);
 }
 
+/** Returns the trace that the teacher handed out, given a variant of it. */
+export function toBaseTrace(variant: GradableAssignment): string {
+  const base = toBaseAssignment(variant);
+  const start = readChallengeStartState(base.scenario);
+  return withStart(base, start, digestAfterReplay(start.header, start.journal, start.startEvent)).scenario;
+}
+
 /** Returns the base assignment of a run, or null if the run contains no readable assignment. */
 export function findBaseAssignment(file: TraceFile): GradableAssignment | null {
   const found = findAssignmentInTrace(file);

@@ -17,8 +17,8 @@ import { LatestJobController, type TaskSignals } from '../../../../runtime/jobs/
 import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import { type ExplorationOptions, explorationFragment, parseExplorationFragment } from '../model/exploration-link.ts';
 import { shareTraceFile } from '../../../../ui/state/runs/save-run.ts';
-import { listPrivateTraceContent, traceForAudience } from '../../../../ui/state/sharing/shared-copy.ts';
-import { compressLinkPayload } from '../../../../ui/state/sharing/share-link.ts';
+import { listPrivateTraceContent, omitsWork, traceForAudience } from '../../../../ui/state/sharing/shared-copy.ts';
+import { buildAssignmentLink, compressLinkPayload } from '../../../../ui/state/sharing/share-link.ts';
 import { copyShareLink } from '../../../../ui/state/sharing/share.ts';
 import { makeMeasurementLinkHandler } from '../../../experiments/sweep/state/measurement-links.ts';
 import { startPlayback } from '../../../../ui/state/playback/playback.ts';
@@ -142,13 +142,15 @@ export const copyExplorationLink = ({ trace, event, options }: ExplorationStart)
     subject: 'exploration',
     description: 'The link contains the run, the starting event and the bounds, so it explores the same states.',
     listPrivateContent: () => listPrivateTraceContent(trace, 'branch'),
-    build: async (choice) => ({
-      title: 'Exploration',
-      fragment: explorationFragment(await compressLinkPayload(traceForAudience(choice, trace, 'branch')), event, options),
-    }),
+    build: async (copy) => {
+      const shared = await traceForAudience(copy, trace, 'branch');
+      if (omitsWork(copy)) return buildAssignmentLink(shared);
+      return { title: 'Exploration', fragment: explorationFragment(await compressLinkPayload(shared), event, options) };
+    },
     saveFile: {
       label: 'Save the run as a file',
-      run: () => void shareTraceFile({ name: `explored-from-event-${event}.synod.json`, text: trace }, { extent: 'branch' }),
+      run: () =>
+        void shareTraceFile({ name: `explored-from-event-${event}.synod.json`, text: trace }, { extent: 'branch', isForOthers: true }),
     },
   });
 
