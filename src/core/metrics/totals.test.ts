@@ -41,7 +41,7 @@ it.each(['multi-paxos', 'raft'] as const)('the counters, the meter, the trend an
   expect(sum(bins.map((b) => b.phase2))).toBe(counters.phase2);
   expect(sum(column('answers'))).toBe(counters.acknowledged);
   expect(Math.max(...column('max_latency_micros'))).toBe(Math.max(...latencies));
-  // In the CSV export, `elections` counts elections started, and `messages_sent` counts a manually delayed message twice.
+  // In the CSV export, `elections` counts elections started.
   expect(sum(column('elections'))).toBe(counters.phase1Rounds);
-  expect(sum(column('messages_sent'))).toBe(counters.messages + 1);
+  expect(sum(column('messages_sent'))).toBe(counters.messages);
 });

@@ -8,8 +8,6 @@ interface Row {
   from: Micros;
   totals: EventTotals;
   events: number;
-  /** Messages that a simulation input rescheduled: delayed, duplicated, held back or delivered manually. */
-  relaunched: number;
   delivered: number;
   lost: number;
   written: number;
@@ -27,7 +25,6 @@ const emptyRow = (from: Micros, previous?: EventTotals): Row => ({
   from,
   totals: makeEventTotals(previous?.appliedUpTo),
   events: 0,
-  relaunched: 0,
   delivered: 0,
   lost: 0,
   written: 0,
@@ -43,7 +40,7 @@ const emptyRow = (from: Micros, previous?: EventTotals): Row => ({
 const COLUMNS: Readonly<Record<string, (row: Row) => number>> = {
   from_micros: (r) => r.from,
   events: (r) => r.events,
-  messages_sent: (r) => r.totals.messages + r.relaunched,
+  messages_sent: (r) => r.totals.messages,
   messages_delivered: (r) => r.delivered,
   messages_lost: (r) => r.lost,
   records_written: (r) => r.written,
@@ -87,7 +84,6 @@ function count(row: Row, r: NormalizedEventRecord, chosen: Set<number>): void {
   row.latencySum += latency;
   row.maxLatency = Math.max(row.maxLatency, latency);
   row.events++;
-  row.relaunched += r.sent.filter((f) => f.from !== f.to && f.sentBy !== r.number).length;
   row.written += r.written.length;
   row.requests += r.worldNotes.filter((n) => n.kind === 'invoke' && n.attempt === 1).length;
   if (h.kind === 'deliver' && h.flight.from !== h.flight.to && !isEventDeferred(r)) row.delivered++;
