@@ -4,6 +4,7 @@ import { MAX_SCENARIO_CHARACTERS } from '../base/index.ts';
 import { ENGINE_VERSION, isOldEngine } from '../core/sim/engines.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { describeWrongKind, HISTORY_INVOCATION_PATTERN } from '../runtime/files/file-kinds.ts';
+import type { UndecidedKey } from './check/events/client-checker.ts';
 import { EventLogChecker, EVENT_LOG_RULES } from './check/events/event-log-checker.ts';
 import type { HistoryValue } from './check/history/edn-values.ts';
 import { EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';
@@ -25,6 +26,10 @@ const HISTORY_EXIT_CODES = {
   violation: EXIT_CODES.problemFound,
   undecided: EXIT_CODES.undecided,
 } as const;
+const UNDECIDED_CAUSES: Readonly<Record<UndecidedKey['cause'], string>> = {
+  'search-limit': 'its operations have too many possible orders',
+  'unknown-initial-state': 'its replies depend on entries of the initial disks that no apply line shows',
+};
 /** The violations of these rules are complete statements. Adding the rule would only repeat their opposite. */
 const SELF_EXPLANATORY_RULES = ['format', 'linearizability'];
 /** Number of leading lines that determine the kind of file. */
@@ -90,10 +95,11 @@ async function checkEventLines(input: Iterable<string>, reporter: ProgressReport
       ...(SELF_EXPLANATORY_RULES.includes(rule) || !(rule in EVENT_LOG_RULES) ? [] : [`  Violated rule: ${EVENT_LOG_RULES[rule]}`]),
       ...(precondition === undefined ? [] : [`  Violated precondition ${precondition.name}: ${precondition.description}`]),
     ]),
-    ...undecided.map((key) => `Linearizability is undecided for ${key}: its operations have too many possible orders.`),
+    ...undecided.map(({ key, cause }) => `Linearizability is undecided for ${key}: ${UNDECIDED_CAUSES[cause]}.`),
     ...(problems.length > 0 ? [] : [`${count} lines; every ${undecided.length > 0 ? 'other ' : ''}rule holds.`]),
   ];
-  return { code: problems.length === 0 ? EXIT_CODES.success : EXIT_CODES.problemFound, lines };
+  if (problems.length > 0) return { code: EXIT_CODES.problemFound, lines };
+  return { code: undecided.length > 0 ? EXIT_CODES.undecided : EXIT_CODES.success, lines };
 }
 
 /** The specification describes only the current engine, so its verdict on another engine's events could be wrong. */

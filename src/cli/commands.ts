@@ -261,7 +261,7 @@ export const COMMANDS = {
       progress,
     },
     problem: 'a safety rule is violated, or the history is not linearizable',
-    undecided: 'it is undecided whether the client history is linearizable',
+    undecided: 'it is undecided whether the clients’ operations are linearizable',
   },
   verify: {
     usage: 'TRACE…',

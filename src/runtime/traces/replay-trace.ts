@@ -1,6 +1,7 @@
 // Replays a trace to verify its digests, or to export its events.
 import { formatDigest } from '../../base/index.ts';
 import { exportFlattenedRun, findExportFormat, type ExportChunk } from '../../core/trace/exports/exports.ts';
+import { startsWithCommands } from '../../core/trace/exports/initial-writes.ts';
 import { toFlattenedRun } from '../../core/trace/exports/replay-events.ts';
 import type { TraceFile } from '../../core/trace/trace-file.ts';
 import type { ChunkedTask, TraceExportOptions, TraceOperationInput, TraceVerification } from './trace-operations.ts';
@@ -46,5 +47,9 @@ export function* writeRunExport(source: TraceOperationInput, { format, to = Infi
   const known = findExportFormat(format);
   if (known === undefined) throw new UserFacingError(`${source.name} cannot be exported: the format ${format} is unknown.`);
   const { course } = openTraceOrScenario(source);
+  if ((known.id === 'history' || known.id === 'edn') && startsWithCommands(course.header))
+    throw new UserFacingError(
+      'This run starts from logs with earlier commands, which a client history cannot show. Export the event log instead (--format events).',
+    );
   yield* wrapAssertionFailures(exportFlattenedRun({ ...course, events: Math.min(course.events, to) }, known.id, options));
 }

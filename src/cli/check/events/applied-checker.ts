@@ -2,11 +2,31 @@
 // machine, digests agree per slot, each command takes effect once, and no reply precedes its command's application.
 import type { Findings } from '../../../addons/verification/model/specification/findings.ts';
 import { findResultViolation, ReferenceStateMachine } from '../reference-machine.ts';
-import type { AppliedCommandResult, EventLogHeader, EventLogLine } from '../../../addons/verification/model/specification/event-file.ts';
+import type {
+  AppliedCommandResult,
+  EventLogCommand,
+  EventLogHeader,
+  EventLogLine,
+} from '../../../addons/verification/model/specification/event-file.ts';
 import type { RaftEventHeader, RaftEventLine } from '../../../addons/verification/model/specification/raft-event-file.ts';
 
 type Line = EventLogLine | RaftEventLine;
 type LineOfKind<K extends Line['kind']> = Extract<Line, { readonly kind: K }>;
+
+interface AppliedCommand {
+  readonly command: EventLogCommand;
+  /** Null if the `apply` line has no results. */
+  readonly result: AppliedCommandResult['result'] | null;
+}
+
+type InitialRecord = NonNullable<(EventLogHeader | RaftEventHeader)['disks']>[number][number]['record'];
+
+function lastSlotOf(record: InitialRecord): number {
+  if (record.type === 'vote') return record.slot;
+  if (record.type === 'checkpoint') return record.checkpoint.index;
+  if (record.type === 'append') return record.index;
+  return record.type === 'snapshot' ? record.snapshot.index : 0;
+}
 
 export class AppliedLogChecker {
   private readonly nextSlots = new Map<string, number>();
@@ -20,8 +40,12 @@ export class AppliedLogChecker {
   private readonly isRaft: boolean;
   /** The protocol's word for a position in the log. */
   private readonly position: string;
-  /** Whether the run starts from disks with earlier entries, whose commands and results the event lines do not show. */
-  readonly startsFromDisks: boolean;
+  /** Whether the run starts from disks with earlier records, whose entries a node may recover without an `apply` line. */
+  private readonly startsFromDisks: boolean;
+  /** The highest slot on the initial disks, or 0. */
+  private readonly lastInitialSlot: number;
+  /** If the run starts from disks, the first application of each command, by session and sequence number. */
+  private readonly firstApplications = new Map<string, AppliedCommand>();
   private readonly findings: Findings;
 
   constructor(header: EventLogHeader | RaftEventHeader, findings: Findings) {
@@ -30,6 +54,7 @@ export class AppliedLogChecker {
     this.isRaft = header.protocol === 'raft';
     this.position = this.isRaft ? 'index' : 'slot';
     this.startsFromDisks = header.disks?.some((rows) => rows.length > 1) ?? false;
+    this.lastInitialSlot = (header.disks ?? []).flat().reduce((last, { record }) => Math.max(last, lastSlotOf(record)), 0);
     if (!this.startsFromDisks) for (const node of header.nodes) this.nextSlots.set(node, 1);
   }
 
@@ -49,6 +74,16 @@ export class AppliedLogChecker {
     return this.applied.size === 0 || this.hasApplied(session, sequence);
   }
 
+  /** Empty unless the run starts from disks. Those of the commands that no client invokes come from the disks. */
+  listAppliedCommands(): readonly AppliedCommand[] {
+    return [...this.firstApplications.values()];
+  }
+
+  /** Whether `apply` lines show every slot of the initial disks. */
+  showsInitialSlots(): boolean {
+    return this.machine.slot >= this.lastInitialSlot;
+  }
+
   private hasApplied(session: number, sequence: number): boolean {
     return (this.applied.get(session) ?? 0) >= sequence;
   }
@@ -60,12 +95,20 @@ export class AppliedLogChecker {
     this.nextSlots.set(node, line.slot + 1);
     const commands = line.results ?? (line.entry.type === 'commands' ? line.entry.commands : []);
     for (const r of commands) this.applied.set(r.session, Math.max(this.applied.get(r.session) ?? 0, r.sequence));
+    if (this.startsFromDisks) this.recordCommands(line);
     this.checkResults(line);
     this.checkDigest(line, line.slot, line.digest);
   }
 
+  private recordCommands({ entry, results }: LineOfKind<'apply'>): void {
+    if (entry.type !== 'commands') return;
+    for (const [i, command] of entry.commands.entries()) {
+      const id = `${command.session}#${command.sequence}`;
+      if (!this.firstApplications.has(id)) this.firstApplications.set(id, { command, result: results?.[i]?.result ?? null });
+    }
+  }
+
   private checkResults(line: LineOfKind<'apply'>): void {
-    if (this.startsFromDisks) return;
     if (line.slot === this.machine.slot + 1)
       this.expected.set(line.slot, this.machine.run(line.entry.type === 'commands' ? line.entry : { type: 'noop' }));
     const expected = this.expected.get(line.slot);

@@ -23,6 +23,11 @@ interface Call {
   firstSent?: Reply;
 }
 
+export interface UndecidedKey {
+  readonly key: string;
+  readonly cause: 'search-limit' | 'unknown-initial-state';
+}
+
 const idOf = ({ session, sequence }: Pick<EventLogCommand, 'session' | 'sequence'>): string => `${session}#${sequence}`;
 
 export class LinearizabilityChecker {
@@ -44,20 +49,28 @@ export class LinearizabilityChecker {
     if (call !== undefined) call[field] ??= { result: reply.result, stale: reply.mode === 'stale', answered };
   }
 
-  /** Checks every key, and returns those whose search reached its limit. An unanswered request counts if it may have taken effect. */
-  finish(applied: AppliedLogChecker): readonly string[] {
-    if (applied.startsFromDisks) return [];
+  /** Checks every key, and returns those without a verdict. An unanswered request counts if it may have taken effect. */
+  finish(applied: AppliedLogChecker): readonly UndecidedKey[] {
     const calls = [...this.callsById.values()].flatMap(({ invocation: { session, sequence, operation, event }, received, firstSent }) => {
       const reply = received ?? firstSent;
       if (reply === undefined ? !applied.mayHaveExecuted(session, sequence) : reply.stale) return [];
       return { session, invoked: event, answered: reply?.answered ?? Infinity, actions: [{ operation, result: reply?.result ?? null }] };
     });
-    const undecided: string[] = [];
-    for (const partition of partitionByKey(calls)) {
+    // A command on the initial disks was invoked before the run, and may take effect at any time.
+    const initialCalls = applied.listAppliedCommands().flatMap(({ command, result }) => {
+      const { session, operation } = command;
+      return this.callsById.has(idOf(command)) ? [] : { session, invoked: -1, answered: Infinity, actions: [{ operation, result }] };
+    });
+    const undecided: UndecidedKey[] = [];
+    for (const partition of partitionByKey([...initialCalls, ...calls])) {
       const key = partition.keys[0]!;
       const verdict = checkPartition(partition);
-      if (verdict.kind === 'undecided') undecided.push(key);
+      if (verdict.kind === 'undecided') undecided.push({ key, cause: 'search-limit' });
       if (verdict.kind !== 'violation') continue;
+      if (!applied.showsInitialSlots()) {
+        undecided.push({ key, cause: 'unknown-initial-state' });
+        continue;
+      }
       const { actions, session, invoked, answered: event } = verdict.call;
       const reply = `the reply to the ${actions[0]!.operation.op} of session ${session}, which was invoked at event ${invoked}`;
       this.findings.report('linearizability', { event }, `The operations on ${key} are not linearizable: no order explains ${reply}.`);

@@ -5,7 +5,7 @@ import { Findings, type NumberedLine, type RuleViolation } from '../../../addons
 import { PaxosValidator } from '../../../addons/verification/model/specification/paxos-validator.ts';
 import { RaftValidator } from '../../../addons/verification/model/specification/raft-validator.ts';
 import { RaftDurabilityChecker } from './raft-durability-checker.ts';
-import { LinearizabilityChecker } from './client-checker.ts';
+import { LinearizabilityChecker, type UndecidedKey } from './client-checker.ts';
 import { DurabilityChecker } from './paxos-durability-checker.ts';
 import {
   parseEventLogHeader,
@@ -52,8 +52,8 @@ export interface EventLogCheckResult {
   readonly lines: number;
   /** The first violation of each rule, in event order. */
   readonly problems: readonly RuleViolation[];
-  /** Keys whose linearizability search exceeded its budget. */
-  readonly undecided: readonly string[];
+  /** Keys without a verdict on their linearizability. */
+  readonly undecided: readonly UndecidedKey[];
 }
 
 /** Checks an event log one line at a time. Use one instance per run. */
