@@ -119,9 +119,7 @@ export const FILL_OPTIONS = {
     'the header of the gradebook column to fill in, or new (default: the column named like the assignment)',
   ),
   feedbackColumn: textOption('H', 'header', 'the header of the gradebook column for the comments, or none'),
-  maxGrade: grade(
-    'the grade for full points, if the gradebook does not state it (default: unscaled points, or 100 in a new Moodle column)',
-  ),
+  maxGrade: grade('the grade for full points, if the gradebook does not state it (required then, except for a new column)'),
   scaleTo: grade('a grade for full points that is below the maximum in the gradebook'),
   decimal: choiceOption(
     'D',

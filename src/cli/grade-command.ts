@@ -36,7 +36,7 @@ import {
 import { summarizeSubmission } from '../addons/classroom/homework/job/grading.ts';
 import { convertAssignment } from '../addons/classroom/homework/job/convert-assignment.ts';
 import { printStderr, printJson, printStdout } from './output.ts';
-import { withProgress, runEngineTask } from './progress-reporter.ts';
+import { withProgress, runTask, type ProgressReporter } from './progress-reporter.ts';
 import { notate, notationOf, withNotation } from '../base/index.ts';
 import { protectConditionText } from '../core/scenario/condition-syntax.ts';
 import { describeGoalResults, type TraceGrade } from '../runtime/traces/grade.ts';
@@ -89,23 +89,30 @@ export async function gradeCommand(options: CommandOptions<'grade'>): Promise<Ex
   const plan = gradebook === null || out === null ? null : planFillWithOptions(gradebook, challenge.title, maxPointsOf(criteria), options);
   for (const warning of marksFile?.warnings ?? []) printStderr(warning);
   findChallengeWarnings(challenge.goals, challenge.scenario).forEach(warningPrinterFor(name));
-  const submissions = await gradeRows(challenge, rows, marksFile, progress);
-  const scores = scoreClass(submissions, criteria, gradebook);
-  checkMatchedSubmissions(options, scores);
+  // One reporter covers the grading and the writing, because a signal that is pending when a reporter ends is lost.
+  const { submissions, scores, filled } = await withProgress(
+    'grade',
+    progress,
+    async (reporter) => {
+      const submissions = await gradeRows(challenge, rows, marksFile, reporter);
+      const scores = scoreClass(submissions, criteria, gradebook);
+      checkMatchedSubmissions(options, scores);
+      await reporter.yieldToEventLoop();
+      const writes = gradebook !== null && plan !== null && out !== null;
+      return { submissions, scores, filled: writes ? await writeGradebook(gradebook, plan, scores, out, isCsvGradebook, reporter) : null };
+    },
+    { unit: 'submissions' },
+  );
   const grades = submissions.map(({ variantId, solversUsed, emptyAnswer }, i): GradeRow => {
     const { path, student, studentId, late } = rows[i]!;
     const { grade, idCheck, goalPoints, answerPoints, points, maxPoints, comment } = scores[i]!;
     const score = { idCheck, goalPoints, answerPoints, points, maxPoints, comment, feedback: feedbackOf(scores[i]!) };
     return { trace: path, student, ...grade, studentId, late, variantId, solversUsed, emptyAnswer, ...score };
   });
-  const filled =
-    gradebook === null || plan === null || out === null ? null : await writeGradebook(gradebook, plan, scores, out, isCsvGradebook);
   const summary = filled?.summary ?? '';
   if (!json)
     printStdout(formatGradeTable(challenge, grades) + grades.map(listFailedLevels).join('') + listOtherFiles(otherFiles) + summary, '');
-  // Scripts rely on null points for a refused run, even if its written answer has a mark.
-  const jsonGrades = grades.map((grade) => (grade.verdict === 'refused' ? { ...grade, points: null } : grade));
-  printJson({ challenge: challenge.title, grades: jsonGrades, otherFiles, ...(filled !== null && { gradebook: filled.result }) });
+  printJson({ challenge: challenge.title, grades, otherFiles, ...(filled !== null && { gradebook: filled.result }) });
   if (grades.some(({ verdict }) => verdict === 'failed' || verdict === 'refused')) return EXIT_CODES.problemFound;
   return grades.some(({ verdict }) => verdict === 'manual') ? EXIT_CODES.undecided : EXIT_CODES.success;
 }
@@ -116,7 +123,7 @@ async function gradeRows(
   challenge: GradableAssignment,
   rows: readonly ClassRow[],
   marksFile: MarksFile | null,
-  progress: boolean,
+  reporter: ProgressReporter,
 ): Promise<readonly GradedRow[]> {
   const grader = new SubmissionGrader(challenge);
   const graded: GradedRow[] = [];
@@ -125,9 +132,7 @@ async function gradeRows(
     const { path, uploader = '', studentId, studentKey, text, refusal } = row;
     const isRun = text !== null && refusal === '';
     const grade = isRun
-      ? await withProgress(path, progress, (reporter) =>
-          grader.grade({ name: fileNameOf(path), text }, (work) => runEngineTask(work, reporter)),
-        )
+      ? await grader.grade({ name: fileNameOf(path), text }, (work) => runTask(work, reporter))
       : makeRejectedGrade(challenge, refusal);
     const { protocol, answer, variantId = '', solversUsed = [] } = summarizeSubmission(text ?? '', challenge);
     const name = displayNameOf(row, grade.author);
@@ -136,6 +141,8 @@ async function gradeRows(
     const mark = markRow?.mark ?? NO_MARK;
     const emptyAnswer = isRun && answer.trim() === '';
     graded.push({ name, student: uploader, studentId, studentKey, grade, protocol, answer, variantId, mark, solversUsed, emptyAnswer });
+    reporter.report(graded.length, rows.length);
+    if (reporter.shouldYield()) await reporter.yieldToEventLoop();
   }
   for (const { name } of unusedMarks)
     printStderr(`The mark of ${name} is not used, because no submission has that student, variant and written answer.`);

@@ -61,6 +61,12 @@ it('gives points, rejects a copy, and fills in the gradebook', async () => {
   });
 });
 
+it('writes no grade while the written answer has no mark', async () => {
+  const { out } = await grade('--gradebook', at('gradebook.csv'), '--column', 'Essay (7)', '--out', at('out.csv'));
+  expect(readFileSync(at('out.csv'), 'utf8')).toBe(GRADEBOOK);
+  expect(out).toContain('Not filled in: Lovelace, Ada: The written answer has no mark yet.');
+});
+
 it('does not guess the column, and does not write without a gradebook', async () => {
   const noColumn = await grade('--gradebook', at('gradebook.csv'), '--out', at('out.csv'));
   expect(noColumn).toMatchObject({ code: 3, err: expect.stringContaining('--column with one of "Essay (7)", new') });
@@ -87,6 +93,7 @@ x1,Ève,Stray,eve1@example.edu,-,,1772366400
 P11,Ada lovelaceada,ada,Done,,10.000,Aye,-
 P19,Eve strayeve,eve,Done,,10.000,Nay,-
 `;
+  const MAX = ['--max-grade', '5'];
   async function fillIn(
     file: string | Uint8Array,
     ...options: string[]
@@ -98,11 +105,20 @@ P19,Eve strayeve,eve,Done,,10.000,Nay,-
   }
 
   it('writes the grade of an inexact name only with --match', async () => {
-    const suggested = await fillIn(MOODLE);
+    const suggested = await fillIn(MOODLE, ...MAX);
     expect(suggested.out).toContain('add --match "strayeve=eve1@example.edu"');
     expect(suggested.csv).toBe(MOODLE.replace('ada@example.edu,-,', `ada@example.edu,3.50,${FEEDBACK}`));
     const listed = MOODLE.replace('x1', 'eve').replace('Stray', 'Other');
-    const { csv, out } = await fillIn(listed, '--match', 'strayeve=eve1@example.edu', '--feedback-column', 'none', '--decimal', 'comma');
+    const { csv, out } = await fillIn(
+      listed,
+      ...MAX,
+      '--match',
+      'strayeve=eve1@example.edu',
+      '--feedback-column',
+      'none',
+      '--decimal',
+      'comma',
+    );
     expect(csv).toBe(listed.replace('-', '"3,50"').replace('-', '"3,00"'));
     expect(out).toContain('Comment not written: lovelaceada');
   });
@@ -115,9 +131,9 @@ P19,Eve strayeve,eve,Done,,10.000,Nay,-
   it.each([
     [WORKSHEET, [], 'Give the right value with --locked'],
     [WORKSHEET, ['--scale-to', '11'], 'above the column’s maximum of 10'],
-    [MOODLE.replace('-', '80.00'), [], 'Give the right value with --max-grade'],
+    [MOODLE, [], 'Give the right value with --max-grade'],
     [MOODLE, ['--match', 'strayeve=nobody'], '"nobody" matches 0 students'],
-    [MOODLE, ['--match', 'stray=x1'], 'no submission has the name "stray"'],
+    [MOODLE, [...MAX, '--match', 'stray=x1'], 'no submission has the name "stray"'],
     [MOODLE, ['--name-column', 'Name'], 'one of "Login", "Given", "Family", "Mail"'],
   ])('stops instead of guessing (%#)', async (file, options, message) =>
     expect(await fillIn(file, ...options)).toMatchObject({ code: 3, csv: '', err: expect.stringContaining(message) }),
@@ -134,6 +150,7 @@ P19,Eve strayeve,eve,Done,,10.000,Nay,-
           { name: 'Grades', rows },
         ],
       }),
+      ...MAX,
     );
     expect(csv).toBe(`\uFEFF${MOODLE.replace('ada@example.edu,-,', `ada@example.edu,3.50,${FEEDBACK}`)}`);
     expect(out).toContain('on the sheet “Grades”. The filled gradebook is saved as CSV');
@@ -166,8 +183,8 @@ describe('--marks', () => {
 
 it('asks for the encoding of a gradebook in a code page, and keeps its other bytes', async () => {
   writeFileSync(at('latin.csv'), GRADEBOOK, 'latin1');
-  const options = ['--gradebook', at('latin.csv'), '--column', 'Essay (7)', '--out', at('latin-out.csv')];
+  const options = ['--gradebook', at('latin.csv'), '--column', 'Essay (7)', '--marks', at('marks.csv'), '--out', at('latin-out.csv')];
   expect(await grade(...options)).toMatchObject({ code: 3, err: expect.stringContaining('Choose its encoding with --encoding') as string });
   expect((await grade(...options, '--encoding', 'windows-1252')).out).toContain('Öz, Dana');
-  expect(readFileSync(at('latin-out.csv'), 'latin1')).toBe(GRADEBOOK.replace('ada,A,', 'ada,A,6.00'));
+  expect(readFileSync(at('latin-out.csv'), 'latin1')).toBe(GRADEBOOK.replace('ada,A,', 'ada,A,7.00'));
 });

@@ -7,6 +7,7 @@ import {
   describeGradebook,
   describeOmissions,
   describeStudent,
+  describeZeroGrades,
   fillGradebook,
   findGradeColumn,
   listFeedbackIndexes,
@@ -14,8 +15,9 @@ import {
   listLockValues,
   planFill,
   requiresDecimalPoint,
+  ZERO_GRADES_ADVICE,
   type FillReport,
-  type FillPlan,
+  type CompleteFillPlan,
 } from '../addons/classroom/homework/gradebook/fill-gradebook.ts';
 import {
   isGradebook,
@@ -30,11 +32,11 @@ import { UsageError } from './arguments.ts';
 import { FILL_OPTIONS, type CommandOptions } from './commands.ts';
 import { readInputBytes } from './files.ts';
 import { printStderr, writeOutput } from './output.ts';
-import { withProgress } from './progress-reporter.ts';
+import type { ProgressReporter } from './progress-reporter.ts';
 import { isZip } from '../runtime/files/zip-format.ts';
 import { isSameFile, type FormatTest } from './input-protection.ts';
 
-interface GradebookResult extends FillReport, Pick<FillPlan, 'decimalSign'> {
+interface GradebookResult extends FillReport, Pick<CompleteFillPlan, 'decimalSign'> {
   readonly format: Gradebook['format'];
   readonly column: string;
   readonly out: string;
@@ -87,7 +89,12 @@ export function checkMatchedSubmissions({ match: matches }: CommandOptions<'grad
 }
 
 /** @throws UserFacingError if a setting would be a guess. The message names the option that gives it. */
-export function planFillWithOptions(gradebook: Gradebook, title: string, maxPoints: number, options: CommandOptions<'grade'>): FillPlan {
+export function planFillWithOptions(
+  gradebook: Gradebook,
+  title: string,
+  maxPoints: number,
+  options: CommandOptions<'grade'>,
+): CompleteFillPlan {
   const { column: name, feedbackColumn, maxGrade, scaleTo, decimal, locked, replace } = options;
   const columns = listGradeColumns(gradebook, title);
   const added = columns[gradebook.columns.length];
@@ -129,16 +136,18 @@ export function makeGradebookFormatTest({ gradebook, marks }: CommandOptions<'gr
   };
 }
 
-/** Returns the result for the JSON output, and as text. */
+/** Returns the result for the JSON output, and as text. Writes nothing if a signal has arrived. */
 export async function writeGradebook(
   gradebook: Gradebook,
-  plan: FillPlan,
+  plan: CompleteFillPlan,
   scores: readonly Score[],
   out: string,
   isCsvGradebook: FormatTest,
+  reporter: ProgressReporter,
 ): Promise<{ readonly result: GradebookResult; readonly summary: string }> {
   const { bytes, report } = fillGradebook(gradebook, scores, plan);
-  await withProgress(out, false, (reporter) => writeOutput(out, [bytes], reporter, isCsvGradebook));
+  await reporter.yieldToEventLoop();
+  await writeOutput(out, [bytes], reporter, isCsvGradebook);
   if (/\.xlsx$/i.test(out))
     printStderr('The filled gradebook is CSV, although --out ends in .xlsx. Rename it to .csv before you import it.');
   const suggestions = [...new Map(scores.flatMap(({ name, suggestedStudent: student }) => (student === null ? [] : [[name, student]])))];
@@ -158,7 +167,7 @@ export async function writeGradebook(
 /** A student's name may contain characters that a shell interprets between double quotes. */
 const quoteArgument = (text: string): string => (/["$`\\!]/.test(text) ? `'${text.replaceAll("'", "'\\''")}'` : `"${text}"`);
 
-function formatSummary(gradebook: Gradebook, plan: FillPlan, result: GradebookResult): string {
+function formatSummary(gradebook: Gradebook, plan: CompleteFillPlan, result: GradebookResult): string {
   const { nameFields, lockIndex } = gradebook;
   const list = (heading: string, names: readonly string[]): readonly string[] =>
     names.length === 0 ? [] : [`${heading}: ${names.join('; ')}`];
@@ -182,7 +191,8 @@ function formatSummary(gradebook: Gradebook, plan: FillPlan, result: GradebookRe
     ...list('Submitted, but not in the gradebook', unmatched),
     ...(unmatched.length > 0 && result.withoutSubmission.length > 0 ? ['  To assign a submission, add --match "SUBMISSION=STUDENT".'] : []),
     ...list('In the gradebook, but no submission', result.withoutSubmission),
-    ...list('Written answer not marked, counted as 0', result.unmarked),
+    ...(result.unmarked.length > 0 ? ['To add the marks of the written answers, give --marks.'] : []),
+    ...list(ZERO_GRADES_ADVICE, describeZeroGrades(result)),
   ];
   return `\n${lines.join('\n')}\n`;
 }

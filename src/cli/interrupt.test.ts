@@ -1,10 +1,10 @@
 // Long-running commands report progress. Interrupting one leaves no partial file and does not change the existing output file.
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { eachByTier } from '../base/tier-testing.ts';
-import { useCliFixture, type CliResult } from './testing.ts';
+import { useCliFixture, useTempFolder, type CliResult } from './testing.ts';
 
 const { synod, start, at, folder } = useCliFixture();
 
@@ -25,6 +25,27 @@ async function interrupt(child: ChildProcess, signal: NodeJS.Signals, isWorking:
 
 const reportsProgress = ({ err }: Output): boolean => /50,\d{3} (of|events)/.test(err);
 const hasPartialFile = (): boolean => readdirSync(folder).some((name) => name.endsWith('.part') && statSync(at(name)).size > 0);
+
+describe('grade', { tags: ['slow'] }, () => {
+  const course = useTempFolder();
+  beforeAll(() => {
+    writeFileSync(course.at('task.txt'), 'title T\ngoal leader n1\nfrom below\ncluster 3 exact\n');
+    writeFileSync(course.at('canvas.csv'), 'Student,ID,Section,T (8)\nPoints Possible,,,5\nAda,1,A,\n');
+    writeFileSync(course.at('filled.csv'), 'what was there');
+    mkdirSync(course.at('class'));
+    for (let i = 0; i < 1_000; i++) writeFileSync(course.at(`class/${i}.txt`), 'cluster 3 exact\ntimeout n1\nrun 50ms\n');
+  });
+
+  eachByTier(it, { slow: 1 }, [
+    ['SIGINT', 130],
+    ['SIGTERM', 143],
+  ] as const)('counts a class of short submissions, and %s stops it without writing', async (signal, code) => {
+    const files = [course.at('task.txt'), course.at('class'), '--gradebook', course.at('canvas.csv'), '--out', course.at('filled.csv')];
+    const ended = await interrupt(start(['grade', ...files, '--progress']), signal, ({ err }) => err.includes('1 of 1,000 submissions'));
+    expect(ended).toEqual({ code, out: '', err: expect.stringMatching(/submissions\nInterrupted\.\n$/) });
+    expect(readFileSync(course.at('filled.csv'), 'utf8')).toBe('what was there');
+  });
+});
 
 describe('long-running commands', { tags: ['slow'] }, () => {
   let run: CliResult;

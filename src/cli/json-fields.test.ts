@@ -36,7 +36,7 @@ it.each([
   [
     `grade - ${INPUTS}/class --gradebook ${INPUTS}/canvas.csv --column new --max-grade 10 --out ${at('filled.csv')}`,
     `goal leader\nfrom ${INPUTS}/start.txt`,
-    'format column feedbackColumn decimalSign encoding out maxGrade commentsNotWritten unmarked inexactMatches',
+    'format column feedbackColumn decimalSign encoding out maxGrade commentsNotWritten unmarked zeroGrades inexactMatches',
   ],
 ])('%s has its fields (case %#)', async (command, input, fields) => {
   const { out, err } = await runCli([...command.split(' '), '--json'], input);

@@ -16,7 +16,7 @@ const REDRAW_INTERVAL_MS = 200; // Progress redraw interval when stderr is a ter
 const UNITS_PER_LINE = 50_000; // Progress line interval when stderr is not a terminal.
 
 interface ProgressOptions {
-  readonly unit?: 'events' | 'states' | 'lines' | 'variants';
+  readonly unit?: 'events' | 'states' | 'lines' | 'variants' | 'submissions';
   /** Set to false for a task that may block the event loop, because a signal handler would then be unable to run. */
   readonly handleSignals?: boolean;
 }
@@ -46,7 +46,7 @@ export class ProgressReporter {
   /** Reports how many units are done. If `total` is unknown, shows the virtual time instead. */
   report(done: number, total: number | null, at: Micros | null = null, until: Micros | null = null): void {
     if (!process.stderr.isTTY) {
-      if (!this.forceProgress || done - this.shown < (this.unit === 'variants' ? 1 : UNITS_PER_LINE)) return;
+      if (!this.forceProgress || done - this.shown < (this.unit === 'variants' || this.unit === 'submissions' ? 1 : UNITS_PER_LINE)) return;
       this.shown = done;
       process.stderr.write(`${this.text(done, total, at, until)}\n`);
     } else if (performance.now() - this.shownAt > REDRAW_INTERVAL_MS) {

@@ -104,7 +104,7 @@ function remapLessonIds(items: BackupFileContents['items']): BackupFileContents[
 function describe(runs: number, items: BackupFileContents['items']): string {
   const lessons = items.filter(([key]) => contentKindFromKey(key) === 'lesson').length;
   const drafts = items.filter(([key]) => contentKindFromKey(key) === 'code').length;
-  const marks = items.filter(([key]) => contentKindFromKey(key) === 'mark').length;
+  const marks = items.filter(([key]) => ['mark', 'gradebook'].includes(contentKindFromKey(key))).length;
   const parts = [
     runs > 0 && pluralize(runs, 'run'),
     lessons > 0 && pluralize(lessons, 'lesson'),

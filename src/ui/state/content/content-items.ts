@@ -13,6 +13,10 @@ const CourseOriginSchema = v.object({
 });
 export type CourseOrigin = v.InferOutput<typeof CourseOriginSchema>;
 
+/** What a teacher's decisions apply to: checksums of the versions of one assignment, and of the submissions that they accepted. */
+const GradingScopeSchema = v.object({ tasks: v.array(v.string()), submissions: v.array(v.string()) });
+export type GradingScope = v.InferOutput<typeof GradingScopeSchema>;
+
 /** Item schemas by kind. The kind is the part of a key before the first slash. */
 const SCHEMAS = {
   lesson: v.object({
@@ -47,6 +51,16 @@ const SCHEMAS = {
     idAccepted: v.boolean(),
     /** Only in the assignment's item. Release 1549b79 did not record it. */
     assignment: v.optional(v.object({ title: v.string(), question: v.string(), answerPoints: v.number() })),
+    /** Only in the assignment's item. Releases up to 0.5.0 did not record it. */
+    scope: v.optional(GradingScopeSchema),
+  }),
+  /** A teacher's decisions about the gradebook of one assignment and class. `matches` maps a submission to one of `students`, or to nobody. */
+  gradebook: v.object({
+    scope: GradingScopeSchema,
+    students: v.array(v.string()),
+    matches: v.record(v.string(), v.nullable(v.string())),
+    column: v.nullable(v.string()),
+    maxGrade: v.nullable(v.pipe(v.number(), v.finite(), v.gtValue(0))),
   }),
 };
 
@@ -138,6 +152,10 @@ export function applyContentImport(items: Map<string, unknown>, key: string, val
     const [ours, theirs] = [current as ContentItem<'mark'>, value as ContentItem<'mark'>];
     const idAccepted = ours.idAccepted || theirs.idAccepted;
     items.set(key, { ...theirs, ...ours, points: ours.points ?? theirs.points, comment: ours.comment || theirs.comment, idAccepted });
+  } else if (kind === 'gradebook') {
+    const [ours, theirs] = [current as ContentItem<'gradebook'>, value as ContentItem<'gradebook'>];
+    const { column, maxGrade } = ours.column === null ? theirs : ours;
+    items.set(key, { ...ours, column, maxGrade, matches: { ...theirs.matches, ...ours.matches } });
   }
 }
 

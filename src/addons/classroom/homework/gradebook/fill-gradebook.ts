@@ -20,12 +20,24 @@ interface FillSettings {
 
 export type FillChoices = { readonly [Key in Exclude<keyof FillSettings, 'column'>]?: FillSettings[Key] | undefined };
 
-export interface FillPlan extends FillSettings {
+interface FillProblem {
+  readonly setting: 'maxGrade' | 'lockedValue';
+  readonly message: string;
+}
+
+export interface CompleteFillPlan extends FillSettings {
   /** A sentence that says where the maximum grade comes from. */
   readonly maxGradeSource: string;
-  /** A setting that the teacher has to give before the gradebook can be saved. */
-  readonly problem: { readonly setting: 'maxGrade' | 'lockedValue'; readonly message: string } | null;
+  readonly problem: null;
 }
+
+/** A plan that lacks a setting, which the teacher has to give before anything is written. */
+interface IncompleteFillPlan extends Omit<CompleteFillPlan, 'maxGrade' | 'problem'> {
+  readonly maxGrade: number | null;
+  readonly problem: FillProblem;
+}
+
+export type FillPlan = CompleteFillPlan | IncompleteFillPlan;
 
 const FORMAT_NAMES: Readonly<Record<Gradebook['format'], string>> = {
   'moodle-worksheet': 'Moodle grading worksheet',
@@ -90,22 +102,17 @@ const NO = /^(no|nein|non|não|nee|nej|nei|ne|nie|nem|nu|ez|ei|hayır|нет|н�
 export const listLockValues = ({ students, lockIndex = -1 }: Gradebook): readonly string[] =>
   [...new Set(students.map(({ row }) => cellAt(row, lockIndex)))].filter((value) => value !== '');
 
+/** Canvas creates an assignment with the maximum that Synod writes into the row "Points Possible". */
+const writesMax = (gradebook: Gradebook, column: GradeColumn): boolean =>
+  isNewColumn(gradebook, column) && gradebook.pointsRow !== undefined;
+
 export function planFill(gradebook: Gradebook, column: GradeColumn, maxPoints: number, choices: FillChoices): FillPlan {
-  const { header, lockIndex = -1, students, groupSign } = gradebook;
+  const { header, lockIndex = -1 } = gradebook;
   const lockValues = listLockValues(gradebook);
   const lockedValue = choices.lockedValue ?? lockValues.find((value) => NO.test(value));
-  // Canvas allows 0 points possible, for extra credit.
-  const maxGrade = choices.maxGrade ?? (column.max || maxPoints);
-  const highest = students.reduce((max, { row }) => Math.max(max, parseGrade(cellAt(row, column.index), groupSign) ?? 0), 0);
-  const findProblem = (): FillPlan['problem'] => {
-    if (maxGrade > (column.max || Infinity))
-      return { setting: 'maxGrade', message: `The grade for full points cannot be above the column’s maximum of ${column.max}.` };
-    const unknownMax = `The file does not state the maximum grade, and the column already has the grade ${highest}.`;
-    if (column.max === null && choices.maxGrade === undefined && highest > maxGrade) return { setting: 'maxGrade', message: unknownMax };
-    const message = `The column “${cellAt(header, lockIndex)}” has the values “${lockValues.slice(0, 2).join('” and “')}”. One of them locks a grade.`;
-    return lockedValue === undefined && lockValues.length > 1 ? { setting: 'lockedValue', message } : null;
-  };
-  return {
+  // Canvas allows 0 points possible, for extra credit, which does not say what full points are worth.
+  const maxGrade = choices.maxGrade ?? (column.max || (writesMax(gradebook, column) ? maxPoints : null));
+  const plan = {
     column,
     feedbackIndex: choices.feedbackIndex === undefined ? column.feedbackIndex : choices.feedbackIndex,
     maxGrade,
@@ -113,8 +120,14 @@ export function planFill(gradebook: Gradebook, column: GradeColumn, maxPoints: n
     lockedValue: lockedValue ?? '',
     replace: choices.replace ?? false,
     maxGradeSource: describeMax(gradebook, column, choices.maxGrade),
-    problem: findProblem(),
   };
+  const askFor = (setting: FillProblem['setting'], message: string): FillPlan => ({ ...plan, problem: { setting, message } });
+  if (maxGrade === null) return askFor('maxGrade', `The gradebook does not state the maximum grade of “${column.header}”.`);
+  if (maxGrade > (column.max || Infinity))
+    return askFor('maxGrade', `The grade for full points cannot be above the column’s maximum of ${column.max}.`);
+  if (lockedValue !== undefined || lockValues.length < 2) return { ...plan, maxGrade, problem: null };
+  const values = lockValues.slice(0, 2).join('” and “');
+  return askFor('lockedValue', `The column “${cellAt(header, lockIndex)}” has the values “${values}”. One of them locks a grade.`);
 }
 
 function describeMax(gradebook: Gradebook, column: GradeColumn, chosen: number | undefined): string {
@@ -122,8 +135,7 @@ function describeMax(gradebook: Gradebook, column: GradeColumn, chosen: number |
   if (max && isNewColumn(gradebook, column))
     return `Moodle creates the item with the maximum ${max}.${(chosen ?? max) < max ? ` Change that to ${chosen} after the import.` : ''}`;
   if (max) return `The file${gradebook.format === 'moodle-gradebook' ? '’s percentages give' : ' states'} the maximum ${max}.`;
-  if (isNewColumn(gradebook, column)) return 'Canvas creates the assignment with this maximum.';
-  return `The file states no maximum${chosen === undefined ? ', so the points are not scaled. Check the maximum on the platform' : ''}.`;
+  return writesMax(gradebook, column) ? 'Canvas creates the assignment with this maximum.' : 'The file states no maximum.';
 }
 
 interface Omission {
@@ -142,19 +154,33 @@ export interface FillReport {
   readonly notInGradebook: readonly string[];
   /** Omits the students who have an inexact match that is not confirmed yet. */
   readonly withoutSubmission: readonly string[];
-  /** Students whose grade counts their unmarked written answer as 0 points. */
+  /** The students in `skipped` who get a grade once their written answer is marked. */
   readonly unmarked: readonly string[];
+  /** The students in `filled` whose grade of 0 Moodle may not import. `earlierGrade` is the cell that would then stay in effect. */
+  readonly zeroGrades: readonly { readonly student: string; readonly earlierGrade: string | null }[];
 }
 
+export const ZERO_GRADES_ADVICE = 'Moodle 5.2 does not import a grade of 0 from a worksheet. Enter these grades in Moodle after the upload';
+
+export const describeZeroGrades = ({ zeroGrades }: FillReport): readonly string[] =>
+  zeroGrades.map(({ student, earlierGrade }) => (earlierGrade === null ? student : `${student}, who otherwise keeps ${earlierGrade}`));
+
 const isBlank = (cell: string): boolean => cell === '' || cell === '-';
-const labelOf = ({ name, identifier }: GradebookStudent): string => name || identifier;
 
 export const describeStudent = ({ name, identifier }: Pick<GradebookStudent, 'name' | 'identifier'>): string =>
   name === '' || identifier === '' || name === identifier ? name || identifier : `${name} (${identifier})`;
 
+/** Returns a function that names a student, with the identifier if another student has the same name. */
+function makeStudentLabeler(students: readonly GradebookStudent[]): (student: GradebookStudent) => string {
+  const byName = groupBy(students, ({ name }) => name);
+  return (student) => (byName.get(student.name)!.length > 1 ? describeStudent(student) : student.name || student.identifier);
+}
+
 /** Returns one line for each reason, with the students to whom it applies. */
 export const describeOmissions = (omissions: readonly Omission[]): readonly string[] =>
   [...indexBy(omissions, ({ why }) => [why])].map(([why, group]) => `${group.map(({ student }) => student).join('; ')}: ${why}`);
+
+const UNMARKED_REASON = 'The written answer has no mark yet.';
 
 /** Returns the score to write, or the reason why the cell stays as it is. Of a student's several runs, the best counts. */
 function chooseScore(scores: readonly Score[], isLocked: boolean): Score | string {
@@ -165,7 +191,8 @@ function chooseScore(scores: readonly Score[], isLocked: boolean): Score | strin
   if (best === undefined) return scores[0]!.grade.why;
   if ([...others, ...manual].some(({ owner }) => owner !== best.owner)) return 'The submissions of several students match this row.';
   if (best.maxPoints === 0) return 'The assignment is worth no points.';
-  return isLocked ? 'The grade is locked in Moodle.' : best;
+  if (isLocked) return 'The grade is locked in Moodle.';
+  return scores.some(({ points, pendingPoints }) => pendingPoints > 0 && points! + pendingPoints > best.points!) ? UNMARKED_REASON : best;
 }
 
 /** A maximum may have more than two decimals, and rounding must not exceed it. */
@@ -205,7 +232,8 @@ export function fillGradebook(
   const edits: CsvEdit[] = [];
   const filled: FillReport['filled'][number][] = [];
   const skipped: Omission[] = [];
-  const unmarked: string[] = [];
+  const zeroGrades: FillReport['zeroGrades'][number][] = [];
+  const labelOf = makeStudentLabeler(students);
   const counted = new Map<GradebookStudent | null, Score>();
   for (const student of students.filter((each) => scoresByStudent.has(each))) {
     const { row } = student;
@@ -220,7 +248,8 @@ export function fillGradebook(
     gradeCells.set(row, formatGrade(grade));
     filled.push({ student: labelOf(student), grade });
     counted.set(student, score);
-    if (score.needsMark) unmarked.push(labelOf(student));
+    if (gradebook.format === 'moodle-worksheet' && grade === 0 && parseGrade(cell, groupSign) !== 0)
+      zeroGrades.push({ student: labelOf(student), earlierGrade: isBlank(cell) ? null : cell });
     if (feedbackIndex !== null && mayWriteFeedback(cellAt(row, feedbackIndex), score, replace, isUtf8))
       edits.push({ row, column: feedbackIndex, text: toFeedbackHtml(feedbackOf(score), isUtf8) });
   }
@@ -233,9 +262,10 @@ export function fillGradebook(
   const notInGradebook = [...new Set(scoresByStudent.get(null)?.map(({ name }) => name))];
   const suggested = new Set(scores.map(({ suggestedStudent }) => suggestedStudent));
   const withoutSubmission = students.filter((student) => !scoresByStudent.has(student) && !suggested.has(student)).map(labelOf);
+  const unmarked = skipped.filter(({ why }) => why === UNMARKED_REASON).map(({ student }) => student);
   return {
     bytes: applyCsvEdits(document, edits),
-    report: { maxGrade, filled, skipped, commentsNotWritten, notInGradebook, withoutSubmission, unmarked },
+    report: { maxGrade, filled, skipped, commentsNotWritten, notInGradebook, withoutSubmission, unmarked, zeroGrades },
   };
 }
 

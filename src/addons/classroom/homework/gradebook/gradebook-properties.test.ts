@@ -201,8 +201,8 @@ it('reads or refuses a damaged file, and filling in nothing changes nothing', ()
         (error: unknown) => void expect(error).toBeInstanceOf(UserFacingError),
       );
       if (gradebook === undefined) return;
-      const { filled, plan } = fill(gradebook, inputs);
-      expect(filled.filter(({ grade }) => !(grade >= 0 && grade <= plan.maxGrade))).toEqual([]);
+      const { filled, plan, maxGrade } = fill(gradebook, inputs);
+      expect(filled.filter(({ grade }) => !(grade >= 0 && grade <= maxGrade))).toEqual([]);
       if (plan.column.index < gradebook.header.cells.length)
         expect(Buffer.compare(fill(gradebook, []).bytes, gradebook.document.bytes)).toBe(0);
     }),

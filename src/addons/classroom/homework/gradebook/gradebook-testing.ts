@@ -55,13 +55,13 @@ interface FillOutcome extends FillReport {
   readonly suggested: readonly string[];
 }
 
-/** Fills in the assignment's column, or else a new column. */
+/** Fills in the assignment's column, or else a new column. Ignores the plan's problem, so that a test need not give every setting. */
 export function fill(file: string | Gradebook, inputs: readonly ScoreInput[], choices: FillChoices = {}): FillOutcome {
   const gradebook = typeof file === 'string' ? read(file) : file;
   const column = findGradeColumn(gradebook, ASSIGNMENT.title) ?? listGradeColumns(gradebook, ASSIGNMENT.title).at(-1)!;
   const plan = planFill(gradebook, column, maxPointsOf(ASSIGNMENT), choices);
   const scores = scoreClass(inputs, ASSIGNMENT, gradebook);
-  const { bytes, report } = fillGradebook(gradebook, scores, plan);
+  const { bytes, report } = fillGradebook(gradebook, scores, { ...plan, maxGrade: plan.maxGrade ?? maxPointsOf(ASSIGNMENT) });
   const text = new TextDecoder(gradebook.document.encoding, { ignoreBOM: true }).decode(bytes);
   return { ...report, plan, bytes, text, suggested: scores.map(({ suggestedStudent }) => suggestedStudent?.name ?? '') };
 }

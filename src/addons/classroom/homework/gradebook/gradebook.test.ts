@@ -16,13 +16,29 @@ const MARKED = { answer: 'Because.', mark: { ...NO_MARK, points: 2, comment: '=G
 const ADA = submission('Ada Lovelace', '11', MARKED);
 
 describe('a Moodle grading worksheet', () => {
-  it('gets the written mark of a refused run with the reason, and no grade without a mark', () => {
+  it.each([ADA.mark, NO_MARK])('gets no grade for a run that cannot be graded, with the mark %j', (mark) => {
     const grade = { ...ADA.grade, verdict: 'refused' as const, goals: [], why: 'The run forks early.' };
-    const marked = fill(WORKSHEET, [{ ...ADA, grade }]);
-    expect(marked.filled).toEqual([{ student: 'Ada Lovelace', grade: 25 }]);
-    expect(marked.text).toContain('Points: 2 of 8<br>No goal counts. The run forks early.<br>Written answer: 2 of 4');
-    expect(fill(WORKSHEET, [{ ...ADA, grade, mark: NO_MARK }])).toMatchObject({ text: WORKSHEET, skipped: [{ why: grade.why }] });
+    expect(fill(WORKSHEET, [{ ...ADA, grade, mark }])).toMatchObject({ text: WORKSHEET, skipped: [{ why: grade.why }] });
   });
+
+  it('lists each grade of 0 that Moodle does not have yet, with the grade that would stay', () => {
+    const zeros = [submission('Ada Lovelace', '11'), submission('Ben Müller', '12')].map((input) => ({
+      ...input,
+      grade: { ...input.grade, goals: [] },
+    }));
+    const { zeroGrades, text } = fill(WORKSHEET, zeros, { replace: true });
+    expect(zeroGrades).toEqual([
+      { student: 'Ada Lovelace', earlierGrade: null },
+      { student: 'Ben Müller', earlierGrade: '80.00' },
+    ]);
+    expect([fill(text, zeros).zeroGrades, fill(moodleGradebook(['Ada,Lovelace']), zeros).zeroGrades]).toEqual([[], []]);
+  });
+
+  it('tells namesakes apart in its lists', () =>
+    expect(fill(WORKSHEET.replace('Dana Öz', 'Ada Lovelace'), [ADA])).toMatchObject({
+      filled: [{ student: 'Ada Lovelace (Participant 11)' }],
+      withoutSubmission: ['Ben Müller', 'Cem Kaya', 'Ada Lovelace (Participant 14)'],
+    }));
 
   it('changes only in the grade and feedback cells of matched students', () => {
     const result = fill(WORKSHEET, [ADA, submission('Ben Müller', '12'), submission('Cem Kaya', '13'), submission('Eve Stray', '99')]);
@@ -90,9 +106,16 @@ describe('a Moodle grading worksheet', () => {
   it('does not give a group’s grade to the participant with the group’s number', () =>
     expect(fill(WORKSHEET, [submission('Group B', '11')])).toMatchObject({ filled: [], notInGradebook: ['Group B'] }));
 
-  it('gets the best of a student’s runs, and reports an unmarked answer', () => {
+  it('gets the best of a student’s runs, and no grade while a mark could raise it', () => {
     expect(fill(WORKSHEET, [submission('Ada Lovelace', '11'), ADA]).filled).toEqual([{ student: 'Ada Lovelace', grade: 62.5 }]);
-    expect(fill(WORKSHEET, [submission('Ada Lovelace', '11', { answer: 'Because.' })]).unmarked).toEqual(['Ada Lovelace']);
+    const unmarked = submission('Ada Lovelace', '11', { answer: 'Why not?' });
+    for (const inputs of [[unmarked], [ADA, unmarked]])
+      expect(fill(WORKSHEET, inputs)).toMatchObject({
+        text: WORKSHEET,
+        unmarked: ['Ada Lovelace'],
+        skipped: [{ student: 'Ada Lovelace' }],
+      });
+    expect(fill(WORKSHEET, [unmarked, { ...ADA, mark: { ...NO_MARK, points: 4 } }]).filled).toMatchObject([{ grade: 87.5 }]);
   });
 
   describe('with a run that must be marked by hand', () => {
@@ -158,7 +181,7 @@ describe('a Canvas gradebook', () => {
   it('gets no zeros from an assignment without points', () => {
     const gradebook = read(CANVAS);
     const scores = scoreClass(CLASS, { ...ASSIGNMENT, points: [0, 0], answerPoints: 0 }, gradebook);
-    expect(fillGradebook(gradebook, scores, fill(gradebook, []).plan).report.filled).toEqual([]);
+    expect(fillGradebook(gradebook, scores, { ...fill(gradebook, []).plan, maxGrade: 20 }).report.filled).toEqual([]);
   });
 
   it('keeps semicolons and decimal commas', () => {
@@ -299,8 +322,12 @@ describe('the maximum', () => {
   it('follows from the percentages', () =>
     expect(fill(moodleGradebook(['Ada,Lovelace,-,-', 'Kim,Lee,3.33,66.67 %'], ['Real', 'Percentage']), [ADA]).maxGrade).toBe(5));
 
-  it('is asked for if an existing grade contradicts unscaled points', () => {
-    const file = moodleGradebook(['Ada,Lovelace', 'Kim,Lee,80.00,']);
+  it.each([
+    ['an empty Moodle column', moodleGradebook(['Ada,Lovelace'])],
+    ['a Moodle column without percentages', moodleGradebook(['Ada,Lovelace', 'Kim,Lee,2.00,'])],
+    ['extra credit in Canvas', 'Student,ID,Section,Homework 1 (8)\nPoints Possible,,,0\nAda,1,A,'],
+    ['a new Canvas column without points possible', 'Student,ID,Section,Essay (8)\nAda,1,A,'],
+  ])('is asked for in %s', (_, file) => {
     expect([fill(file, []).plan.problem?.setting, fill(file, [], { maxGrade: 100 }).plan.problem]).toEqual(['maxGrade', null]);
   });
 
@@ -308,7 +335,9 @@ describe('the maximum', () => {
     expect(fill(WORKSHEET, [], { maxGrade: 101 }).plan.problem?.message).toContain('maximum of 100');
     const gradebook = read(WORKSHEET.replaceAll('100.00', '6.667'));
     const scores = scoreClass([ADA], { ...ASSIGNMENT, points: [0, 1], answerPoints: 0 }, gradebook);
-    expect(fillGradebook(gradebook, scores, fill(gradebook, []).plan).report.filled).toMatchObject([{ grade: 6.66 }]);
+    expect(fillGradebook(gradebook, scores, { ...fill(gradebook, []).plan, maxGrade: 6.667 }).report.filled).toMatchObject([
+      { grade: 6.66 },
+    ]);
   });
 });
 

@@ -1,5 +1,5 @@
 // Turns the grades of a class into points, for the page and the CLI.
-import { currentNotation, formatWordList, notate, notationOf, removeGuards, withNotation } from '../../../../base/index.ts';
+import { currentNotation, formatWordList, notate, notationOf, withNotation } from '../../../../base/index.ts';
 import { LIVE_SETTINGS, quoteSetting } from '../../../../core/scenario/allowed-actions.ts';
 import { pointsOfGoal, SOLVER_NAMES, type SolverId } from '../../../../core/scenario/assignment.ts';
 import { termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
@@ -41,17 +41,19 @@ export interface Score {
   readonly goalPoints: number | null;
   /** Null if the written answer is not marked. */
   readonly answerPoints: number | null;
-  /** Null if the run must be marked by hand, or if it is refused and no mark counts. */
+  /** Null if the run must be marked by hand, or cannot be graded. A mark alone never gives points. */
   readonly points: number | null;
   readonly maxPoints: number;
   /** Lines with the total, and the points for each goal and for the written answer. Empty if `points` is null. */
   readonly breakdown: string;
   readonly comment: string;
-  /** True if the written answer is worth points and has no mark yet. */
-  readonly needsMark: boolean;
+  /** The points that a mark can still add: the maximum mark if the written answer awaits one, and otherwise 0. */
+  readonly pendingPoints: number;
   readonly gradebookStudent: GradebookStudent | null;
   /** The student whom an unmatched submission may belong to. The teacher has to confirm it. */
   readonly suggestedStudent: GradebookStudent | null;
+  /** True if the teacher has matched the submission to a student, or to nobody. */
+  readonly isAssigned: boolean;
 }
 
 export const BREAKDOWN_PREFIX = 'Points: ';
@@ -81,17 +83,15 @@ export function scoreClass(inputs: readonly ScoreInput[], assignment: GradingCri
     const { student = null, by } = matches[i] ?? {};
     const idCheck = status === 'rejected' && mark.idAccepted ? 'accepted' : status;
     const grade = idCheck === 'rejected' ? rejectGrade(input.grade, problem) : input.grade;
-    const isRefused = grade.verdict === 'refused';
     const isManual = grade.verdict === 'manual';
-    // By marking the answer of a refused run, the teacher decides that it counts. A rejected ID needs a decision of its own.
-    const isGraded = isRefused ? idCheck !== 'rejected' && maxAnswerPoints > 0 && mark.points !== null : !isManual;
+    const isGraded = !isManual && grade.verdict !== 'refused';
     const goalPoints = sumGoalPoints(assignment, (index) => isGoalReached(grade.goals[index]));
     const answerPoints = mark.points === null ? null : Math.min(mark.points, maxAnswerPoints);
     const points = roundPoints(goalPoints + (answerPoints ?? 0));
     const answerRemark = answer.trim() === '' ? ' (empty)' : answerPoints === null ? ' (not marked)' : '';
     const breakdown = [
       `${BREAKDOWN_PREFIX}${points} of ${maxPointsOf(assignment)}`,
-      ...(isRefused ? [`No goal counts. ${removeGuards(grade.why)}`] : describeGoalPoints(assignment, input)),
+      ...(isGraded ? describeGoalPoints(assignment, input) : []),
       ...(maxAnswerPoints > 0 ? [`Written answer: ${answerPoints ?? 0} of ${maxAnswerPoints}${answerRemark}`] : []),
     ];
     return {
@@ -105,9 +105,10 @@ export function scoreClass(inputs: readonly ScoreInput[], assignment: GradingCri
       maxPoints: maxPointsOf(assignment),
       breakdown: isGraded ? breakdown.join('\n') : '',
       comment: mark.comment,
-      needsMark: isGraded && maxAnswerPoints > 0 && answerPoints === null && answer.trim() !== '',
+      pendingPoints: isGraded && answerPoints === null && answer.trim() !== '' ? maxAnswerPoints : 0,
       gradebookStudent: by === 'inexact' ? null : student,
       suggestedStudent: by === 'inexact' ? student : null,
+      isAssigned: gradebook?.assignedRows.has(name) === true,
     };
   });
 }

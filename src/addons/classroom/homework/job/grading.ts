@@ -1,5 +1,5 @@
 // The background job that grades a class, and the summary of a submission that the grading table and the CLI show.
-import { canonicalJson, type EventNumber } from '../../../../base/index.ts';
+import { canonicalJson, jsonChecksum, type EventNumber } from '../../../../base/index.ts';
 import { describeInput } from '../../../../core/narration/describe-input.ts';
 import { isUnstartedHomework, pointsOfGoal, type SolverId } from '../../../../core/scenario/assignment.ts';
 import { isChallengeFileText } from '../../../../core/scenario/challenge.ts';
@@ -44,6 +44,8 @@ interface UploadedClassFile {
 export interface GradingCriteria extends Omit<GradableAssignment, 'scenario'> {
   /** Warns about goals that can never hold. */
   readonly notice?: string | null;
+  /** Tells apart two assignments that have the same question and goals. */
+  readonly startChecksum?: string;
 }
 
 export interface GradedSubmission {
@@ -94,7 +96,8 @@ export async function gradeClass(request: GradingRequest, context: JobContext<Gr
   const { assignment, assignmentIds } = chosen;
   const { scenario, ...criteria } = assignment;
   const notice = findChallengeWarnings(criteria.goals, scenario).join(' ') || null;
-  context.emit({ type: 'assignment', ...chosen, assignment: { ...criteria, notice } });
+  const startChecksum = jsonChecksum(describeStart(assignment));
+  context.emit({ type: 'assignment', ...chosen, assignment: { ...criteria, notice, startChecksum } });
   const grader = new SubmissionGrader(assignment);
   for (const { id, name, text } of request.submissionFiles) {
     if (assignmentIds.includes(id) || isChallengeFileText(text)) continue;
@@ -210,7 +213,9 @@ async function castVote(copy: GradableAssignment): Promise<{ readonly key: strin
   }
 }
 
-function voteKeyOf(assignment: GradableAssignment): string {
-  const { header, journal, startEvent } = readChallengeStartState(assignment.scenario);
-  return canonicalJson([assignmentContentKey(assignment), toStoredConfig(header.config), header.disks, journal, startEvent]);
+const voteKeyOf = (assignment: GradableAssignment): string => canonicalJson([assignmentContentKey(assignment), describeStart(assignment)]);
+
+function describeStart({ scenario }: GradableAssignment): readonly unknown[] {
+  const { header, journal, startEvent } = readChallengeStartState(scenario);
+  return [toStoredConfig(header.config), header.disks, journal, startEvent];
 }

@@ -21,8 +21,8 @@ import { LatestJobController } from '../../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import { makeThrottle } from '../../../../ui/state/page/throttle.ts';
 
-/** The teacher's corrections of what Synod has inferred from the gradebook. */
-interface GradebookChoices extends FillChoices {
+/** The teacher's corrections of how Synod reads and writes the open file. `GradebookDecisions` has those that outlast it. */
+interface GradebookChoices extends Omit<FillChoices, 'maxGrade'> {
   readonly columnIndex?: number;
   readonly encoding?: LegacyEncoding | undefined;
   readonly nameFields?: readonly string[] | undefined;
@@ -118,22 +118,16 @@ function readWithChoices(loaded: LoadedCsvFile, { encoding, nameFields }: Gradeb
 }
 
 function rereadGradebook(): void {
-  const { gradebook, gradebookFile, gradebookChoices } = useGrading.getState();
+  const { gradebookFile, gradebookChoices } = useGrading.getState();
   if (gradebookFile === null) return;
   const found = readWithChoices(gradebookFile, gradebookChoices);
   if (!found.ok) return useGrading.setState({ gradebook: null, gradebookError: found.error });
-  useGrading.setState({ gradebook: { ...found.value, assignedRows: (gradebook ?? found.value).assignedRows }, gradebookError: '' });
+  useGrading.setState({ gradebook: found.value, gradebookError: '' });
 }
 
 export function updateGradebookChoices(change: GradebookChoices): void {
   useGrading.setState(({ gradebookChoices }) => ({ gradebookChoices: { ...gradebookChoices, ...change } }));
   if (change.encoding !== undefined || change.nameFields !== undefined) rereadGradebook();
-}
-
-/** `index` refers to the gradebook's students, and is -1 for none of them. */
-export function assignGradebookRow(submissionName: string, index: number): void {
-  const gradebook = useGrading.getState().gradebook!;
-  useGrading.setState({ gradebook: { ...gradebook, assignedRows: new Map(gradebook.assignedRows).set(submissionName, index) } });
 }
 
 /** Imports the gradebook among the files, and returns the other files. */

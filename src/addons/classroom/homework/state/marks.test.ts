@@ -2,12 +2,11 @@ import { expect, it } from 'vitest';
 import { applyContentImport } from '../../../../ui/state/content/content-items.ts';
 import { readBackup, writeBackup } from '../../../../features/runs/state/backup-file.ts';
 import { NO_MARK } from '../gradebook/scores.ts';
-import { assignmentKeyOf, markKeyOf, readMark } from './marks.ts';
+import { markKeyOf, readMark } from './marks.ts';
 import { unwrapOrReject } from '../../../../runtime/host/rejected-error.ts';
 
 it('restores marks from a backup, and keeps the points and comments that the browser already has', async () => {
-  const assignment = { title: 'Homework 1', question: '', goals: ['leader'], by: null };
-  const keys = ['Ada', 'Ben', 'Cem'].map((student) => markKeyOf(assignmentKeyOf(assignment, new Map()), { student, studentId: '' }, null));
+  const keys = ['Ada', 'Ben', 'Cem'].map((student) => markKeyOf('mark/1', { student, studentId: '' }, null, new Map()));
   const saved = { points: 1.5, comment: 'Schön', idAccepted: true };
   const backup = unwrapOrReject(await readBackup(writeBackup({ runs: [], items: keys.map((key) => [key, saved]), preferences: {} })));
   const items = new Map<string, unknown>([
@@ -16,4 +15,11 @@ it('restores marks from a backup, and keeps the points and comments that the bro
   ]);
   for (const [key, value] of backup.items) applyContentImport(items, key, value);
   expect(keys.map((key) => readMark(items, key))).toEqual([saved, { ...saved, comment: 'Later' }, { ...saved, points: 0 }]);
+});
+
+it('finds a mark that was stored under the last word of a Blackboard user name', () => {
+  const keyOf = (studentId: string, items = new Map<string, unknown>()): string =>
+    markKeyOf('mark/1', { student: studentId, studentId }, null, items);
+  expect(keyOf('jane_smith')).not.toBe(keyOf('john_smith'));
+  expect(keyOf('jane_smith', new Map([[keyOf('smith'), NO_MARK]]))).toBe(keyOf('smith'));
 });

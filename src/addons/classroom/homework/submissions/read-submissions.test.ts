@@ -93,9 +93,19 @@ describe('identifying students', () => {
     ['Gradescope', { 'all/submission_101/r': RUN, 'all/submission_102/r': PDF }, ['submission_101', 'submission_102']],
   ])('%s', async (_, files, expected) => expect(await students(files)).toEqual(expected));
 
-  it('keeps underscores in Blackboard user names', async () => {
-    const files = await read(Object.fromEntries(['a_li', 'b_li', 'cy'].map((id) => [`HW_1_${id}_attempt_2026-03-01-12-00-00_run`, RUN])));
-    expect(files.map((h) => h.studentId)).toEqual(['a_li', 'b_li', 'cy']);
+  it.each([
+    [['HW_1'], ['a_li', 'b_li', 'cy']],
+    [['Homework'], ['jane_smith', 'john_smith']],
+    [['Lab_one 2'], ['a_b_c', 'd_e']],
+    [['Homework'], ['jane', 'jane_smith']],
+    [
+      ['HW_1', 'HW_2', 'Quiz'],
+      ['a_li', 'b_li'],
+    ],
+  ])('keeps underscores in Blackboard user names: %j, %j', async (titles, ids) => {
+    const names = titles.flatMap((title) => ids.map((id) => `${title}_${id}_attempt_2026-03-01-12-00-00_run`));
+    const files = await read(Object.fromEntries(names.map((name) => [name, RUN])));
+    expect(files.map((h) => h.studentId)).toEqual(titles.flatMap(() => ids));
   });
 
   it('keeps two students’ files of the same name, but not the same file twice', async () => {

@@ -1,4 +1,5 @@
 // Parses the names that learning platforms give to files and folders when a teacher downloads all submissions.
+import { groupBy } from '../../../../base/index.ts';
 
 export const SPREADSHEET_NAME = /\.([ct]sv|xls[xm]?|ods)$/i;
 
@@ -46,13 +47,30 @@ function parse(patterns: readonly RegExp[], fileName: string): ParsedSubmissionN
 /** Parses a Moodle, Blackboard or Brightspace name. */
 export const parseLmsFileName = (fileName: string): ParsedSubmissionName | null => parse(DISTINCTIVE_PATTERNS, fileName);
 
+/** Returns the titles of the Blackboard files in one folder: the words that all names with the same first word start with. */
+export function findBlackboardTitles(names: readonly ParsedSubmissionName[]): readonly string[] {
+  const titles = names.flatMap(({ title }) => (title === '' ? [] : [title.split('_')]));
+  return [...groupBy(titles, ([first]) => first).values()].map((group) =>
+    group
+      .reduce((common, words) =>
+        common.slice(
+          0,
+          [...common, null].findIndex((word, i) => word !== words[i]),
+        ),
+      )
+      .join('_'),
+  );
+}
+
 /**
- * Blackboard joins the assignment title and the user name with an underscore, and both may contain underscores. Splits them after the
- * shortest prefix that is also the title of another downloaded file.
+ * Blackboard joins the assignment title and the user name with an underscore, and both may contain underscores. Splits them after the title
+ * that the files share. A number that follows it tells assignments apart, as in `HW_1` and `HW_2`.
  */
-export function withFullBlackboardUserName(parsed: ParsedSubmissionName, titles: ReadonlySet<string>): ParsedSubmissionName {
-  const end = Array.from(parsed.title.matchAll(/_/g), ({ index }) => index).find((index) => titles.has(parsed.title.slice(0, index)));
-  return end === undefined ? parsed : { ...parsed, name: parsed.key.slice(end + 1), id: parsed.key.slice(end + 1) };
+export function withFullBlackboardUserName(parsed: ParsedSubmissionName, titles: readonly string[]): ParsedSubmissionName {
+  const title = titles.find((shared) => parsed.title.startsWith(`${shared}_`));
+  if (title === undefined) return parsed;
+  const id = parsed.key.slice(title.length + 1).replace(/^(\d{1,2}_)+/, '');
+  return { ...parsed, name: id, id };
 }
 
 /** Ordinary names such as `cs_451_2026_fall.zip` also match the Canvas LMS pattern, so the caller must check the context. */

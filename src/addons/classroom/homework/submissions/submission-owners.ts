@@ -1,7 +1,13 @@
 // Decides which student each file belongs to: by the platform's ID, or else by a folder that holds one student's work.
 // When in doubt a file gets no owner, because a file without an owner has its own row and cannot be merged with another student's.
 import { appendAt } from '../../../../base/index.ts';
-import { parseCanvasLmsFileName, parseLmsFileName, withFullBlackboardUserName, type ParsedSubmissionName } from './submission-names.ts';
+import {
+  findBlackboardTitles,
+  parseCanvasLmsFileName,
+  parseLmsFileName,
+  withFullBlackboardUserName,
+  type ParsedSubmissionName,
+} from './submission-names.ts';
 import { nameWordsOf } from '../model/student-id.ts';
 
 export interface SubmissionPathSegment {
@@ -94,7 +100,7 @@ interface FolderContext {
   readonly hasSeveralEntries: boolean;
   /** True if at least half of the subfolders hold several students, so all subfolders are probably course sections. */
   readonly hasSections: boolean;
-  readonly blackboardTitles: ReadonlySet<string>;
+  readonly blackboardTitles: readonly string[];
   readonly hasSeveralCanvasIds: boolean;
   /** Distinct IDs in Canvas LMS file names do not prove distinct students: `cs_451_2026_a.zip` and `cs_452_2026_a.zip` also match. */
   readonly hasSeveralCanvasNames: boolean;
@@ -116,7 +122,7 @@ function contextOf(folder: TreeNode, isSelection: boolean): FolderContext {
     hasSections: 2 * sections.length >= subfolders.length,
     isSelection,
     hasSeveralEntries: entries.filter(mayBeSubmission).length > 1,
-    blackboardTitles: new Set(entries.flatMap((entry) => parseLmsFileName(entry.name)?.title ?? [])),
+    blackboardTitles: findBlackboardTitles(entries.flatMap((entry) => parseLmsFileName(entry.name) ?? [])),
     hasSeveralCanvasIds: isCanvasDownload(folder),
     hasSeveralCanvasNames: new Set(entries.flatMap((entry) => canvasNameOf(entry)?.name ?? [])).size > 1,
     hasCanvasFile: canvasFiles.length > 0,

@@ -2,30 +2,54 @@
 // @module-tag slow
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { writeXlsx } from 'hucre/xlsx';
-import { afterEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { readBackup, writeBackup } from '../../../../features/runs/state/backup-file.ts';
+import { unwrapOrReject } from '../../../../runtime/host/rejected-error.ts';
+import { contentStore, useContentItems } from '../../../../ui/state/content/content.ts';
+import { resetBrowserProfile } from '../../../../ui/state/persistence/storage-testing.ts';
 import { ASSIGNMENT, submission } from '../gradebook/gradebook-testing.ts';
-import { NO_MARK, scoreClass } from '../gradebook/scores.ts';
+import type { GradedSubmission, GradingCriteria } from '../job/grading.ts';
 import { clearSubmissions, importGradebook, importSubmissionFiles, useGrading } from '../state/grading.ts';
-import type { GradeRow } from './grade-rows.ts';
+import { updateMark } from '../state/marks.ts';
+import type { SubmissionFile } from '../submissions/read-submissions.ts';
+import { buildGradeRows } from './grade-rows.ts';
 import { GradebookView } from './GradebookView.tsx';
 
-afterEach(() => {
+function closeGrades(): void {
   cleanup();
   clearSubmissions();
+}
+
+function deleteContent(): void {
+  for (const [key, value] of contentStore.items) if (/^(mark|gradebook)\//.test(key)) contentStore.edit(key, value, null);
+}
+
+beforeEach(resetBrowserProfile);
+afterEach(() => {
+  closeGrades();
+  deleteContent();
 });
 
 const GRADEBOOK = `Vorname,Nachname,E-Mail,Aufgabe: Homework 1 (Punkte),Aufgabe: Homework 1 (Rückmeldung),Zeit
 Hùng,Nguyễn,hung@example.edu,-,,1772366400
 Ada,Lovelace,ada@example.edu,-,,1772366400`;
-const CLASS = [submission('Hung Nguyen', '1'), submission('Ada King', '2', { mark: { ...NO_MARK, comment: 'Good' } })];
+const CLASS = [submission('Hung Nguyen', '1'), submission('Ada King', '')];
 
 function View() {
   const grading = useGrading();
-  const rows = scoreClass(CLASS, ASSIGNMENT, grading.gradebook).map((score) => ({ score }) as GradeRow);
-  return <GradebookView grading={{ ...grading, assignment: ASSIGNMENT, stage: 'done' }} rows={rows} />;
+  return <GradebookView grading={grading} rows={buildGradeRows(grading, useContentItems().items)} />;
 }
 
-async function show(text: BlobPart): Promise<void> {
+/** `run` is the text of every submitted file. */
+async function show(text: BlobPart, change: Partial<GradingCriteria> = {}, run = 'first'): Promise<void> {
+  closeGrades();
+  const submissionFiles = CLASS.map(
+    ({ name, student, studentId, studentKey }) =>
+      ({ path: name, student, studentId, studentKey, kind: 'trace', text: run, refusal: '' }) as SubmissionFile,
+  );
+  const summary = { answer: '', actionTexts: [], actionsKey: '', firstActionsKey: '', altered: false };
+  const graded = new Map<number, GradedSubmission>(CLASS.map(({ grade }, id) => [id, { id, grade, ...summary }]));
+  useGrading.setState({ stage: 'done', assignment: { ...ASSIGNMENT, ...change }, submissionFiles, graded });
   render(<View />);
   await act(() => importGradebook(new File([text], 'grades.csv')));
 }
@@ -37,6 +61,15 @@ function choose(label: string, option: string): void {
   pick(option);
 }
 const status = (): string => screen.getByRole('status').textContent;
+const maxGradeField = (): HTMLInputElement => screen.getByLabelText('Grade for full points');
+const filledText = (): string | undefined => screen.queryByRole('region', { name: 'Filled in' })?.textContent;
+const matchesHeading = (): string => screen.getByText(/^Submissions to match/).textContent;
+
+function matchClass(): void {
+  fireEvent.click(screen.getByRole('button', { name: 'Confirm' }));
+  fireEvent.click(screen.getAllByRole('button', { name: 'Choose a student' })[0]!);
+  pick('Ada Lovelace (ada@example.edu)');
+}
 
 it('shows what it inferred, and fills in a grade only after the teacher has said who is who', async () => {
   await show(GRADEBOOK);
@@ -45,19 +78,61 @@ it('shows what it inferred, and fills in a grade only after the teacher has said
     'Decimal point (7.50)',
     'Nachname',
   ]);
+  expect([status(), screen.queryByRole('button', { name: /Save/ })]).toEqual([
+    expect.stringContaining('Enter the grade for full points'),
+    null,
+  ]);
+  fireEvent.change(maxGradeField(), { target: { value: '16' } });
   expect([status(), screen.getByRole('group', { name: 'Hung Nguyen' }).textContent]).toEqual([
     expect.stringContaining('0 grades'),
     expect.stringContaining('may be Hùng Nguyễn'),
   ]);
   expect(screen.getByRole('region', { name: 'In the gradebook, but no submission' }).textContent).toMatch(/\(1\)Ada Lovelace$/);
   expect(screen.getByText(/^The file has no decimals/)).toBeTruthy();
-  fireEvent.click(screen.getByRole('button', { name: 'Confirm' }));
-  fireEvent.click(screen.getAllByRole('button', { name: 'Choose a student' })[1]!);
-  pick('Ada Lovelace (ada@example.edu)');
-  fireEvent.change(screen.getByLabelText('Grade for full points'), { target: { value: '16' } });
-  expect(screen.getByRole('region', { name: 'Filled in' }).textContent).toContain('Hùng Nguyễn: 6Ada Lovelace: 6');
+  matchClass();
+  expect(filledText()).toContain('Hùng Nguyễn: 6Ada Lovelace: 6');
+  act(() => updateMark(buildGradeRows(useGrading.getState(), contentStore.items)[0]!.markKey, { comment: 'Good' }));
   choose('Feedback column', 'None');
   expect(screen.getByRole('region', { name: 'Comments not written' }).textContent).toContain('Ada King');
+});
+
+describe('the matches and the grade for full points', () => {
+  beforeEach(async () => {
+    await show(GRADEBOOK);
+    fireEvent.change(maxGradeField(), { target: { value: '16' } });
+    matchClass();
+  });
+
+  it.each([{}, { title: 'Elections' }, { question: 'Why?', by: 5_000 }, { answerPoints: 0 }])(
+    'apply to a new download of the gradebook after the correction %j',
+    async (change) => {
+      const [header, ...rows] = GRADEBOOK.split('\n');
+      await show([header, 'Kim,Lee,kim@example.edu,-,,1772366400', ...rows.reverse()].join('\n'), change);
+      expect([maxGradeField().value, filledText()]).toEqual(['16', expect.stringMatching(/Ada Lovelace: \d+Hùng Nguyễn/)]);
+    },
+  );
+
+  it('are restored from a backup', async () => {
+    const items = [...contentStore.items].filter(([key]) => key.startsWith('gradebook/'));
+    const backup = unwrapOrReject(await readBackup(writeBackup({ runs: [], items, preferences: {} })));
+    act(deleteContent);
+    expect(filledText()).toBeUndefined();
+    await act(() => contentStore.import(backup.items));
+    expect(filledText()).toContain('Hùng Nguyễn: 6Ada Lovelace: 6');
+  });
+
+  it('follow a platform’s ID to a new upload, but not a name', async () => {
+    await show(GRADEBOOK, {}, 'second');
+    expect(filledText()).toBe('Filled in (1)Hùng Nguyễn: 6');
+  });
+
+  it.each([
+    ['assignment with the same title', GRADEBOOK, { startChecksum: 'another start' }, 'second'],
+    ['class with the same names', GRADEBOOK.replaceAll('@', '2@'), {}, 'first'],
+  ])('do not apply to another %s', async (_, text, change, run) => {
+    await show(text, change, run);
+    expect([maxGradeField().value, matchesHeading()]).toEqual(['', 'Submissions to match (2 left)']);
+  });
 });
 
 it('reads a file in a code page only after the teacher has chosen its encoding', async () => {

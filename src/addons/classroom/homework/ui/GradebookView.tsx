@@ -10,20 +10,30 @@ import {
   requiresDecimalPoint,
   describeGradebook,
   describeStudent,
+  describeZeroGrades,
   fillGradebook,
   findFeedbackProblem,
-  findGradeColumn,
   isNewColumn,
   listFeedbackIndexes,
   listGradeColumns,
   listLockValues,
   planFill,
+  ZERO_GRADES_ADVICE,
+  type CompleteFillPlan,
   type FillReport,
   type FillPlan,
 } from '../gradebook/fill-gradebook.ts';
 import type { Gradebook, GradeColumn } from '../gradebook/read-gradebook.ts';
 import type { Score } from '../gradebook/scores.ts';
-import { importGradebook, assignGradebookRow, updateGradebookChoices, useGrading, type GradingState } from '../state/grading.ts';
+import { importGradebook, updateGradebookChoices, useGrading, type GradingState } from '../state/grading.ts';
+import {
+  assignGradebookRow,
+  chooseGradeColumn,
+  findDecidedColumn,
+  readGradebookDecisions,
+  storedMaxGradeOf,
+} from '../state/gradebook-decisions.ts';
+import { useContentItems } from '../../../../ui/state/content/content.ts';
 import { Select, ToggleSwitch, type ChoiceOption } from '../../../../ui/kit/ChoiceControls.tsx';
 import { FilePicker } from './FilePicker.tsx';
 import type { GradeRow } from './grade-rows.ts';
@@ -35,7 +45,7 @@ import { PointsField } from './PointsField.tsx';
 export function GradebookView({ grading, rows }: { readonly grading: GradingState; readonly rows: readonly GradeRow[] }) {
   const { gradebook, gradebookFile, gradebookError, assignment, stage } = grading;
   const fileName = gradebookFile?.name ?? '';
-  const scores = rows.flatMap(({ score }) => score ?? []);
+  const scores = rows.flatMap(({ id, score }) => (score === null ? [] : [{ ...score, id }]));
   return (
     <div className="kit-stack-loose grades-book">
       <div className="kit-row-wrap">
@@ -77,16 +87,22 @@ function EncodingMenu() {
   );
 }
 
+/** `id` is the ID of the submitted file. */
+type FileScore = Score & Pick<GradeRow, 'id'>;
+
 interface ScoresProps {
   readonly gradebook: Gradebook;
-  readonly scores: readonly Score[];
+  readonly scores: readonly FileScore[];
 }
 
 function FillForm({ gradebook, title, scores }: ScoresProps & { readonly title: string }) {
-  const choices = useGrading((state) => state.gradebookChoices);
+  const grading = useGrading();
+  const choices = grading.gradebookChoices;
+  const decisions = readGradebookDecisions(grading, gradebook, useContentItems().items);
   const columns = listGradeColumns(gradebook, title);
-  const column = columns.find(({ index }) => index === choices.columnIndex) ?? findGradeColumn(gradebook, title);
-  const plan = column === null ? null : planFill(gradebook, column, scores[0]!.maxPoints, choices);
+  const column = columns.find(({ index }) => index === choices.columnIndex) ?? findDecidedColumn(gradebook, title, decisions);
+  const maxGrade = (column && storedMaxGradeOf(gradebook, column, decisions)) ?? undefined;
+  const plan = column === null ? null : planFill(gradebook, column, scores[0]!.maxPoints, { ...choices, maxGrade });
   return (
     <>
       <GradebookSettings gradebook={gradebook} columns={columns} plan={plan} />
@@ -104,7 +120,7 @@ function FillForm({ gradebook, title, scores }: ScoresProps & { readonly title: 
   );
 }
 
-function FillResult({ gradebook, plan, scores }: ScoresProps & { readonly plan: FillPlan }) {
+function FillResult({ gradebook, plan, scores }: ScoresProps & { readonly plan: CompleteFillPlan }) {
   const fileName = useGrading((state) => state.gradebookFile?.name ?? '');
   const { bytes, report } = fillGradebook(gradebook, scores, plan);
   const save = (): void => downloadFile(`${fileName.replace(/\.\w+$/, '')}-filled.csv`, new Blob([bytes], { type: 'text/csv' }));
@@ -118,9 +134,14 @@ function FillResult({ gradebook, plan, scores }: ScoresProps & { readonly plan: 
       )}
       {report.unmarked.length > 0 && (
         <p className="grades-warning">
-          {pluralize(report.unmarked.length, 'written answer has', 'written answers have')} no mark and would count as 0 points. Mark the
-          answers under Written answers before you save.
+          {pluralize(report.unmarked.length, 'student has', 'students have')} no grade yet. Mark their answers under Written answers.
         </p>
+      )}
+      {report.zeroGrades.length > 0 && (
+        <section aria-label="Grades of 0">
+          <p className="grades-warning">{ZERO_GRADES_ADVICE}:</p>
+          <TextList items={describeZeroGrades(report).map(verbatim)} />
+        </section>
       )}
       <div className="kit-row-wrap">
         <Button icon={Download} variant="primary" disabled={report.filled.length === 0} onClick={save}>
@@ -140,8 +161,7 @@ function FillLists({ report }: { readonly report: FillReport }) {
   const lists: readonly (readonly [string, readonly string[]])[] = [
     ['Not filled in', report.skipped.map(({ student, why }) => `${verbatim(student)}: ${why}`)],
     ['Comments not written', report.commentsNotWritten.map(({ student, why }) => `${verbatim(student)}: ${why}`)],
-    ['In the gradebook, but no submission', report.withoutSubmission],
-    ['Written answer not marked, counted as 0', report.unmarked],
+    ['In the gradebook, but no submission', report.withoutSubmission.map(verbatim)],
     ['Filled in', report.filled.map(({ student, grade }) => `${verbatim(student)}: ${grade}`)],
   ];
   return lists
@@ -161,26 +181,32 @@ function GradebookMatches({ gradebook, scores }: ScoresProps) {
   const byRow = indexBy(scores, ({ gradebookStudent }) => [String(gradebookStudent?.row.start ?? '')]);
   const sharesRow = ({ gradebookStudent, owner }: Score): boolean =>
     byRow.get(String(gradebookStudent?.row.start))?.some((other) => other.owner !== owner) === true;
-  const uncertain = scores.filter((score) => score.gradebookStudent === null || gradebook.assignedRows.has(score.name) || sharesRow(score));
+  const uncertain = scores.filter((score) => score.gradebookStudent === null || score.isAssigned || sharesRow(score));
   const byName = [...indexBy(uncertain, ({ name }) => [name]).values()];
   if (byName.length === 0) return null;
-  const remaining = byName.filter(([score]) => !gradebook.assignedRows.has(score!.name)).length;
+  const remaining = byName.filter(([score]) => !score!.isAssigned).length;
   return (
     <section aria-label="Submissions to match">
       <h4>Submissions to match ({remaining} left)</h4>
-      {byName.map(([score]) => (
-        <Match key={score!.name} gradebook={gradebook} score={score!} />
+      {byName.map((group) => (
+        <Match key={group[0]!.name} gradebook={gradebook} scores={group} />
       ))}
     </section>
   );
 }
 
-function Match({ gradebook: { students, assignedRows }, score }: { readonly gradebook: Gradebook; readonly score: Score }) {
-  const { name, gradebookStudent, suggestedStudent } = score;
+/** `scores` are those of the submissions under one name. */
+function Match({ gradebook: { students }, scores }: ScoresProps) {
+  const { name, gradebookStudent, suggestedStudent, isAssigned } = scores[0]!;
+  const assign = (index: number): void =>
+    assignGradebookRow(
+      scores.map(({ id }) => id),
+      index,
+    );
   // A list of the whole class is slow to render, so it appears only on request.
   const [isChoosing, setChoosing] = useState(false);
   const student = gradebookStudent ?? suggestedStudent;
-  const relation = suggestedStudent !== null ? 'may be' : assignedRows.has(name) ? 'is' : 'shares the row of';
+  const relation = suggestedStudent !== null ? 'may be' : isAssigned ? 'is' : 'shares the row of';
   return (
     <div className="kit-row-wrap grades-match" role="group" aria-label={verbatim(name)}>
       <span className={gradebookStudent === null ? 'grades-warning' : undefined}>
@@ -189,7 +215,7 @@ function Match({ gradebook: { students, assignedRows }, score }: { readonly grad
           : `${verbatim(name)} ${relation} ${verbatim(describeStudent(student))}.`}
       </span>
       {suggestedStudent !== null && (
-        <Button size="sm" onClick={() => assignGradebookRow(name, students.indexOf(suggestedStudent))}>
+        <Button size="sm" onClick={() => assign(students.indexOf(suggestedStudent))}>
           Confirm
         </Button>
       )}
@@ -199,9 +225,9 @@ function Match({ gradebook: { students, assignedRows }, score }: { readonly grad
           bare
           defaultOpen
           placeholder="Choose a student"
-          value={String(assignedRows.get(name) ?? '')}
+          value={isAssigned ? String(students.findIndex((other) => other === gradebookStudent)) : ''}
           options={[{ value: '-1', label: 'Nobody' }, ...students.map((other, i) => ({ value: String(i), label: describeStudent(other) }))]}
-          onChange={(index) => assignGradebookRow(name, Number(index))}
+          onChange={(index) => assign(Number(index))}
         />
       ) : (
         <Button size="sm" onClick={() => setChoosing(true)}>
@@ -228,6 +254,10 @@ interface GradebookSettingsProps {
 function GradebookSettings({ gradebook, columns, plan }: GradebookSettingsProps) {
   const { userFields = [], nameFields = [] } = gradebook;
   const columnOptions = columns.map((column) => ({ value: String(column.index), label: describeColumn(gradebook, column) }));
+  const chooseColumn = (column: GradeColumn): void => {
+    updateGradebookChoices({ columnIndex: column.index, feedbackIndex: undefined });
+    chooseGradeColumn(gradebook, column, null);
+  };
   const chooseNameField = (position: number, field: string): void =>
     updateGradebookChoices({ nameFields: [nameFields[0]!, nameFields[1] ?? NONE].with(position, field) });
   return (
@@ -237,7 +267,7 @@ function GradebookSettings({ gradebook, columns, plan }: GradebookSettingsProps)
         value={String(plan?.column.index ?? '')}
         placeholder="Choose a column"
         options={columnOptions}
-        onChange={(index) => updateGradebookChoices({ columnIndex: Number(index), feedbackIndex: undefined, maxGrade: undefined })}
+        onChange={(index) => chooseColumn(columns.find((column) => column.index === Number(index))!)}
       />
       {plan !== null && <ColumnSettings key={plan.column.index} gradebook={gradebook} plan={plan} />}
       {nameFields.length > 0 &&
@@ -280,7 +310,7 @@ function ColumnSettings({ gradebook, plan }: { readonly gradebook: Gradebook; re
         <PointsField
           label="Grade for full points"
           value={plan.maxGrade}
-          onChange={(maxGrade) => updateGradebookChoices({ maxGrade: maxGrade || undefined })}
+          onChange={(maxGrade) => chooseGradeColumn(gradebook, plan.column, maxGrade || null)}
         />
         <p className="kit-sentence">{plan.maxGradeSource}</p>
       </div>

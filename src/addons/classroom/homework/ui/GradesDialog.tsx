@@ -39,7 +39,11 @@ function GradesFooter({ rows, view }: { readonly rows: readonly GradeRow[]; read
   const save = (decimals: CsvDecimalStyle): void => {
     if (view === 'lessons') return downloadText('answers.csv', formatLessonAnswersCsv(answers, decimals), 'text/csv');
     const csvRows = buildGradeRows(grading, items, MAX_NAMES_PER_CSV_CELL);
-    downloadText('grades.csv', formatGradesCsv(csvRows, withStoredAnswerPoints(assignment!, items), decimals), 'text/csv');
+    downloadText(
+      'grades.csv',
+      formatGradesCsv(csvRows, withStoredAnswerPoints({ ...grading, assignment: assignment! }, items), decimals),
+      'text/csv',
+    );
   };
   return (
     <>

@@ -59,7 +59,7 @@ const TableRow = memo(function TableRow({ row, goals, isOpen }: RowProps) {
       <GoalCells row={row} goals={goals} />
       <td className="grades-points">
         {typeof row.score?.points === 'number' && `${row.score.points} of ${row.score.maxPoints}`}
-        {row.score?.needsMark === true && <small>answer not marked</small>}
+        {(row.score?.pendingPoints ?? 0) > 0 && <small>answer not marked</small>}
       </td>
       <td>{row.graded === null ? '' : <ActionCount graded={row.graded} />}</td>
       <td className="grades-note">
@@ -184,7 +184,7 @@ function Notes({ row }: { readonly row: GradeRow }) {
           <span className="unseen"> of {verbatim(row.name)}</span>
         </Button>
       )}
-      {graded?.altered === true && <span>The assignment in this file was modified.</span>}
+      {graded?.altered === true && <span>This file has another version of the assignment.</span>}
       {late && <span>Late.</span>}
       {otherFiles.length > 0 && (
         <span>

@@ -7,7 +7,7 @@ import { useAutosave } from '../../../../ui/kit/use-autosave.ts';
 import { useContentItems } from '../../../../ui/state/content/content.ts';
 import type { Mark } from '../gradebook/scores.ts';
 import type { GradingCriteria } from '../job/grading.ts';
-import { openSubmission } from '../state/grading.ts';
+import { openSubmission, useGrading } from '../state/grading.ts';
 import {
   assignmentKeyOf,
   copyEarlierMarks,
@@ -29,8 +29,8 @@ import type { PageNotice } from '../../../../ui/state/engine/run-state.ts';
 const MAX_COMMENT_LENGTH = 2_000;
 
 export function WrittenAnswers({ rows, assignment }: { readonly rows: readonly GradeRow[]; readonly assignment: GradingCriteria }) {
-  const { question, answerPoints = 0 } = withStoredAnswerPoints(assignment, useContentItems().items);
-  const setMaximum = (points: number | null): void => recordAssignment(assignment, { points: points ?? 0 });
+  const { question, answerPoints = 0 } = withStoredAnswerPoints({ ...useGrading(), assignment }, useContentItems().items);
+  const setMaximum = (points: number | null): void => recordAssignment({ points: points ?? 0 });
   return (
     <div className="kit-stack-loose grades-written">
       {question !== '' && (
@@ -60,10 +60,7 @@ function WrittenAnswer({ row, assignment, max }: { readonly row: GradeRow; reado
   const { name, markKey, mark, score } = row;
   const isManual = row.graded!.grade.verdict === 'manual';
   const [typed, setTyped] = useState<string | null>(null);
-  const save = (change: Partial<Mark>): void => {
-    recordAssignment(assignment);
-    updateMark(markKey, change);
-  };
+  const save = (change: Partial<Mark>): void => updateMark(markKey, change);
   const saveComment = useAutosave(typed, (comment) => void (comment === null || save({ comment })));
   return (
     <li>
@@ -82,13 +79,7 @@ function WrittenAnswer({ row, assignment, max }: { readonly row: GradeRow; reado
           Open
         </Button>
       </h4>
-      {gradingErrorOf(row) !== '' && (
-        <p className="kit-sentence">
-          {gradingErrorOf(row)}
-          {max > 0 && score?.idCheck !== 'rejected' && ' If you give a mark, it counts, with no points for the goals.'}
-        </p>
-      )}
-      {isManual && (
+      {(isManual || gradingErrorOf(row) !== '') && (
         <p className="kit-sentence">
           {row.graded!.grade.why} Synod computes no total for this run, so enter the grade on your learning platform.
         </p>
@@ -123,13 +114,14 @@ function WrittenAnswer({ row, assignment, max }: { readonly row: GradeRow; reado
   );
 }
 
-/** Offers the marks that these answers got before the assignment changed. Only the teacher can tell a correction from a new assignment. */
+/** Offers the marks that these answers got with another maximum mark, or in files that may belong to another assignment. */
 export function EarlierMarksOffer({ assignment, rows }: { readonly assignment: GradingCriteria; readonly rows: readonly GradeRow[] }) {
   const { items } = useContentItems();
+  const grading = { ...useGrading(), assignment };
   const [dismissed, setDismissed] = useState<readonly string[]>([]);
   const [copied, setCopied] = useState<PageNotice | null>(null);
   const copy = (earlier: EarlierMarks): void => {
-    const undoCopy = copyEarlierMarks(assignment, earlier);
+    const undoCopy = copyEarlierMarks(grading, earlier);
     const undo = (): void => {
       void undoCopy();
       setDismissed((ids) => ids.filter((id) => id !== earlier.id));
@@ -142,7 +134,7 @@ export function EarlierMarksOffer({ assignment, rows }: { readonly assignment: G
       action: { label: 'Undo', run: undo },
     });
   };
-  const ownMax = readMark(items, assignmentKeyOf(assignment, items)).points;
+  const ownMax = readMark(items, assignmentKeyOf(grading, items)).points;
   const markKeys = rows.map(({ markKey }) => markKey);
   const offers = findEarlierMarks(markKeys, items)
     .map((earlier) => ({

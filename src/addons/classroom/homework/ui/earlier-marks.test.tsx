@@ -2,6 +2,7 @@
 // @module-tag slow
 import { act, cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { jsonChecksum } from '../../../../base/index.ts';
 import { resetBrowserProfile } from '../../../../ui/state/persistence/storage-testing.ts';
 import { contentStore } from '../../../../ui/state/content/content.ts';
 import type { GradedSubmission, GradingCriteria } from '../job/grading.ts';
@@ -17,9 +18,9 @@ const RELEASED_ITEMS = [
   ['mark/12865493271a29-057194f697ab6a', { points: 7, comment: 'Good', idAccepted: false }],
 ] as const;
 
-function grade(assignment: GradingCriteria, answer: string): void {
+function grade(assignment: GradingCriteria, answer: string, text = answer): void {
   cleanup();
-  const file = { path: 'ada.json', student: 'Ada', studentKey: 'Ada', studentId: '', kind: 'trace', text: '{}', refusal: '' };
+  const file = { path: 'ada.json', student: 'Ada', studentKey: 'Ada', studentId: '', kind: 'trace', text, refusal: '' };
   const result = { author: 'Ada', verdict: 'passed', acts: 1, goals: [], why: '' } as const;
   const graded: GradedSubmission = { id: 0, grade: result, answer, actionTexts: [], actionsKey: '', firstActionsKey: '', altered: false };
   useGrading.setState({ stage: 'done', assignment, submissionFiles: [file as SubmissionFile], graded: new Map([[0, graded]]) });
@@ -40,22 +41,41 @@ async function acceptOffer(mark: string): Promise<void> {
 beforeEach(resetBrowserProfile);
 afterEach(cleanup);
 
+it.each([{ title: 'Homework 1: elections' }, { question: 'Why not?' }, { goals: ['leader n2'], by: 5_000 }, { points: [4] }])(
+  'keeps the marks of the same files after the correction %j',
+  (change) => {
+    const answer = JSON.stringify(change);
+    grade(ASSIGNMENT, answer);
+    enterMark('2');
+    grade({ ...ASSIGNMENT, ...change }, answer);
+    expect([markField().value, offerText()]).toEqual(['2', '']);
+    grade({ ...ASSIGNMENT, ...change }, `${answer} changed`);
+    expect([markField().value, offerText()]).toEqual(['', '']);
+  },
+);
+
+it('keeps the mark of an unchanged answer in a new file', () => {
+  grade(ASSIGNMENT, 'Again');
+  enterMark('2');
+  grade({ ...ASSIGNMENT, title: 'Renamed' }, 'Again', 'a better run');
+  expect(markField().value).toBe('2');
+});
+
 it.each([
-  [{ title: 'Homework 1: elections' }, 'The marks are out of 3.'],
-  [{ question: 'Why not?' }, 'Its question was “Why?”.'],
-  [{ goals: ['leader n2'], by: 5_000 }, '“Homework 1”'],
-  [{ answerPoints: 5 }, 'were out of 3. They will count out of 5'],
-])('offers a mark after the change %j, and applies it only on request', async (change, description) => {
+  [{ startChecksum: 'another start' }, 'The marks are out of 3.', 'another run'],
+  [{ question: 'How?' }, 'Its question was “Why?”.', 'a third run'],
+  [{ answerPoints: 5 }, 'were out of 3. They will count out of 5', undefined],
+])('offers a mark after the change %j, and applies it only on request', async (change, description, text) => {
   const answer = JSON.stringify(change);
   grade(ASSIGNMENT, answer);
   enterMark('2');
   grade({ ...ASSIGNMENT, ...change }, `${answer} changed`);
   expect(offerText()).toBe('');
-  grade({ ...ASSIGNMENT, ...change }, answer);
+  grade({ ...ASSIGNMENT, ...change }, answer, text);
   expect(offerText()).toContain(description);
   await acceptOffer('2');
   enterMark('');
-  grade({ ...ASSIGNMENT, ...change }, answer);
+  grade({ ...ASSIGNMENT, ...change }, answer, text);
   expect([markField().value, offerText()]).toEqual(['', '']);
   grade(ASSIGNMENT, answer);
   expect(markField().value).toBe('2');
@@ -64,7 +84,7 @@ it.each([
 it('undoes the copy, and then offers the marks again, but keeps a mark that was edited since', async () => {
   grade(ASSIGNMENT, 'Undo');
   enterMark('2');
-  grade({ ...ASSIGNMENT, title: 'Homework 2' }, 'Undo');
+  grade({ ...ASSIGNMENT, answerPoints: 6 }, 'Undo');
   await acceptOffer('2');
   fireEvent.click(screen.getByRole('button', { name: 'Undo' }));
   await waitFor(() => expect(markField().value).toBe(''));
@@ -80,12 +100,28 @@ it('finds the marks of release 1549b79, and ties them to the question at their n
   grade(assignment, 'No quorum.');
   expect([markField().value, offerText()]).toEqual(['7', '']);
   grade({ ...assignment, title: 'Corrected' }, 'No quorum.');
-  await acceptOffer('7');
-  expect(screen.getByLabelText<HTMLTextAreaElement>('Comment').value).toBe('Good');
+  expect(offerText()).toContain('whose title was not recorded');
   grade(assignment, 'No quorum.');
+  expect(screen.getByLabelText<HTMLTextAreaElement>('Comment').value).toBe('Good');
   enterMark('8');
-  grade({ ...assignment, question: 'Another question' }, 'No quorum.');
+  grade({ ...assignment, question: 'Another question' }, 'No quorum.', 'the next homework');
   expect(markField().value).toBe('');
   grade(assignment, 'No quorum.');
   expect(markField().value).toBe('8');
+});
+
+it('finds the marks of release 0.5.0, and keeps them through a correction after their next edit', async () => {
+  const assignment = { ...ASSIGNMENT, question: 'Who leads?' };
+  const summary = { title: assignment.title, question: assignment.question, answerPoints: 3 };
+  const key = `mark/${jsonChecksum([summary, assignment.goals, null])}`;
+  const mark = { points: 1, comment: '', idAccepted: false };
+  await contentStore.import([
+    [key, { ...mark, points: null, assignment: summary }],
+    [`${key}-${jsonChecksum(['Ada', 'Ada', undefined, 'n3'])}`, mark],
+  ]);
+  grade(assignment, 'n3');
+  expect(markField().value).toBe('1');
+  enterMark('2');
+  grade({ ...assignment, title: 'Corrected', by: 5_000 }, 'n3');
+  expect([markField().value, offerText()]).toEqual(['2', '']);
 });

@@ -8,6 +8,7 @@ import { termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import { describeGoal } from '../model/describe-goal.ts';
 import { nameLettersKey } from '../model/student-id.ts';
 import { assignmentKeyOf, markKeyOf, readMark, withStoredAnswerPoints } from '../state/marks.ts';
+import { readGradebookDecisions, withStoredMatches } from '../state/gradebook-decisions.ts';
 import type { ContentItemMap } from '../../../../ui/state/content/content-items.ts';
 
 export interface GradeRow extends Pick<RosterEntry, 'id' | 'studentId' | 'path' | 'late' | 'refusal'> {
@@ -48,18 +49,18 @@ export function listIgnoredFiles({
   return otherFiles.filter(({ id }) => assignmentFile === null || !assignmentIds.includes(id));
 }
 
-/** `items` holds the teacher's marks. Lists of similar submissions are truncated to `maxNames`, because a class may share a solution. */
+/** `items` holds the teacher's marks and matches. Lists of similar submissions are truncated to `maxNames`, because a class may share a solution. */
 export function buildGradeRows(
   { submissionFiles, graded, assignmentIds, assignment = null, gradebook = null }: GradeRowSource,
   items: ContentItemMap = new Map(),
   maxNames = 5,
 ): readonly GradeRow[] {
   const { submissions, otherFiles } = buildRoster(submissionFiles, assignmentIds);
-  const assignmentKey = assignment === null ? null : assignmentKeyOf(assignment, items);
+  const assignmentKey = assignment === null ? null : assignmentKeyOf({ assignment, submissionFiles, graded }, items);
   const named = submissions.map((file) => {
     const result = graded.get(file.id) ?? null;
     const { student } = submissionFiles[file.id]!;
-    const markKey = assignmentKey === null ? '' : markKeyOf(assignmentKey, { student, studentId: file.studentId }, result);
+    const markKey = assignmentKey === null ? '' : markKeyOf(assignmentKey, { student, studentId: file.studentId }, result, items);
     const name = displayNameOf(file, result?.grade.author ?? '');
     return { ...file, student, graded: result, name, owner: file.studentKey || file.id, markKey, mark: readMark(items, markKey) };
   });
@@ -70,7 +71,11 @@ export function buildGradeRows(
     answer: file.graded?.answer ?? '',
     variantId: file.graded?.variantId ?? '',
   }));
-  const scores = assignment === null ? [] : scoreClass(scoreInputs, withStoredAnswerPoints(assignment, items), gradebook);
+  const uploads = named.map(({ name, id }) => [name, submissionFiles[id]!] as const);
+  const matched =
+    gradebook && withStoredMatches(gradebook, readGradebookDecisions({ assignment, submissionFiles, graded }, gradebook, items), uploads);
+  const criteria = assignment && withStoredAnswerPoints({ assignment, submissionFiles, graded }, items);
+  const scores = criteria === null ? [] : scoreClass(scoreInputs, criteria, matched);
   const byName = indexBy(named, ({ name }) => [name]);
   const otherFilesByStudent = indexBy(otherFiles, ({ studentKey }) => [studentKey]);
   const sameRun = studentsBy(named, (g) => g.actionsKey);
