@@ -1,7 +1,7 @@
 // The backup journal: a copy of a run's header, inputs, branches and metadata in files outside IndexedDB. Each change is appended and
 // flushed before it takes effect; a separate file records the last acknowledged storage transaction. Two files alternate. A new snapshot is
 // complete before the old file is emptied, so any crash leaves one intact copy.
-import { assert } from '../../base/index.ts';
+import { assert, sameJson } from '../../base/index.ts';
 import type { StorageCommit, StorageCommitPoint, StorageCommitCounts, StoredRun } from './run-database.ts';
 import type { SyncFileHandle, FileDirectory } from './files.ts';
 import {
@@ -79,7 +79,15 @@ export class BackupJournal {
 
   /** Replaces the backup journal's contents with this run. */
   begin(run: StoredRun, progress: StorageCommitCounts): void {
-    this.writeBase(toBackupContents(run, progress));
+    const contents = toBackupContents(run, progress);
+    try {
+      this.writeBase(contents);
+    } catch (thrown) {
+      if (!sameJson(this.copy?.head, contents.head)) throw thrown;
+      // When the storage is full, the file in use often still has space, because browsers reserve it in large blocks.
+      this.spare.truncate(0);
+      this.append(toReplacingCommit(contents), progress);
+    }
     this.mark(run.cut, progress);
     this.markFile.flush();
   }
@@ -137,6 +145,15 @@ export class BackupJournal {
     old.truncate(0);
   }
 }
+
+const toReplacingCommit = ({ journal, branches, cut, about }: BackupJournalContents): StorageCommit => ({
+  rows: [],
+  dropJournal: branches.map(({ id }) => ({ branch: id, from: 0 })),
+  journal: [...journal].flatMap(([branch, entries]) => entries.map((entry) => ({ branch, entry }))),
+  branches,
+  cut,
+  about,
+});
 
 function checkCompleteness(read: ParsedBackupFile, mark: CommitRecord | null): LoadedBackupJournal {
   const { copy, damage } = read;

@@ -12,14 +12,14 @@ const FULL_DATABASES: Readonly<Record<string, (database: RunDatabase) => RunData
   'refuses even the claim': (database) => ({ ...database, commit: refuse, reset: refuse, claim: refuse }),
 };
 
-/** As in a browser, a full file system refuses writes, but still truncates. */
-function makeDevice(): { readonly device: FakeBrowserStorage; readonly files: { isFull: boolean } } {
-  const [device, files] = [new FakeBrowserStorage(), { isFull: false }];
+/** As in a browser, a full file system refuses writes, but still truncates. With a reserve, a file that is not empty can grow. */
+function makeDevice(): { readonly device: FakeBrowserStorage; readonly files: { isFull: boolean; hasReserve: boolean } } {
+  const [device, files] = [new FakeBrowserStorage(), { isFull: false, hasReserve: false }];
   const open = device.files.open.bind(device.files);
   device.files.open = async (name): Promise<SyncFileHandle> => {
     const file = await open(name);
     const write: SyncFileHandle['write'] = (bytes, at) => {
-      if (files.isFull) throw new StorageFailure('quota');
+      if (files.isFull && !(files.hasReserve && file.readAll().length > 0)) throw new StorageFailure('quota');
       file.write(bytes, at);
     };
     return { ...file, write };
@@ -60,6 +60,19 @@ describe.each(Object.entries(FULL_DATABASES))('a database that %s', (_, fill) =>
     device.wrap = (database) => database;
     page = await reload(page);
     expect([await page.request('digest'), page.run.storage.kind]).toEqual([digest, 'indexeddb']);
+  });
+
+  it('continues the journal in the space that its file has reserved', async () => {
+    const { device, files } = makeDevice();
+    let isFull = false;
+    device.wrap = (database) => ({ ...database, commit: (...commit) => (isFull ? fill(database) : database).commit(...commit) });
+    const page = await HostTestPage.open(device);
+    await crash(page, 1);
+    isFull = files.isFull = files.hasReserve = true;
+    await crash(page, 2);
+    await crash(page, 3);
+    device.wrap = fill;
+    expect((await reload(page)).run).toMatchObject({ acts: 3, storage: { kind: 'memory' } });
   });
 
   it('opens its run without a backup journal', async () => {
