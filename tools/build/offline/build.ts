@@ -4,7 +4,7 @@ import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join, relative, resolve, sep } from 'node:path';
 import type { Plugin } from 'vite';
 import { OFFLINE_WORKER_FILE } from '../../../src/ui/state/persistence/offline.ts';
-import { STANDALONE_CODE_HTML_FILENAME } from '../../../src/core/trace/standalone-page.ts';
+import { STANDALONE_CODE_HTML_FILENAME, STANDALONE_HTML_FILENAME } from '../../../src/core/trace/standalone-page.ts';
 import { LICENSE_NOTICES_FILE } from '../license-notices.ts';
 
 export function offlinePlugin(): Plugin {
@@ -23,8 +23,8 @@ export function offlinePlugin(): Plugin {
   };
 }
 
-/** The template for standalone pages with rule code is large, and few visitors need it. The page never loads the license notices. */
-const UNCACHED_FILES = [OFFLINE_WORKER_FILE, STANDALONE_CODE_HTML_FILENAME, LICENSE_NOTICES_FILE];
+/** A template that works offline has a copy in `assets`. The page never loads the license notices. */
+const UNCACHED_FILES = [OFFLINE_WORKER_FILE, STANDALONE_HTML_FILENAME, STANDALONE_CODE_HTML_FILENAME, LICENSE_NOTICES_FILE];
 
 async function readBuildFiles(folder: string): Promise<ReadonlyMap<string, Buffer>> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import react from '@vitejs/plugin-react';
-import { build, transformWithOxc, type Plugin } from 'vite';
+import { build, transformWithOxc, type Plugin, type Rolldown } from 'vite';
 import { BROWSER_CHECK_SCRIPT, BROWSER_TARGETS } from '../browser-support.ts';
 import { STANDALONE_TEMPLATES, type StandaloneTemplate } from './templates.ts';
 
@@ -19,9 +19,21 @@ export function standalonePagePlugin(): Plugin {
   return {
     name: 'synod:stand-alone',
     apply: (_, { command, isPreview }) => command === 'build' || isPreview !== true,
-    async generateBundle() {
-      for (const template of STANDALONE_TEMPLATES)
-        this.emitFile({ type: 'asset', fileName: template.fileName, source: await buildStandaloneTemplate(template) });
+    generateBundle: {
+      order: 'post', // The page is in the bundle only after Vite's own plugins have run.
+      async handler(_, bundle) {
+        const page = bundle['index.html'] as Rolldown.OutputAsset;
+        for (const template of STANDALONE_TEMPLATES) {
+          const html = await buildStandaloneTemplate(template);
+          const version = createHash('sha256').update(html).digest('hex').slice(0, 16);
+          const source = html.replace('</head>', `<meta name="synod-template" content="${version}"></head>`);
+          // Like every cached file, the copy has a hash in its name, so that the service worker of another build cannot mistake it.
+          const path = template.isCached ? `assets/stand-alone-${version}.html` : template.fileName;
+          for (const fileName of new Set([template.fileName, path])) this.emitFile({ type: 'asset', fileName, source });
+          const reference = `<meta name="${template.fileName}" content="${path}" data-version="${version}">`;
+          page.source = String(page.source).replace('</head>', `${reference}</head>`);
+        }
+      },
     },
     configureServer(server) {
       for (const template of STANDALONE_TEMPLATES)

@@ -6,6 +6,8 @@ import { singleBinaryPlugin } from '../package/embed-sandbox.ts';
 
 export interface StandaloneTemplate {
   readonly fileName: string;
+  /** Whether the page can export it offline. */
+  readonly isCached: boolean;
   readonly aliases: readonly Alias[];
   readonly plugins: readonly Plugin[];
   /** Further values of the policy's `script-src`. */
@@ -22,6 +24,7 @@ const WITHOUT_PDF = replace(/^.*\/browser-pdf\.ts$/, 'runtime/pdf/browser-pdf-un
 export const STANDALONE_TEMPLATES: readonly StandaloneTemplate[] = [
   {
     fileName: STANDALONE_HTML_FILENAME,
+    isCached: true,
     aliases: [
       WITHOUT_PDF,
       replace(/^.*\/(start-sandbox|job\/check-draft|judge-level)\.ts$/, 'runtime/sandbox/sandbox-unavailable.ts'),
@@ -32,6 +35,8 @@ export const STANDALONE_TEMPLATES: readonly StandaloneTemplate[] = [
   },
   {
     fileName: STANDALONE_CODE_HTML_FILENAME,
+    // This template is large, and few visitors need it.
+    isCached: false,
     aliases: [WITHOUT_PDF, replace(/^#quickjs-binary$/, 'runtime/sandbox/binary-inline.ts')],
     plugins: [singleBinaryPlugin],
     scriptSources: ["'wasm-unsafe-eval'"],

@@ -14,14 +14,15 @@ export async function makeStandalonePage(trace: string, title: string, options: 
   return toOutputBlob(filled.value, 'text/html;charset=utf-8');
 }
 
+/** Returns the template of this page's own build. The build names its path and version in the page, unlike the development server. */
 async function fetchTemplate(name: string): Promise<string> {
-  const url = new URL(name, document.baseURI);
-  let response: Response;
-  try {
-    response = await fetch(url);
-  } catch {
-    throw new Error(`The template ${name} could not be loaded. Check the network connection.`);
-  }
-  if (!response.ok) throw new Error(`The template ${name} is missing. The server answered ${response.status}.`);
-  return response.text();
+  const reference = document.querySelector<HTMLMetaElement>(`meta[name="${name}"]`);
+  const response = await fetch(new URL(reference?.content ?? name, document.baseURI), { cache: 'no-cache' }).catch(() => null);
+  if (response === null) throw new Error(`The template ${name} could not be loaded. Check the network connection.`);
+  if (!response.ok && response.status !== 404)
+    throw new Error(`The template ${name} could not be loaded. The server answered ${response.status}.`);
+  const template = await response.text();
+  if (!response.ok || !template.includes(reference?.dataset['version'] ?? ''))
+    throw new Error('The server no longer has the template of this version of Synod. Reload the page, and export again.');
+  return template;
 }
