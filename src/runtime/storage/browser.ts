@@ -2,8 +2,8 @@
 // ID, so two deployments on one host do not overwrite each other.
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
 import { openOpfs, snapshotOpfs } from './opfs.ts';
-import { NO_COMMITS, type RunDatabase, type StoredRun } from './run-database.ts';
-import { toStorageFailure } from './failure.ts';
+import { NO_COMMITS, type RunDatabase, type StorageCommitCounts, type StoredRun } from './run-database.ts';
+import { toStorageFailure, tryOrWarn } from './failure.ts';
 import { openIndexedDb } from './indexeddb.ts';
 import { RunLibrary, makeMemoryRunList, type StoredRunEntry, type RunList } from './library.ts';
 import { openRunPresenceMarker } from './marker.ts';
@@ -37,7 +37,7 @@ export function openBrowserRunLibrary(home: string): RunLibrary {
       const files = await snapshotOpfs(id, ALL_BACKUP_FILES);
       return readRunWithoutDisks(await openExisting(id), files);
     },
-    write: writeRestoredRun,
+    write: (id, run, replaces) => writeRestoredRun(id, home, run, replaces),
     isInUse,
     drop: deleteStore,
     acceptsId: (id) => id.startsWith(libraryName) && /^ [\dT-]+ [0-9a-f]{16}$/.test(id.slice(libraryName.length)),
@@ -138,29 +138,33 @@ async function isInUse(name: string): Promise<boolean> {
   return owner !== '' && openTabCoordinator(name).isThere(owner);
 }
 
-async function writeRestoredRun(name: string, content: RunWithoutDisks): Promise<void> {
+async function writeRestoredRun(name: string, home: string, content: RunWithoutDisks, replaces = false): Promise<void> {
   const run: StoredRun = { ...content, disks: [], damage: [], needsReplay: true };
-  const durable = await openIndexedDb({ name });
+  const durable = await openIndexedDb({ name, home });
   try {
-    // Another tab may be importing the same backup file, so do not overwrite an existing run.
-    if ((await durable.load({ rows: false })) !== null) return;
-    await durable.reset(run, NO_COMMITS);
-    await writeBackupJournal(name, run).catch((thrown: unknown) => console.warn('The restored run has no backup journal:', thrown));
+    const stored = await durable.load({ rows: false });
+    // Another tab may be importing the same backup file.
+    if (stored !== null && !replaces) return;
+    // A backup journal that cannot be rewritten must not seem newer than this write.
+    const progress = stored !== null && 'run' in stored ? { ...stored.progress, commits: stored.progress.commits + 1 } : NO_COMMITS;
+    if (replaces) await durable.claim('');
+    await durable.reset(run, progress);
+    await tryOrWarn('The restored run has no backup journal', () => writeBackupJournal(name, run, progress), undefined);
   } catch (thrown) {
     // An empty database would be listed as an untitled run.
-    if (toStorageFailure(thrown).reason === 'quota') indexedDB.deleteDatabase(name);
+    if (!replaces && toStorageFailure(thrown).reason === 'quota') indexedDB.deleteDatabase(name);
     throw thrown;
   } finally {
     durable.close();
   }
 }
 
-async function writeBackupJournal(name: string, run: StoredRun): Promise<void> {
+async function writeBackupJournal(name: string, run: StoredRun, progress: StorageCommitCounts): Promise<void> {
   const files = await openOpfs(name);
   if (files === null) return;
   const backup = await openBackupJournal(files);
   try {
-    backup.begin(run, NO_COMMITS);
+    backup.begin(run, progress);
   } finally {
     backup.close();
   }

@@ -23,7 +23,8 @@ interface RunLibraryBackend {
   readonly open: (id: string, options: OpenStoreOptions) => Promise<OpenedStore>;
   /** Returns null if the store is empty. Throws if the run is damaged. */
   readonly read: (id: string) => Promise<RunWithoutDisks | null>;
-  readonly write: (id: string, run: RunWithoutDisks) => Promise<void>;
+  /** Leaves an existing run as it is, unless `replaces` is set. */
+  readonly write: (id: string, run: RunWithoutDisks, replaces?: boolean) => Promise<void>;
   /** Whether a live tab has the run open for writing. */
   readonly isInUse: (id: string) => Promise<boolean>;
   /** Whether `newId` could have returned this ID. */
@@ -124,6 +125,12 @@ export class RunLibrary {
       custom: !(await isRecreatable(run)),
     });
     return id;
+  }
+
+  /** Replaces the content of a run that no tab has open. */
+  async replace(id: string, run: RunWithoutDisks): Promise<void> {
+    await this.platform.write(id, run, true);
+    await this.platform.list.update(id, summaryOf(run));
   }
 
   /** Like `all`, but entries that look evictable are first checked against their stored runs, since a closed tab leaves a stale entry. */

@@ -1,9 +1,10 @@
 // Exports stored runs as JSON records and merges such records back in. Nothing is executed, so this works for runs of every engine.
 import * as v from 'valibot';
-import { errorMessageOf, jsonChecksum, sameJson, verbatim } from '../../base/index.ts';
+import { errorMessageOf, jsonChecksum, verbatim } from '../../base/index.ts';
 import { formatRunTitle, ANNOTATION_LIMITS, pickAnnotations } from '../../core/history/run-annotations.ts';
 import { annotationsSchema, validateWithSchema, journalEntrySchema } from '../../core/trace/schema.ts';
 import type { RunLibrary, StoredRunEntry } from './library.ts';
+import { mergeRuns } from './merge-runs.ts';
 import type { RunWithoutDisks } from './run-content.ts';
 import { branchesSchema, commitPointSchema, toRunHeader, toStoredHeader, storedHeaderSchema } from './store-layout.ts';
 import { KNOWN_ENGINES } from '../../core/sim/engines.ts';
@@ -41,6 +42,10 @@ export interface ExportedRuns {
 
 export interface ImportedRuns {
   readonly added: number;
+  /** The number of stored runs that got the further events of their records. */
+  readonly extended: number;
+  /** The stored runs that lack such events, because a tab has them open. */
+  readonly inUse: readonly Pick<StoredRunEntry, 'id' | 'title'>[];
   /** Maps each record's ID to that of the stored run with its content, whether the run was added or already there. */
   readonly storedIds: ReadonlyMap<string, string>;
   /** One message for each record that was not imported. */
@@ -64,7 +69,7 @@ export async function exportRuns(library: RunLibrary, onlyId: string | null = nu
   return { records, problems };
 }
 
-/** Adds the runs that the library lacks. Existing runs are never changed. */
+/** Adds the runs that the library lacks. An existing run changes only by getting the events that its record has played further. */
 export async function importRuns(library: RunLibrary, records: readonly unknown[]): Promise<ImportedRuns> {
   const existing = new Map<string, LibraryRun>();
   const ids = new Set((await library.all()).map((entry) => entry.id));
@@ -72,7 +77,8 @@ export async function importRuns(library: RunLibrary, records: readonly unknown[
     const run = await library.read(id).catch(() => null);
     if (run !== null) existing.set(run.session, { ...run, id });
   }
-  let added = 0;
+  let [added, extended] = [0, 0];
+  const inUse: LibraryRun[] = [];
   const storedIds = new Map<string, string>();
   const problems: string[] = [];
   for (const [index, found] of records.entries()) {
@@ -80,16 +86,28 @@ export async function importRuns(library: RunLibrary, records: readonly unknown[
     try {
       const record = parseRecord(found);
       const run = resolveConflict(toContent(record), existing);
-      if (!existing.has(run.session)) {
+      const stored = existing.get(run.session);
+      if (stored === undefined) {
         existing.set(run.session, { ...run, id: await library.add(run, record, ids) });
         added++;
+      } else if (mergeRuns(stored, run) !== stored) {
+        if (await extendRun(library, stored.id, run)) extended++;
+        else inUse.push(stored);
       }
       storedIds.set(record.id, existing.get(run.session)!.id);
     } catch (error) {
       problems.push(`${name}: ${errorMessageOf(error)}`);
     }
   }
-  return { added, storedIds, problems };
+  return { added, extended, inUse: inUse.map(({ id, title }) => ({ id, title })), storedIds, problems };
+}
+
+/** Resolves to false if a tab has the run open, or has just changed it. */
+async function extendRun(library: RunLibrary, id: string, backup: RunWithoutDisks): Promise<boolean> {
+  const stored = (await library.isInUse(id)) ? null : await library.read(id);
+  const merged = stored && mergeRuns(stored, backup);
+  if (merged !== null) await library.replace(id, merged);
+  return merged !== null;
 }
 
 function parseRecord(found: unknown): RunRecord {
@@ -103,32 +121,15 @@ function parseRecord(found: unknown): RunRecord {
 const COPY_SUFFIX = ' (from backup)';
 
 /**
- * Returns the run under a session ID that is either unused or already has its content. A run that conflicts with the stored version
+ * Returns the run under a session ID that is either unused or has a run with which it merges. A run that conflicts with the stored version
  * becomes a copy, whose session ID is derived from its content so that a second import does not duplicate it.
  */
 function resolveConflict(run: RunWithoutDisks, existing: ReadonlyMap<string, RunWithoutDisks>): RunWithoutDisks {
   const stored = existing.get(run.session);
-  if (stored === undefined || contains(stored, run)) return run;
+  if (stored === undefined || mergeRuns(stored, run) !== null) return run;
   const content = jsonChecksum([run.session, pickAnnotations(run), run.branches.map((b) => [b.name, run.journal.get(b.id)])]);
   const fits = run.title.length + COPY_SUFFIX.length <= ANNOTATION_LIMITS.title && !run.title.endsWith(COPY_SUFFIX);
   return resolveConflict({ ...run, session: `00000001-00${content}`, title: fits ? run.title + COPY_SUFFIX : run.title }, existing);
-}
-
-/** Whether `stored` already has every user action, branch and piece of metadata that `run` has. */
-function contains(stored: RunWithoutDisks, run: RunWithoutDisks): boolean {
-  return (
-    stored.title === run.title &&
-    stored.author.includes(run.author) &&
-    stored.notes.includes(run.notes) &&
-    run.bookmarks.every((bookmark) => stored.bookmarks.some((other) => sameJson(other, bookmark))) &&
-    run.branches.every((branch) => {
-      const other = stored.branches.find((b) => b.id === branch.id);
-      const inputs = run.journal.get(branch.id) ?? [];
-      return (
-        sameJson({ ...other, tip: branch.tip }, branch) && sameJson((stored.journal.get(branch.id) ?? []).slice(0, inputs.length), inputs)
-      );
-    })
-  );
 }
 
 function toRecord({ id, begun, used, bytes }: StoredRunEntry, run: RunWithoutDisks): RunRecord {

@@ -9,6 +9,7 @@ const BACKUP: BackupFileContents = {
     ['lesson/own-1', { name: 'a', text: '# “Grüße”\u00a0日本語 🙂\r\n' }],
     ['practice/A1', { right: 1, wrong: 2 }],
   ],
+  drafts: [],
   preferences: { theme: 'dark' },
 };
 const TEXT = await writeBackup(BACKUP).text();
@@ -45,4 +46,9 @@ it('returns only intact entries of a corrupted file, and counts the others', { t
     }),
     { numRuns: 500 },
   );
+});
+
+it('keeps the drafts of forms', async () => {
+  const backup = { ...BACKUP, drafts: [['assignment', { title: 'Homework' }] as const] };
+  expect(await readBackup(writeBackup(backup))).toEqual({ ok: true, value: { ...backup, damaged: 0 } });
 });

@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { jsonChecksum, ok, errorResult, type Result } from '../../../base/index.ts';
 import { isValidContentItem } from '../../../ui/state/content/content-items.ts';
+import type { NamedDraft } from '../../../ui/state/persistence/form-drafts.ts';
 import { decodeText, decodeTextStart, describeInvalidText } from '../../../runtime/files/decode-text.ts';
 import { parsePreferences, pickCrossTabPreferences, type StoredPreferences } from '../../../ui/state/persistence/preferences.ts';
 
@@ -15,20 +16,25 @@ export interface BackupFileContents {
   /** Run records in the format of runtime/storage/run-backup.ts, which validates them. */
   readonly runs: readonly unknown[];
   readonly items: readonly (readonly [key: string, value: unknown])[];
+  /** The unfinished input of forms. A file without the field has none. */
+  readonly drafts?: readonly NamedDraft[];
   readonly preferences: Partial<StoredPreferences>;
 }
 
-export interface ParsedBackup extends BackupFileContents {
+export interface ParsedBackup extends Required<BackupFileContents> {
   /** Number of entries in the backup file that were skipped because they are damaged. */
   readonly damaged: number;
 }
 
 /** Writes the backup file as pure ASCII, so that a change of text encoding cannot corrupt it. */
-export function writeBackup({ runs, items, preferences }: BackupFileContents): Blob {
+export function writeBackup({ runs, items, drafts = [], preferences }: BackupFileContents): Blob {
   const entries = (values: readonly unknown[]): string[] =>
     values.map((data, i) => `${i === 0 ? '' : ','}\n${asciiJson({ sum: jsonChecksum(data), data })}`);
   const head = `{"format":"${FORMAT}","version":${VERSION},"preferences":${asciiJson(preferences)},`;
-  return new Blob([head, '\n"items":[', ...entries(items), '],\n"runs":[', ...entries(runs), ']}\n'], { type: 'application/json' });
+  return new Blob(
+    [head, '\n"items":[', ...entries(items), '],\n"drafts":[', ...entries(drafts), '],\n"runs":[', ...entries(runs), ']}\n'],
+    { type: 'application/json' },
+  );
 }
 
 const asciiJson = (value: unknown): string =>
@@ -43,9 +49,15 @@ export async function isBackupFile(file: Blob): Promise<boolean> {
 }
 
 const HeaderSchema = v.object({ format: v.literal(FORMAT), version: v.number() });
-const BodySchema = v.object({ items: v.array(v.unknown()), runs: v.array(v.unknown()), preferences: v.optional(v.unknown()) });
+const BodySchema = v.object({
+  items: v.array(v.unknown()),
+  runs: v.array(v.unknown()),
+  drafts: v.optional(v.array(v.unknown())),
+  preferences: v.optional(v.unknown()),
+});
 const EntrySchema = v.object({ sum: v.string(), data: v.unknown() });
 const ItemSchema = v.tuple([v.string(), v.unknown()]);
+const DraftSchema = v.tuple([v.string(), v.looseObject({})]);
 const DAMAGED = 'The backup is incomplete or damaged. Copy or download it again.';
 
 export async function readBackup(file: Blob): Promise<Result<ParsedBackup>> {
@@ -61,8 +73,10 @@ export async function readBackup(file: Blob): Promise<Result<ParsedBackup>> {
     const items = intactData(found.items).filter(
       (item): item is [string, unknown] => v.is(ItemSchema, item) && isValidContentItem(item[0], item[1]),
     );
-    const damaged = found.runs.length + found.items.length - runs.length - items.length;
-    return ok({ runs, items, preferences: pickCrossTabPreferences(parsePreferences(found.preferences)), damaged });
+    const { drafts: draftEntries = [] } = found;
+    const drafts = intactData(draftEntries).filter((draft) => v.is(DraftSchema, draft));
+    const damaged = found.runs.length + found.items.length + draftEntries.length - runs.length - items.length - drafts.length;
+    return ok({ runs, items, drafts, preferences: pickCrossTabPreferences(parsePreferences(found.preferences)), damaged });
   } catch {
     return errorResult(DAMAGED);
   }

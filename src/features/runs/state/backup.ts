@@ -16,6 +16,8 @@ import { downloadFile } from '../../../ui/state/sharing/download.ts';
 import { engine } from '../../../ui/state/engine/engine-client.ts';
 import { listFeatureHooks } from '../../../ui/state/feature-registry.ts';
 import { readPreferences, pickCrossTabPreferences } from '../../../ui/state/persistence/preferences.ts';
+import { listDrafts, restoreDrafts } from '../../../ui/state/persistence/form-drafts.ts';
+import type { JobResult } from '../../../runtime/jobs/job.ts';
 import { exportStoredRuns, importStoredRuns } from './run-storage.ts';
 import { useRunState } from '../../../ui/state/engine/run-state.ts';
 
@@ -41,7 +43,8 @@ export const backUpEverything = (): Promise<void> =>
     const [exported, synced] = await Promise.all([exportStoredRuns(null), contentStore.load()]);
     const runs = exported.records;
     const items = [...contentStore.items].filter(([key, value]) => isValidContentItem(key, value));
-    const file = writeBackup({ runs, items, preferences: pickCrossTabPreferences(useUiState.getState()) });
+    const drafts = listDrafts();
+    const file = writeBackup({ runs, items, drafts, preferences: pickCrossTabPreferences(useUiState.getState()) });
     if (file.size > MAX_BACKUP_BYTES) {
       const text = `It would exceed ${MAX_BACKUP_BYTES / 1e6} MB. Save the largest runs as files, delete them, and try again.`;
       return showNotice({ id: 'backup', tone: 'error', title: 'The backup was not saved', text, showsInDialog: true });
@@ -52,7 +55,7 @@ export const backUpEverything = (): Promise<void> =>
     if (!synced) problems.unshift('The storage failed, so the backup has only the lessons and answers that this tab shows.');
     const name = `synod-backup-${new Date().toLocaleDateString('sv')}.json`;
     downloadFile(name, file);
-    const contents = describe(runs.length, items) || 'only your preferences';
+    const contents = describe(runs.length, items, drafts.length) || 'only your preferences';
     report(
       problems.length === 0 ? `Saved as ${verbatim(name)}` : `${verbatim(name)} may be incomplete`,
       `The backup contains ${contents}.`,
@@ -68,7 +71,7 @@ export const restoreBackup = (file: Blob, name: string): Promise<string | null> 
       showNotice({ id: 'backup', tone: 'error', title: `${verbatim(name)} was not restored`, text: `${read.error} Nothing was changed.` });
       return read.error;
     }
-    const { runs, items, preferences, damaged } = read.value;
+    const { runs, items, drafts, preferences, damaged } = read.value;
     const problems = damaged === 0 ? [] : [`Skipped ${pluralize(damaged, 'damaged item')}.`];
     await contentStore.sync();
     const before = contentStore.items;
@@ -76,18 +79,42 @@ export const restoreBackup = (file: Blob, name: string): Promise<string | null> 
       problems.push('The lessons and answers could not be stored. Keep the backup file.');
     const changed = [...contentStore.items].filter(([key, value]) => isValidContentItem(key, value) && !sameJson(before.get(key), value));
     useUiState.setState({ ...preferences, ...pickCrossTabPreferences(readPreferences()) });
-    const imported = runs.length === 0 ? null : await importStoredRuns(runs);
+    const imported = runs.length === 0 ? null : await restoreRuns(runs);
     problems.push(...(imported?.problems ?? []));
     if (imported !== null && imported.sourceSite !== null) {
       const backup = { site: imported.sourceSite, storedIds: imported.storedIds, items: new Map(items) };
       for (const onBackupRestored of listFeatureHooks('onBackupRestored')) await onBackupRestored(backup);
     }
-    const added = describe(imported?.added ?? 0, changed);
+    const restoredDrafts = restoreDrafts(drafts);
+    if (restoredDrafts.skipped > 0)
+      problems.push('A form has another draft in this browser, or the storage is full. Keep the backup file for its draft.');
+    const added = describe(imported?.added ?? 0, changed, restoredDrafts.added);
+    const changes = [
+      added !== '' && `Added ${added}.`,
+      imported !== null && imported.extended > 0 && `Added the later events of ${pluralize(imported.extended, 'run')}.`,
+    ].filter(Boolean);
     const nothing = problems.length === 0 ? 'This browser already has everything in the backup.' : 'Nothing was added.';
     const title = problems.length === 0 ? 'The backup was restored' : 'The backup was not fully restored';
-    report(title, added === '' ? nothing : `Added ${added}. Nothing was overwritten.`, problems);
+    report(title, changes.length === 0 ? nothing : `${changes.join(' ')} Nothing was overwritten.`, problems);
     return null;
   });
+
+/** Only the engine may write the open run, so it stops while that run gets the backup's later events. */
+async function restoreRuns(records: readonly unknown[]): Promise<JobResult<'importRuns'>> {
+  let imported = await importStoredRuns(records);
+  const { run } = useRunState.getState();
+  if (run?.storage.kind === 'indexeddb' && !run.readOnly && imported.inUse.some(({ id }) => id === run.id)) {
+    engine.leave();
+    const again = await importStoredRuns(records);
+    await engine.restart().catch(() => undefined);
+    const problems = [...new Set([...imported.problems, ...again.problems])];
+    imported = { ...imported, extended: imported.extended + again.extended, inUse: again.inUse, problems };
+  }
+  const inUse = imported.inUse.map(
+    ({ title }) => `“${verbatim(title)}” lacks its later events, because another tab has it open. Close that tab, and restore again.`,
+  );
+  return { ...imported, problems: [...imported.problems, ...inUse] };
+}
 
 /** If a restored lesson gets a new ID because a different lesson has its ID, moves its saved answers to the new ID. */
 function remapLessonIds(items: BackupFileContents['items']): BackupFileContents['items'] {
@@ -101,7 +128,7 @@ function remapLessonIds(items: BackupFileContents['items']): BackupFileContents[
   ]);
 }
 
-function describe(runs: number, items: BackupFileContents['items']): string {
+function describe(runs: number, items: BackupFileContents['items'], formDrafts: number): string {
   const lessons = items.filter(([key]) => contentKindFromKey(key) === 'lesson').length;
   const drafts = items.filter(([key]) => contentKindFromKey(key) === 'code').length;
   const marks = items.filter(([key]) => ['mark', 'gradebook'].includes(contentKindFromKey(key))).length;
@@ -111,6 +138,7 @@ function describe(runs: number, items: BackupFileContents['items']): string {
     marks > 0 && 'your marks of submissions',
     drafts > 0 && 'your code',
     items.length > lessons + marks + drafts && 'your progress',
+    formDrafts > 0 && pluralize(formDrafts, 'draft'),
   ];
   return parts.some(Boolean) ? formatWordList(parts.filter((part) => part !== false)) : '';
 }

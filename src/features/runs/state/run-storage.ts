@@ -15,6 +15,8 @@ export const exportStoredRuns = (run: string | null): Promise<JobResult<'exportR
 export const importStoredRuns = (records: readonly unknown[]): Promise<JobResult<'importRuns'>> =>
   runJob('importRuns', { home: currentSite(), records }).catch((error: unknown) => ({
     added: 0,
+    extended: 0,
+    inUse: [],
     storedIds: new Map(),
     sourceSite: null,
     problems: [describeStorageJobError(error)],

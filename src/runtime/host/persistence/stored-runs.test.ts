@@ -5,6 +5,7 @@ import { IDBFactory } from 'fake-indexeddb';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { eachByTier } from '../../../base/tier-testing.ts';
 import { BUILT_IN_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts';
+import { GUIDED_SCENARIO } from '../../../core/scenario/first-visit-scenarios.ts';
 import { openBrowserRunLibrary } from '../../storage/browser.ts';
 import { exportRuns, importRuns } from '../../storage/run-backup.ts';
 import { putRawRecord } from '../../storage/testing/tampering.ts';
@@ -134,6 +135,45 @@ describe('a backup of runs', () => {
     expect([(await importRuns(library, records)).added, (await importRuns(library, records)).added]).toMatchObject([1, 0]);
     const runs = await Promise.all((await library.all()).map(({ id }) => library.read(id)));
     expect(runs.map((run) => `${run!.title}: ${run!.notes}`).sort()).toEqual(['Exam (from backup): first', 'Exam: second']);
+  });
+
+  it.each([
+    ['a scenario', CALM.text],
+    ['a story', GUIDED_SCENARIO.text],
+  ])('extends %s that the backup has only played further, and keeps later notes', async (_, scenario) => {
+    const library = openBrowserRunLibrary('/');
+    const page = await openTab();
+    await page.request('open-scenario', { title: 'Lecture', scenario });
+    const early = await backUp();
+    for (let i = 0; i < 15; i++) await page.request('show-step', { to: 'next' });
+    const [{ id, tipEvent }, digest, late] = [page.run, await page.request('digest'), await backUp()];
+
+    globalThis.indexedDB = new IDBFactory();
+    await importRuns(library, early);
+    const other = await openTab();
+    await other.request('open-run', { run: id });
+    await write(other, { notes: 'Mine' });
+    expect(other.run.tipEvent).toBeLessThan(tipEvent);
+    expect(await importRuns(library, late)).toMatchObject({ added: 0, extended: 1, problems: [] });
+    for (const records of [early, late]) expect(await importRuns(library, records)).toMatchObject({ added: 0, extended: 0, inUse: [] });
+    const later = await openTab();
+    await later.request('open-run', { run: id });
+    await later.request('seek', { event: digest.event });
+    expect([later.run.tipEvent, later.run.notes, await later.request('digest')]).toEqual([tipEvent, 'Mine', digest]);
+  });
+
+  it.each([
+    ['private notes', (page: HostTestPage) => write(page, { privateNotes: 'The answer' })],
+    ['code', (page: HostTestPage) => page.request('submit-code', { submittedCode: 'code' })],
+    ['an action', crash],
+  ])('keeps both versions if only the backup has %s', async (_, change) => {
+    const page = await openTab();
+    const early = await backUp();
+    await change(page);
+    const late = await backUp();
+    globalThis.indexedDB = new IDBFactory();
+    await importRuns(openBrowserRunLibrary('/'), early);
+    expect(await importRuns(openBrowserRunLibrary('/'), late)).toMatchObject({ added: 1, extended: 0 });
   });
 
   it('names each run that it cannot read or restore, and handles the others', async () => {

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { createStore, type StoreApi } from 'zustand';
-import { persistDraft } from './form-drafts.ts';
+import { listDrafts, persistDraft, restoreDrafts } from './form-drafts.ts';
 import { openNewTab, resetBrowserProfile } from './storage-testing.ts';
 
 function loadPage(): StoreApi<{ text: string; error: string }> {
@@ -32,7 +32,7 @@ it('keeps the drafts of two tabs apart', () => {
   loadPage().setState({ text: 'second' });
   vi.stubGlobal('sessionStorage', firstTab);
   const reloaded = loadPage();
-  expect(reloaded.getState().text).toBe('first');
+  expect([reloaded.getState().text, asksBeforeLeaving()]).toEqual(['first', true]);
   reloaded.setState({ text: '' });
   openNewTab();
   expect(loadPage().getState().text).toBe('second');
@@ -54,4 +54,15 @@ it('asks before leaving while the draft is too long or the storage is blocked', 
   expect(asksBeforeLeaving()).toBe(true);
   store.setState({ text: '' });
   expect(asksBeforeLeaving()).toBe(false);
+});
+
+it.each(['typed', 'x'.repeat(300_000)])('moves a draft to another browser in a backup, and overwrites none (%#)', (text) => {
+  loadPage().setState({ text });
+  const drafts = listDrafts();
+  resetBrowserProfile();
+  const store = loadPage();
+  expect([restoreDrafts(drafts), store.getState().text]).toEqual([{ added: 1, skipped: 0 }, text]);
+  expect(restoreDrafts(drafts)).toEqual({ added: 0, skipped: 0 });
+  store.setState({ text: 'mine' });
+  expect([restoreDrafts(drafts), store.getState().text]).toEqual([{ added: 0, skipped: 1 }, 'mine']);
 });

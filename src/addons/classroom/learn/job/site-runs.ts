@@ -6,7 +6,7 @@ import { exportRuns, importRuns, type ImportedRuns } from '../../../../runtime/s
 export const listSiteRuns = ({ site }: { readonly site: string }): Promise<readonly StoredRunSummary[]> =>
   openBrowserRunLibrary(site).all();
 
-/** Changes no run of either site. Copying again adds only what is missing. */
+/** Overwrites no work on either site. Copying again adds only what is missing. */
 export async function copySiteRuns({ from, to }: { readonly from: string; readonly to: string }): Promise<ImportedRuns> {
   const exported = await exportRuns(openBrowserRunLibrary(from));
   const imported = await importRuns(openBrowserRunLibrary(to), exported.records);
