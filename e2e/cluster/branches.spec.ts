@@ -143,7 +143,13 @@ test('the branch tree supports selecting, renaming and removing a subtree by key
   expect((await lab.digest()).event).toBe(second);
   await page.keyboard.press('Delete');
   await expect(dialog.getByRole('treeitem')).toHaveCount(1);
+  await dialog.getByRole('button', { name: 'Restore' }).click();
+  await expect(dialog.getByRole('treeitem')).toHaveCount(3);
+  await row(/^Without its leader/).click();
+  await page.keyboard.press('Delete');
+  await expect(dialog.getByRole('status')).toContainText('“Without its leader” was deleted.');
   await page.keyboard.press('Escape');
-  await lab.notice('“Without its leader” was removed').getByRole('button', { name: 'Restore' }).click();
+  await expect(dialog).toHaveCount(0);
+  await page.keyboard.press('Control+z');
   await expect.poll(async () => (await lab.run()).branches.length).toBe(3);
 });

@@ -139,3 +139,27 @@ test('two tabs share a run safely over plain HTTP, where locks and the file syst
     await browser.close();
   }
 });
+
+test('a read-only tab says that its run was deleted, and offers to save it', async ({ lab, page, context }) => {
+  await lab.openWorld(HEALTHY_SCENARIO);
+  const { title } = await lab.run();
+  const second = new LabPage(await context.newPage());
+  await second.page.goto('');
+  await second.ready();
+  await second.command('My runs');
+  await expect(second.button(`Rename “${title}”`)).toBeDisabled();
+  await lab.world('leader-dies');
+  await lab.command('My runs');
+  await expect(page.locator('.run', { hasText: title })).toContainText('in another tab');
+  await lab.button(`Delete “${title}”`).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Delete', exact: true }).click();
+  const banner = second.page.getByRole('region', { name: 'Run status' });
+  await expect(banner).toContainText('This run was deleted.');
+  const downloading = second.page.waitForEvent('download');
+  await banner.getByRole('button', { name: 'Save the run' }).click();
+  expect((await downloading).suggestedFilename()).toBe('a-calm-cluster.synod.json');
+  await lab.notice('The run was deleted').getByRole('button', { name: 'Undo' }).click();
+  await banner.getByRole('button', { name: 'Continue here' }).click();
+  await expect.poll(() => second.run()).toMatchObject({ title, readOnly: false });
+  expect((await lab.run()).readOnly).toBe(false);
+});

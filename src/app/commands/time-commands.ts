@@ -1,6 +1,6 @@
 // Commands that move the playhead or change the playback speed.
 import { ChevronsRight, CornerUpRight, FastForward, Goal, SkipBack, StepBack, Undo2 } from 'lucide-react';
-import { seekToEvent, sendSimInput, stepBack, stepPlayhead, undoLastAction } from '../../ui/state/controls/actions.ts';
+import { seekToEvent, sendSimInput, stepBack, stepPlayhead, undoLastChange } from '../../ui/state/controls/actions.ts';
 import { isRunReady, type AppCommand } from '../../ui/state/controls/commands.ts';
 import { openDialogAfterTransitions } from '../../ui/state/runs/run-scope.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
@@ -133,8 +133,8 @@ export const PLAYBACK_COMMANDS = {
     label: 'Undo the last action',
     icon: Undo2,
     shortcut: { key: 'Control+Z', group: 'Time' },
-    isEnabled: ({ run }) => run?.canUndo === true,
+    isEnabled: ({ run }) => run?.canUndo === true || run?.deletedBranch?.isLatest === true,
     needs: 'editing',
-    run: undoLastAction,
+    run: undoLastChange,
   },
 } satisfies Record<string, AppCommand>;

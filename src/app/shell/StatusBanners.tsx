@@ -113,9 +113,14 @@ function ReadOnlyBanner() {
   const run = useRunState((s) => (s.run?.readOnly === true ? s.run.id : null));
   const last = useOtherTabs((o) => o.lastOwnershipChange);
   if (run === null) return null;
-  const { title, text } = READ_ONLY_MESSAGES[last?.run === run ? last.how : 'there'];
+  const how = last?.run === run ? last.how : 'there';
+  const { title, text } = READ_ONLY_MESSAGES[how];
+  const action =
+    how === 'deleted'
+      ? { label: 'Save the run', run: () => void saveRunAsFile() }
+      : { label: 'Continue here', run: () => void takeOverRun() };
   return (
-    <Banner tone="warn" icon={Lock} title={title} action={{ label: 'Continue here', run: () => void takeOverRun() }}>
+    <Banner tone="warn" icon={Lock} title={title} action={action}>
       {text}
     </Banner>
   );
@@ -131,4 +136,5 @@ const READ_ONLY_MESSAGES = {
     text: 'That tab has your changes. You can still view, step through and save the run in this tab.',
   },
   left: { title: 'The other tab was closed.', text: 'You can continue the run here.' },
+  deleted: { title: 'This run was deleted.', text: 'Another tab deleted it. To keep it, save it as a file.' },
 } as const;

@@ -12,6 +12,7 @@ export const branchesManifest: Feature<{ dialogs: 'branches'; commands: 'branche
       label: 'All branches',
       icon: GitFork,
       tooltip: 'See this run’s branches, and compare two of them.',
+      keywords: 'restore deleted',
       menu: { name: 'Compare', order: 12 },
       shortcut: { key: 'A', group: 'Time', description: 'Show and compare branches', inAudienceView: false },
       before: 'undo',

@@ -82,8 +82,8 @@ export class LiveRun {
   readonly observer: RunObserver;
   readonly recorder: RunPersister;
   readonly steps: StepCursor;
-  /** The most recently removed branches, kept so that they can be restored. */
-  lastDeletedBranches: DeletedBranches | null = null;
+  /** The most recently removed branches, kept so that they can be restored. `actsAfter` is the number of user actions left. */
+  lastDeletedBranches: (DeletedBranches & { readonly actsAfter: number }) | null = null;
 
   constructor(timeline: Timeline, runObserver: RunObserver, recorder: RunPersister) {
     this.timeline = timeline;

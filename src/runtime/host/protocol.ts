@@ -275,6 +275,8 @@ export interface RunViewModel {
   /** Set for an old run: the earlier engine that replays it. Its events cannot change, but its annotations can. */
   readonly oldEngine?: number;
   readonly canUndo: boolean;
+  /** The branch that `restore-branches` restores. `isLatest` is false if the user has acted since its deletion. */
+  readonly deletedBranch?: { readonly name: string; readonly isLatest: boolean };
   readonly storyId?: StoryId;
   /** Whether scripts continue the run's story. */
   readonly isStory: boolean;

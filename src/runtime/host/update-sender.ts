@@ -229,7 +229,7 @@ export function buildDisplayedFrame(t: Timeline, view: LogViewport): Frame {
 const clampToFrame = (frame: Frame, at: Micros): Micros => Math.max(frame.at, Math.min(at, frame.nextAt ?? at));
 
 function runFrame(run: LiveRun): RunViewModel {
-  const { timeline: t, observer, recorder, isStory } = run;
+  const { timeline: t, observer, recorder, isStory, lastDeletedBranches: deleted } = run;
   const suggestions = wordIntroduction(run)?.suggestions ?? [];
   return {
     id: recorder.id,
@@ -254,6 +254,7 @@ function runFrame(run: LiveRun): RunViewModel {
     readOnly: recorder.readOnly,
     ...(run.isOld && { oldEngine: t.header.config.engine }),
     canUndo: !run.isOld && t.lastAction().length > 0,
+    ...(deleted && { deletedBranch: { name: deleted.branches[0]!.name, isLatest: deleted.actsAfter === t.userInputCount } }),
     ...(t.header.storyId && { storyId: t.header.storyId }),
     isStory,
     acts: t.userInputCount,

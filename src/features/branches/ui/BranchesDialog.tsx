@@ -1,8 +1,8 @@
 // Dialog with the run's branch tree, actions on the selected branch, and a comparison of two branches.
-import { CornerDownLeft, GitCompareArrows, Pencil, Trash2, OctagonAlert } from 'lucide-react';
+import { CornerDownLeft, GitCompareArrows, Pencil, Trash2, OctagonAlert, Undo2 } from 'lucide-react';
 import { useEffect, useState, useRef, type KeyboardEvent, type RefObject } from 'react';
 import { Chip } from '../../../ui/kit/Chip.tsx';
-import { removeBranch, renameBranch, switchBranch } from '../../../ui/state/controls/actions.ts';
+import { BRANCH_RESTORE_LIMIT, removeBranch, renameBranch, restoreBranch, switchBranch } from '../../../ui/state/controls/actions.ts';
 import { compareBranches, stopBranchComparison, useBranchComparison } from '../state/branch-comparison.ts';
 import { useRunState } from '../../../ui/state/engine/run-state.ts';
 import type { BranchViewModel } from '../../../runtime/host/protocol.ts';
@@ -51,7 +51,7 @@ function BranchButtons({ selected, branches, actions: { go, rename, compare, rem
       <ActionButton action={rename} icon={Pencil} tooltip="Renames this branch.">
         Rename
       </ActionButton>
-      <ActionButton action={remove} icon={Trash2} variant="danger" tooltip="You can undo this until you delete another branch.">
+      <ActionButton action={remove} icon={Trash2} variant="danger" tooltip={`You can restore it here ${BRANCH_RESTORE_LIMIT}.`}>
         {descendants > 0 ? `Delete with ${pluralize(descendants, 'sub-branch', 'sub-branches')}` : 'Delete'}
       </ActionButton>
       <span className="tree-compare">
@@ -105,6 +105,7 @@ export function BranchesDialog() {
 function BranchTreeView() {
   const branches = useRunState((s) => s.run?.branches) ?? [];
   const readOnly = useRunState((s) => s.run?.readOnly ?? true);
+  const canRestore = useRunState((s) => s.run?.deletedBranch !== undefined);
   const [selectedId, setSelectedId] = useState<number | null>(null);
   const [renaming, setRenaming] = useState(false);
   const rows = layoutBranchTree(branches);
@@ -121,6 +122,7 @@ function BranchTreeView() {
     setSelectedId(branch.id);
   };
   const handleKeyDown = (event: KeyboardEvent): void => {
+    if (event.key === 'z' && (event.ctrlKey || event.metaKey) && canRestore && !renaming) return void restoreBranch();
     const next = findRowForNavigationKey(rows, rows.find((r) => r.branch === selected)!.row, event.key);
     const action = Object.values(actions).find((a) => a.key === event.key);
     if (next !== null) select(next.branch);
@@ -154,7 +156,29 @@ function BranchTreeView() {
         </p>
       )}
       <BranchButtons key={selected.id} selected={selected} branches={branches} actions={actions} />
+      <DeletedBranch />
     </>
+  );
+}
+
+function DeletedBranch() {
+  const name = useRunState((s) => s.run?.deletedBranch?.name);
+  return (
+    <div className="kit-row-wrap tree-deleted" role="status">
+      {name !== undefined && (
+        <>
+          <span>{`“${name}” was deleted.`}</span>
+          <Button
+            size="sm"
+            icon={Undo2}
+            tooltip="Restores it with its sub-branches, lecture steps and notes."
+            onClick={() => void restoreBranch()}
+          >
+            Restore
+          </Button>
+        </>
+      )}
+    </div>
   );
 }
 

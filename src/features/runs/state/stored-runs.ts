@@ -7,7 +7,7 @@ import { downloadText } from '../../../ui/state/sharing/download.ts';
 import { engine } from '../../../ui/state/engine/engine-client.ts';
 import { showNotice } from '../../../ui/state/page/notices.ts';
 import { openStoredRun } from '../../../ui/state/runs/open-run.ts';
-import { queryOtherTabs } from '../../../ui/state/runs/other-tabs.ts';
+import { announceRunChange, queryOtherTabs } from '../../../ui/state/runs/other-tabs.ts';
 import { exportStoredRuns, importStoredRuns } from './run-storage.ts';
 import { verbatim } from '../../../base/index.ts';
 import { formatRunTitle } from '../../../core/history/run-annotations.ts';
@@ -66,6 +66,7 @@ export const deleteRunWithUndo = (run: StoredRunSummary): Promise<void> =>
 async function deleteRun(run: StoredRunSummary, records: readonly unknown[]): Promise<void> {
   const removed = await requestOrShowError('The run was not deleted', () => engine.request('remove-run', { run: run.id }).then(() => true));
   if (removed === null) return;
+  announceRunChange();
   showNotice({
     id: `deleted:${run.id}`,
     title: 'The run was deleted',
@@ -76,6 +77,7 @@ async function deleteRun(run: StoredRunSummary, records: readonly unknown[]): Pr
 
 async function undoRemoval(run: StoredRunSummary, records: readonly unknown[]): Promise<void> {
   const [problem] = (await importStoredRuns(records)).problems;
+  announceRunChange();
   if (problem === undefined) return refreshStoredRuns();
   const action = { label: 'Try again', run: () => void undoRemoval(run, records) };
   showNotice({ id: `deleted:${run.id}`, tone: 'error', title: 'The run was not restored', text: problem, action });

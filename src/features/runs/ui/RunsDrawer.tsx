@@ -145,7 +145,9 @@ interface RunCardProps {
 
 /** An entry in the list of runs. Clicking opens the run, and its title can be edited in place. */
 function RunCard({ run, open, onDelete }: RunCardProps) {
-  const openInOtherTab = useOtherTabs((o) => o.openRunIds.includes(run.id));
+  const openInOtherTab = useOtherTabs((o) => o.openRuns.some(({ id }) => id === run.id));
+  const isOwnedByOtherTab = useOtherTabs((o) => o.openRuns.some(({ id, readOnly }) => id === run.id && !readOnly));
+  const isReadOnly = useRunState((s) => open && s.run?.readOnly === true);
   const busy = useStoredRuns((r) => r.busy === run.id);
   const now = useStoredRuns((r) => r.fetchedAt);
   const isStored = useStorageStatus() === 'stored';
@@ -160,7 +162,7 @@ function RunCard({ run, open, onDelete }: RunCardProps) {
   };
   const deleteBlockedReason = open
     ? 'This run is open. To delete it, first open another run.'
-    : openInOtherTab
+    : isOwnedByOtherTab
       ? 'This run is open in another tab.'
       : null;
   return (
@@ -186,7 +188,7 @@ function RunCard({ run, open, onDelete }: RunCardProps) {
           icon={Pencil}
           label={`Rename “${verbatim(title)}”`}
           tooltip="Rename"
-          disabled={busy || (openInOtherTab && !open)}
+          disabled={busy || isReadOnly || isOwnedByOtherTab}
           onClick={() => setRenaming(true)}
         />
         <ToolButton

@@ -108,7 +108,7 @@ export const actionHandlers = {
       assertRunWritable(run);
       const before = run.timeline.current;
       const pruned = unwrapOrReject(run.timeline.deleteBranchTree(branch));
-      run.lastDeletedBranches = pruned;
+      run.lastDeletedBranches = { ...pruned, actsAfter: run.timeline.userInputCount };
       if (run.timeline.current !== before) {
         const { at } = run.timeline.shown;
         await context.playbackLoop.pause();

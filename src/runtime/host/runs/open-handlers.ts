@@ -6,7 +6,7 @@ import type { RunLibrary } from '../../storage/library.ts';
 import type { OpenedStore } from '../../storage/open-store.ts';
 import type { StoredRun } from '../../storage/run-database.ts';
 import { queueQuery, type HandlerContext, type RequestHandlerMap } from '../handler-context.ts';
-import type { LiveRun, TimelineWithObserver } from '../live-run.ts';
+import { assertRunOwned, type LiveRun, type TimelineWithObserver } from '../live-run.ts';
 import {
   driveOpening,
   openAndReplay,
@@ -104,13 +104,16 @@ export const openHandlers = {
     context.queue.run(async () => {
       const { run } = context;
       if (run?.recorder.id === id) {
+        assertRunOwned(run);
         run.timeline.annotations.title = title;
         run.recorder.markMetadataChanged();
         context.sender.scheduleUpdate(true);
       } else
-        await withStoredRun(context, id, ({ opened, run: found }) =>
-          opened.store.commit({ rows: [], journal: [], branches: [], cut: found.cut, about: { ...pickAnnotations(found), title } }),
-        );
+        await withStoredRun(context, id, ({ opened: { store }, run: found }) => {
+          if (store.readOnly) throw new UserFacingError('That run is open in another tab.');
+          if (store.kind === 'memory') throw new UserFacingError(store.why!);
+          return store.commit({ rows: [], journal: [], branches: [], cut: found.cut, about: { ...pickAnnotations(found), title } });
+        });
       await libraryOf(context).rename(id, title);
     }),
 
@@ -163,7 +166,6 @@ async function openStoredRun(context: HandlerContext, id: string): Promise<Opene
 async function withStoredRun<T>(context: HandlerContext, id: string, task: (found: OpenedStoredRun) => Promise<T> | T): Promise<T> {
   const found = await openStoredRun(context, id);
   try {
-    if (found.opened.store.readOnly) throw new UserFacingError('That run is open in another tab.');
     return await task(found);
   } finally {
     await found.opened.store.close();

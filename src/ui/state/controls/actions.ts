@@ -1,5 +1,5 @@
 // User actions. Each sends an engine request and resolves when it completes. None of them rejects: an error is shown as a notice.
-import { errorMessageOf, type EventNumber, type Micros, type NodeId } from '../../../base/index.ts';
+import { errorMessageOf, pluralize, type EventNumber, type Micros, type NodeId } from '../../../base/index.ts';
 import type { ConfigFieldName, SimulationInput } from '../../../core/sim/types.ts';
 import type { MembershipPolicy, Operation, ReadMode } from '../../../consensus/index.ts';
 import type { EngineRequest, StepGranularity } from '../../../runtime/host/protocol.ts';
@@ -210,22 +210,24 @@ export async function renameBranch(branch: number, name: string): Promise<void> 
 export async function removeBranch(branch: number): Promise<void> {
   const name = useRunState.getState().run?.branches.find((b) => b.id === branch)?.name ?? 'The branch';
   const reply = await requestOrShowError('Could not remove the branch', () => engine.request('remove-branch', { branch }));
-  if (reply === null) return;
-  const others = reply.removed - 1;
-  const alsoGone =
-    others === 0
-      ? ''
-      : `${others === 1 ? 'One branch that forked from it was' : `${others} branches that forked from it were`} also removed. `;
+  // The dialog has its own button.
+  if (reply === null || useUiState.getState().dialog === 'branches') return dismissNotice('removed');
+  const subBranches = reply.removed > 1 ? `, with ${pluralize(reply.removed - 1, 'sub-branch', 'sub-branches')}` : '';
   showNotice({
     id: 'removed',
-    title: `“${name}” was removed`,
-    text: `${alsoGone}You can restore the branch until you remove another one.`,
-    action: {
-      label: 'Restore',
-      run: () => void requestOrShowError('Could not restore the branch', () => engine.request('restore-branches')),
-    },
+    title: `“${name}” was removed${subBranches}`,
+    text: `You can also restore it in All branches, ${BRANCH_RESTORE_LIMIT}.`,
+    action: { label: 'Restore', run: () => void restoreBranch() },
   });
 }
+export const BRANCH_RESTORE_LIMIT = 'until you delete another branch, open another run or reload the page';
+export async function restoreBranch(): Promise<void> {
+  dismissNotice('removed');
+  await requestOrShowError('Could not restore the branch', () => engine.request('restore-branches'));
+}
+/** Restores a branch that has just been deleted, and otherwise undoes the last action. */
+export const undoLastChange = (): Promise<void> =>
+  useRunState.getState().run?.deletedBranch?.isLatest === true ? restoreBranch() : undoLastAction();
 /** Switches to a branch and seeks to just after `event`. */
 export async function showBranchEvent(branch: number, event: EventNumber): Promise<void> {
   await switchBranch(branch);
