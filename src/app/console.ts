@@ -66,7 +66,6 @@ const CONSOLE_API: BrowserConsoleApi = {
     const { trace, title, event } = await pageForAudience(
       { audience: options?.teacherCopy === true ? 'teacher' : 'students' },
       { trace: text, title: useRunState.getState().run?.title ?? '', event: options?.event ?? null },
-      'stored',
     );
     return (await makeStandalonePage(trace, title, { ...options, event })).text();
   },

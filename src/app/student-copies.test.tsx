@@ -6,7 +6,7 @@ import { act, fireEvent, screen, waitFor } from '@testing-library/react';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { useExportState, updateExportOptions, type ExportFormatId } from '../features/export/state/export-state.ts';
 import { copyExplorationLink, useExploration } from '../addons/verification/explore/state/exploration.ts';
-import { downloadAssignment, toSharedAssignment } from '../addons/classroom/homework/state/assignment-actions.ts';
+import { downloadAssignment, downloadSubmission, toSharedAssignment } from '../addons/classroom/homework/state/assignment-actions.ts';
 import { useAssignmentDraft } from '../addons/classroom/homework/state/assignment-draft.ts';
 import { downloadLesson, toSharedLesson } from '../addons/classroom/lessons/state/authoring.ts';
 import { addUserLesson } from '../addons/classroom/lessons/state/lesson-edits.ts';
@@ -23,8 +23,7 @@ import { closeDialog, useUiState } from '../ui/state/ui-state.ts';
 import { describeUnsavedChanges, useReplaceRunPrompt } from '../ui/state/runs/unsaved-changes.ts';
 import { OPENED_FILES_MESSAGE } from '../runtime/files/opened-files.ts';
 import { importDroppedFiles } from './drop-and-paste.ts';
-import { readGradingAssignment } from '../addons/classroom/homework/job/load-assignment.ts';
-import { makeTestSubmission } from '../addons/classroom/homework/job/submission-testing.ts';
+import { makeMarkedSubmission, WORK_MARKERS } from '../addons/classroom/homework/job/marked-submission-testing.ts';
 import { installConsoleApi } from './console.ts';
 import { WORKER_JOB_LOADERS } from './jobs.ts';
 import { closePage, renderPage, settle } from './page-testing.tsx';
@@ -166,6 +165,12 @@ it('marks the run as saved only when the file has the notes', async () => {
   expect([isSaved(), lastNotice()]).toEqual([true, expect.stringContaining('includes your private notes')]);
 });
 
+it('the console makes a student copy unless it is asked for the teacher’s', async () => {
+  installConsoleApi();
+  expect(await markersOf(new File([await window.synod.standAlone()], 'page'))).toEqual([]);
+  expect(await markersOf(new File([await window.synod.standAlone({ teacherCopy: true })], 'page'))).toEqual(RUN_MARKERS);
+});
+
 it('saves everything without asking when the run is about to be lost', async () => {
   await act(saveRunAsFile);
   expect(await markersOf(await takeOutput())).toEqual(RUN_MARKERS);
@@ -226,18 +231,10 @@ it('a student copy replays to the same state on one branch, and is shared again 
 });
 
 describe('the work on an assignment', () => {
-  const WORK_MARKERS = ['answer', 'id', 'input', 'name'];
   const includeWork = (): Promise<boolean> => click('Include the work on the assignment', 'switch');
 
   beforeAll(async () => {
-    const challenge = 'title Elect n3\ngoal leader n3\nvariants on\nfrom below\ncluster 3 exact\ntimeout n1\nrun until leader n1';
-    const base = readGradingAssignment('a.txt', challenge, () => '');
-    const text = makeTestSubmission(base, 'command x=SECRETinput to n1\nrun 50ms', {
-      author: 'SECRETname',
-      answer: 'SECRETanswer',
-      student: 'SECRETid',
-    });
-    await act(() => engine.request('open-trace', { name: 'work', text }));
+    await act(() => engine.request('open-trace', { name: 'work', text: makeMarkedSubmission() }));
     await settle();
   });
 
@@ -249,6 +246,20 @@ describe('the work on an assignment', () => {
     act(start);
     await includeWork();
     await click(/^(Copy the link|Export)$/);
+    expect(await markersOf(await takeOutput())).toEqual(WORK_MARKERS);
+  });
+
+  it('is not in the embed code or the web page of its link', async () => {
+    await share(() => runCommand('link'));
+    await click('Embed…');
+    await click('Copy: Embed code');
+    expect(await markersOf(await takeOutput())).toEqual([]);
+    fireEvent.click(screen.getAllByRole('button', { name: 'Save as a web page' }).at(-1)!);
+    expect(await markersOf(await takeOutput())).toEqual([]);
+  });
+
+  it('is complete in a submission', async () => {
+    await act(() => downloadSubmission(useRunState.getState().run!.bookmarks[0]!, 'Ada'));
     expect(await markersOf(await takeOutput())).toEqual(WORK_MARKERS);
   });
 

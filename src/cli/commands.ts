@@ -183,8 +183,8 @@ export const COMMANDS = {
       event: integerOption('the event that an image shows (default: the last event), or at which html opens'),
       ...FIGURE_OPTIONS,
       notation,
-      studentCopy: flagOption('html, lesson: omit private notes (the default)'),
-      teacherCopy: flagOption('html, lesson: include private notes'),
+      studentCopy: flagOption('omit private notes and the work on an assignment (the default)'),
+      teacherCopy: flagOption('include private notes (html, lesson) and the work on an assignment'),
       regex: textOption(
         'R',
         'regular expression',

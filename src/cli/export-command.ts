@@ -12,6 +12,7 @@ import { UsageError } from './arguments.ts';
 import { CLI_EXPORT_FORMAT_IDS, EXIT_CODES, type ExitCode, type CommandOptions, FIGURE_OPTIONS } from './commands.ts';
 import { readTraceSource, prepareRunSource, displayNameOf, readInputLines } from './files.ts';
 import { printStderr, writeOutput, streamEngineTask } from './output.ts';
+import { listOmittedContent } from './student-copy.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { drawRunFigure, drawRunFigurePages, type RunFigureOptions } from '../core/print/run-figure.ts';
 import { toTikz } from '../core/print/to-tikz.ts';
@@ -43,7 +44,7 @@ export async function exportCommand(options: CommandOptions<'export'>): Promise<
   const { files, format, out, every, branch, question, caption, progress } = options;
   if (format === null) throw new UsageError(`export has no --format; expected one of ${CLI_EXPORT_FORMAT_IDS.join(', ')}.`);
   if (format === 'html' && branch !== null)
-    throw new UsageError('--branch cannot be used with html, because the page contains every branch.');
+    throw new UsageError('--branch cannot be used with html, because the page opens the run as it was saved.');
   if (format === 'lesson' && branch !== null)
     throw new UsageError('--branch cannot be used with lesson, which uses the bookmarks of the current branch.');
   if (hasFigureOptions(options) && !FIGURE_FORMATS.includes(format))
@@ -63,6 +64,8 @@ export async function exportCommand(options: CommandOptions<'export'>): Promise<
     const input = readTraceSource(files[0]!, branch, format === 'svg' ? ['trace', 'scenario', 'log'] : undefined);
     if (looksLikeVectorClockLog(input.text)) return writeLog(input.text);
     const source = await prepareRunSource(input);
+    if (!options.teacherCopy && isTraceText(source.text) && listOmittedContent(source.text).includes('work'))
+      throw new UserFacingError(`${source.name} has work on an assignment, which ${format} would show. To export it, add --teacher-copy.`);
     applyRunNotation(source.text);
     if (FIGURE_FORMATS.includes(format)) {
       const lecture = branch === null ? readStoredLecture(source) : undefined;

@@ -5,10 +5,8 @@ import { dirname, resolve } from 'node:path';
 import { currentNotation, formatFragment, formatWordList, notationOf, printNotation, truncateText } from '../../base/index.ts';
 import { ANNOTATION_LIMITS } from '../../core/history/run-annotations.ts';
 import { drainGenerator } from '../../core/history/searching.ts';
-import { isUnstartedHomework, printAssignment } from '../../core/scenario/assignment.ts';
+import { printAssignment } from '../../core/scenario/assignment.ts';
 import { declaredEngineVersion } from '../../core/scenario/engine-line.ts';
-import { listPrivateContent, toStudentTrace } from '../../core/scenario/student-copy.ts';
-import { makeStudentCopy } from '../../addons/classroom/homework/job/student-copy.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 import { deflateText, toBase64url } from '../../core/trace/compression.ts';
 import { buildStandalonePage, standaloneTemplateNameOf, type EmbeddedRun } from '../../core/trace/standalone-page.ts';
@@ -33,6 +31,7 @@ import { printStderr } from '../output.ts';
 import { runEngineTask, type ProgressReporter } from '../progress-reporter.ts';
 import { recordScenarioTrace } from '../run-command.ts';
 import { withOptionNotation } from '../run-notation.ts';
+import { copyForStudents, listOmittedContent } from '../student-copy.ts';
 import { lastLessonStopPerRun } from '../../addons/classroom/lessons/model/stop-scenario.ts';
 import { titleOfFile } from './item-names.ts';
 import { findVisibleNoteReason } from './lesson-text.ts';
@@ -127,9 +126,9 @@ async function challengeToTrace(path: string, assignment: GradableAssignment, re
 
 async function prepareTrace(name: string, complete: string, reporter: ProgressReporter): Promise<Material | string> {
   const original = readTraceOrThrow({ name, text: complete }); // Only a valid trace has a student copy.
-  if (original.run.header.student !== undefined || (findAssignmentInTrace(original) !== null && !isUnstartedHomework(original)))
+  if (original.run.header.student !== undefined || listOmittedContent(complete).includes('work'))
     return 'it contains work on an assignment. Publish the file from Teach > Make an assignment instead.';
-  const text = toStudentTrace(complete);
+  const text = await copyForStudents(complete);
   const file = readTraceOrThrow({ name, text });
   const { title, author, notes, branches } = file.run;
   const assignment = findAssignmentInTrace(file);
@@ -171,16 +170,15 @@ async function readContent({ files, event, teacherCopy }: CommandOptions<'export
     });
     return { title: lesson.title, trace: '', fragment, includesCode: hasRuleCode(lesson.text) };
   }
-  const trace = withOptionNotation(
+  const trace =
     kind === 'challenge'
       ? await challengeToTrace(name, await loadChallenge(name, text), reporter)
-      : (await toTrace(name, text, reporter)).trace,
-  );
-  const copy = teacherCopy ? trace : await makeStudentCopy(trace);
+      : (await toTrace(name, text, reporter)).trace;
+  const copy = withOptionNotation(teacherCopy ? trace : await copyForStudents(trace));
   const { title, branches, current } = readTraceOrThrow({ name, text: copy }).run;
   const { tip } = branches.find(({ id }) => id === current)!;
   if (event !== null && event > tip) throw new UserFacingError(`--event is ${event}; expected at most ${tip}, where the page’s run ends.`);
-  if (!teacherCopy && listPrivateContent(trace).length > 0)
+  if (!teacherCopy && listOmittedContent(trace).length > 0)
     printStderr(
       'The page omits private notes, deselected steps, actions outside its lecture and work on an assignment. Use --teacher-copy to include them.',
     );

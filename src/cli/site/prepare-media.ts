@@ -6,12 +6,12 @@ import { formatInteger, parseFragment } from '../../base/index.ts';
 import { drainGenerator } from '../../core/history/searching.ts';
 import { fromBase64url, inflateText } from '../../core/trace/compression.ts';
 import { toStudentLesson } from '../../addons/classroom/lessons/model/student-lesson.ts';
-import { listPrivateContent } from '../../core/scenario/student-copy.ts';
 import { findEmbeddedFragment, findEmbeddedTrace } from '../../core/trace/standalone-page.ts';
 import type { CourseMedia } from '../../addons/classroom/learn/model/course.ts';
 import { unwrapOrReject, UserFacingError } from '../../runtime/host/rejected-error.ts';
 import { recordInput } from '../input-protection.ts';
 import type { ProgressReporter } from '../progress-reporter.ts';
+import { listOmittedContent } from '../student-copy.ts';
 import { identifyTeacherFile, TEACHER_FILE_LABELS } from '../teacher-files.ts';
 import { findVisibleNoteReason } from './lesson-text.ts';
 import { MEDIA_FORMATS } from './media-formats.ts';
@@ -58,7 +58,7 @@ async function inspectWebPage(path: string, media: PreparedMedia, reporter: Prog
   // Students get the page's own trace, not its student copy.
   const embedded = material.item.kind === 'Run' ? { ...material, runTexts: [trace] } : material;
   const privateReason =
-    listPrivateContent(trace).length === 0
+    listOmittedContent(trace).length === 0
       ? null
       : 'it contains private notes or actions outside its lecture. List the saved run instead, or export a student copy.';
   return { ...media, embedded, privateReason };

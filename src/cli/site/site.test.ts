@@ -329,11 +329,12 @@ describe('a listed lesson', () => {
     ['<!-- %% Bob copied this %% -->', false],
     ['Write `%%` or `<!-- -->`, and n1 --> n2.', false],
     ['~~~mermaid\n%% Code\n~~~', false],
-  ])('with %j stops the site and its web page: %s', async (note, stops) => {
+  ])('with %j stops the site, its web page and its handout: %s', async (note, stops) => {
     const text = `${LESSON}\n${note}\n`;
     expect((await read({ 'a.md': text })).errors).toEqual(stops ? [expect.stringContaining('students would see the note')] : []);
     expect(idsOf(await read({ 'course.txt': 'publish-solution a.md', 'a.md': text }))).toEqual(['a']);
-    if (stops) expect(await runCli(['export', '-', '--format', 'html'], text)).toMatchObject({ code: 3, out: '' });
+    for (const command of stops ? ['export - --format html', 'handout worksheet -'] : [])
+      expect(await runCli(command.split(' '), text)).toMatchObject({ code: 3, out: '' });
   });
 
   it('stops the site if its front matter marks it as a draft', async () => {

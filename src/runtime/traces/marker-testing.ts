@@ -69,14 +69,16 @@ export function makeMarkedLecture(): string {
   );
 }
 
-export const LESSON_MARKERS = ['block', 'field', 'inline', 'scenario'];
+export const LESSON_MARKERS = ['block', 'field', 'inline', 'option', 'scenario'];
 
 export const MARKED_LESSON = [
   '---\ntodo: SECRETfield\n---\n# Quorums',
   '<!-- SECRETblock -->',
   '## One leader',
   `\`\`\`scenario\n# SECRETscenario\n${START}\`\`\``,
-  'n1 leads. <!-- SECRETinline -->\n',
+  'n1 leads. <!-- SECRETinline -->',
+  '### Question: Who leads?',
+  '- [x] n1 <!-- SECREToption -->\n  > It has a majority.\n- [ ] n2\n  > It has voted for n1.\n',
 ].join('\n\n');
 
 /** Starts from the marked lecture in the file `lecture.synod.json`. */
