@@ -165,6 +165,12 @@ export function replaceLessonText(items: Map<string, unknown>, before: string, a
     if (lesson.text === before) items.set(`lesson/${id}`, { ...lesson, text: after });
 }
 
+/** `lecture` is a site followed by the ID of its published item. */
+export const lectureAnswersKey = (lecture: string): string => `progress/lecture:${lecture}`;
+
+/** The answers to a lecture's questions are stored like those of a lesson, so they merge in the same way. */
+export const toLectureProgress = (answers: unknown): unknown => ({ ...NO_PROGRESS, answers });
+
 /** The key of a version of a draft that an edit conflict, a backup or a reset would otherwise lose. */
 export const codeVersionKey = (key: string, source: unknown): string => `${key}~${jsonChecksum(source)}`;
 

@@ -124,6 +124,13 @@ describe('migration from localStorage', () => {
     expect(items.get('progress/own-1')).toEqual(progress);
   });
 
+  it('makes the answers to a lecture an item, which backups include', async () => {
+    localStorage.setItem('synod.answers./ds/failover', '{"a question":1}');
+    expect(contentItemsOfKind((await openTab()).items, 'progress')).toEqual([
+      ['lecture:/ds/failover', { stop: 0, answers: { 'a question': 1 }, done: false }],
+    ]);
+  });
+
   it('does not name the engine again after the user has removed it', async () => {
     storeLegacy('synod.lessons', { lessons: [{ id: 'own-1', ...lesson('old') }] });
     const tab = await openTab();

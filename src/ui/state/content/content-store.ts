@@ -10,7 +10,9 @@ import {
   applyContentImport,
   contentKindFromKey,
   isValidContentItem,
+  lectureAnswersKey,
   replaceLessonText,
+  toLectureProgress,
   CONTENT_STATE_FIELDS,
   type ContentItem,
   type ContentItemMap,
@@ -55,6 +57,9 @@ function writeUserContentBackup(rows: readonly UserContentRow[]): boolean {
   return complete;
 }
 
+/** Releases up to 0.5.0 kept the answers to a published lecture under this prefix. */
+const LEGACY_ANSWERS_PREFIX = 'synod.answers.';
+
 /**
  * Reads the user content that earlier releases kept in localStorage. It is left in place, because a cached copy of such a release may still
  * use it. Each item is validated separately, so one invalid item does not affect the others.
@@ -67,7 +72,10 @@ function readLegacyUserContent(): readonly (readonly [key: string, value: unknow
   const progress = CONTENT_STATE_FIELDS.flatMap(([kind, field]) =>
     Object.entries(toRecordOrEmpty(choices[field])).map(([id, value]) => [`${kind}/${id}`, value] as const),
   );
-  return [...lessons, ...progress].filter(([key, value]) => isValidContentItem(key, value));
+  const lectures = listLocalKeys(LEGACY_ANSWERS_PREFIX).map(
+    (key) => [lectureAnswersKey(key.slice(LEGACY_ANSWERS_PREFIX.length)), toLectureProgress(readLocalJson(key))] as const,
+  );
+  return [...lessons, ...progress, ...lectures].filter(([key, value]) => isValidContentItem(key, value));
 }
 
 /**

@@ -1,48 +1,59 @@
 // Keeps a student's answers to the questions of a published lecture. A corrected question has another key, so it is asked again.
-import * as v from 'valibot';
-import type { CourseOrigin } from '../../../../ui/state/content/content-items.ts';
-import { readLocalJson, writeLocalJson } from '../../../../ui/state/persistence/local-storage.ts';
+import { sameJson } from '../../../../base/index.ts';
+import {
+  isValidContentItem,
+  lectureAnswersKey,
+  toLectureProgress,
+  type CourseOrigin,
+  type LessonProgress,
+} from '../../../../ui/state/content/content-items.ts';
+import { contentStore, useContentItems } from '../../../../ui/state/content/content.ts';
 import { responseKeyOf, useBookmarkResponses } from '../../../../ui/state/lecture/open-question.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { currentSite } from '../../../../ui/state/runs/tab-state.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { useOpenCourseItem } from './open-item.ts';
 
-const answersSchema = v.fallback(v.record(v.string(), v.number()), {});
-
-const storageKeyOf = (site: string, item: string): string => `synod.answers.${site}${item}`;
-
 /** Returns null outside a course item, and in front of a class, where every question starts unanswered. */
 function findStorageKey(): string | null {
   const [{ id }, { lecture, embed }] = [useOpenCourseItem.getState(), useUiState.getState()];
-  return id === null || lecture !== 'off' || embed ? null : storageKeyOf(currentSite(), id);
+  return id === null || lecture !== 'off' || embed ? null : lectureAnswersKey(currentSite() + id);
+}
+
+function readProgress(key: string | null): LessonProgress | null {
+  const stored = contentStore.items.get(key ?? '');
+  return key !== null && isValidContentItem(key, stored) ? (stored as LessonProgress) : null;
 }
 
 function restoreAnswers(): void {
-  const key = findStorageKey();
-  if (key !== null) useBookmarkResponses.setState(v.parse(answersSchema, readLocalJson(key)));
+  const stored = readProgress(findStorageKey());
+  if (stored !== null) useBookmarkResponses.setState(stored.answers);
 }
 
 function storeAnswers(): void {
   const key = findStorageKey();
   if (key === null) return;
+  const stored = readProgress(key);
   // Another tab may have answered other questions.
-  const responses = { ...v.parse(answersSchema, readLocalJson(key)), ...useBookmarkResponses.getState() };
+  const responses = { ...stored?.answers, ...useBookmarkResponses.getState() };
   const answered = (useRunState.getState().run?.bookmarks ?? []).map(responseKeyOf).filter((each) => typeof responses[each] === 'number');
-  if (answered.length > 0) writeLocalJson(key, Object.fromEntries(answered.map((each) => [each, responses[each]])));
+  const progress = toLectureProgress(Object.fromEntries(answered.map((each) => [each, responses[each]])));
+  if (answered.length > 0 && !sameJson(progress, stored)) contentStore.edit(key, stored, progress);
 }
 
 /** Copies the answers of another site or item ID to an item of this site. Existing answers take precedence. */
 export function copyLectureAnswers(from: CourseOrigin, item: string): void {
-  const earlier = v.parse(answersSchema, readLocalJson(storageKeyOf(from.site, from.item)));
-  if (Object.keys(earlier).length === 0) return;
-  const key = storageKeyOf(currentSite(), item);
-  writeLocalJson(key, { ...earlier, ...v.parse(answersSchema, readLocalJson(key)) });
-  restoreAnswers();
+  const earlier = readProgress(lectureAnswersKey(from.site + from.item));
+  if (earlier !== null) void contentStore.import([[lectureAnswersKey(currentSite() + item), earlier]]);
 }
 
 export function watchLectureAnswers(): void {
   restoreAnswers();
   useOpenCourseItem.subscribe(restoreAnswers);
   useBookmarkResponses.subscribe(storeAnswers);
+  // Answers also arrive from a backup, a copied course or another tab.
+  useContentItems.subscribe(({ items }, before) => {
+    const key = findStorageKey() ?? '';
+    if (!sameJson(items.get(key), before.items.get(key))) restoreAnswers();
+  });
 }
