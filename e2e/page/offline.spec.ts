@@ -43,6 +43,31 @@ test('after one load, the run, lessons and export work without the server', { ta
   await lab.until(`acknowledged ${(await lab.frame()).counters.acknowledged + 1}`);
 });
 
+test('an exported web page has the build of its page, offline and right after a redeploy', async ({ lab, page, site }) => {
+  await page.context().grantPermissions(['clipboard-write']);
+  const first = await readBuiltApp();
+  site.files = first;
+  await lab.open(site.address);
+  await page.getByRole('button', { name: 'Help' }).click();
+  await expect(findPageText(page, 'this address opens without a network')).toBeVisible();
+  const version = (await page.locator('meta[name="stand-alone.html"]').getAttribute('data-version'))!;
+  const exportPage = async (): Promise<string> => {
+    await lab.command('Copy a link to this run');
+    return (await lab.download(() => lab.button('Save as a web page').click())).text;
+  };
+  await site.stop();
+  expect(await exportPage()).toContain(version);
+  // The service worker stays that of the first build.
+  const rename = (text: string): string => text.replaceAll(version, 'second-build');
+  const changed = [...first].filter(([name]) => name.endsWith('.html'));
+  const kept = [...first].filter(([name]) => !name.endsWith('.html'));
+  site.files = new Map([...kept, ...changed.map(([name, file]) => [rename(name), Buffer.from(rename(String(file)))] as const)]);
+  await site.start();
+  await page.reload();
+  await lab.ready();
+  expect(await exportPage()).toContain('second-build');
+});
+
 test("if the site is taken down, the page opens with its run and offers the server's response", async ({ lab, page, site }) => {
   site.files = await readBuiltApp();
   await lab.open(site.address);

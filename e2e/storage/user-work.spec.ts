@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import type { Locator } from '@playwright/test';
 import { getCourseLesson } from '../../src/addons/classroom/lessons/model/course-testing.ts';
 import { dropFiles } from '../support/drop-files.ts';
-import { expect, LabPage, test } from '../support/lab.ts';
+import { HEALTHY_SCENARIO, expect, LabPage, test } from '../support/lab.ts';
 import { beginLesson, answerLessonStop } from '../support/lesson-steps.ts';
 
 /** The lesson has a deliberate mistake, so that it opens in the editor. */
@@ -58,4 +58,24 @@ test('restarting a lesson keeps a run with notes, and clearing the answers can b
   await expect(player).toContainText('step 2 of');
   await expect(player.locator('.answer').first()).toBeEnabled();
   await expect((await lab.openDrawer('My runs')).getByRole('listitem').filter({ hasText: lesson.title })).toHaveCount(2);
+});
+
+test('a backup that was played further extends the open run', async ({ lab, browser }) => {
+  await lab.openWorld(HEALTHY_SCENARIO);
+  const drawer = await lab.openDrawer('My runs');
+  const backUp = async (): Promise<string> =>
+    (await lab.download(() => drawer.getByRole('button', { name: 'Back up everything' }).click())).text;
+  const early = await backUp();
+  await lab.until('acknowledged 8');
+  const [late, { title, tipEvent }] = [await backUp(), await lab.run()];
+  const elsewhere = new LabPage(await browser.newPage());
+  await elsewhere.openPaused();
+  await dropFiles(elsewhere.page, [['early.json', early]]);
+  await (await elsewhere.openDrawer('My runs')).locator('.run-open', { hasText: title }).click();
+  await expect.poll(async () => (await elsewhere.run()).title).toBe(title);
+  await dropFiles(elsewhere.page, [['late.json', late]]);
+  await expect(elsewhere.notice('The backup was restored')).toContainText('Added the later events of 1 run.');
+  expect(await elsewhere.run()).toMatchObject({ title, tipEvent, readOnly: false });
+  await expect(elsewhere.page.locator('.run', { hasText: title })).toHaveCount(1);
+  await elsewhere.page.close();
 });
