@@ -1,10 +1,8 @@
-// A frame that loses its storage says so, and offers a tab of its own. external/webkit-frames.spec.ts checks WebKit itself.
-import { readFileSync } from 'node:fs';
+// A frame that loses its storage only lets the user watch, and offers a tab of its own. external/webkit-frames.spec.ts checks WebKit itself.
 import { deflateRawSync } from 'node:zlib';
 import type { FrameLocator, Locator, Page } from '@playwright/test';
 import { formatFragment } from '../../src/base/index.ts';
 import { COURSE_FILES } from '../support/course-work.ts';
-import { dropFiles } from '../support/drop-files.ts';
 import { expect, test as base } from '../support/new-user.ts';
 import { COURSE_FIXTURES, LESSON, type CourseFixtures } from '../support/sample-course.ts';
 import { TestServer } from '../support/test-server.ts';
@@ -27,7 +25,7 @@ const test = base.extend<CourseFixtures>(COURSE_FIXTURES).extend<PlatformFixture
   },
 });
 
-const promptIn = (frame: FrameLocator): Locator => frame.getByRole('dialog', { name: 'Your work is not saved here' });
+const promptIn = (frame: FrameLocator): Locator => frame.getByRole('dialog', { name: 'Work in a new tab' });
 
 async function openNewTab(page: Page, frame: FrameLocator): Promise<Page> {
   const opening = page.context().waitForEvent('page');
@@ -35,43 +33,61 @@ async function openNewTab(page: Page, frame: FrameLocator): Promise<Page> {
   return opening;
 }
 
-test('an embedded assignment opens in a new tab, and later takes its answer along', async ({ page, server, publish, embed }) => {
+const watchHere = (frame: FrameLocator): Promise<void> => promptIn(frame).getByRole('button', { name: 'Watch here' }).click();
+
+const readRun = (frame: FrameLocator): Promise<{ readonly acts: number; readonly tipEvent: number }> =>
+  frame.locator('body').evaluate(() => window.synod.run()!);
+
+test('an embedded assignment can be watched, and sends all work to a new tab', async ({ page, server, publish, embed }) => {
   await publish({ ...COURSE_FILES, 'course.txt': 'publish homework.txt\n' });
   const url = `${server.address}#course=homework`;
   const frame = await embed(url);
   await expect(promptIn(frame).getByLabel('Address', { exact: true })).toHaveValue(url);
+  await watchHere(frame);
+  const before = await readRun(frame);
+  await frame.getByRole('button', { name: 'Next', exact: true }).click();
+  await expect.poll(async () => (await readRun(frame)).tipEvent).toBeGreaterThan(before.tipEvent);
+
+  const answer = frame.getByLabel('Your answer');
+  const attempts = [
+    () => answer.click(),
+    () => answer.fill('It has the highest ballot.'),
+    () => answer.press('a'),
+    () => frame.getByRole('button', { name: 'More' }).first().click(),
+    () => frame.locator('[data-card]').first().click(),
+    () => frame.getByRole('button', { name: 'Next', exact: true }).press('x'),
+    () => frame.getByRole('button', { name: 'Next', exact: true }).press('b'),
+    () => frame.getByRole('button', { name: 'Teach' }).click(),
+  ];
+  for (const attempt of attempts) {
+    await attempt();
+    await watchHere(frame);
+  }
+  await expect(answer).toBeEmpty();
+  expect((await readRun(frame)).acts).toBe(before.acts);
+
+  await frame.getByRole('button', { name: 'Watch only' }).click();
   const tab = await openNewTab(page, frame);
-  await expect(tab.getByLabel('Your answer')).toBeEmpty();
+  await tab.getByLabel('Your answer').fill('It has the highest ballot.');
   await expect(tab.locator('.shell-storage-warning')).toHaveCount(0);
-  await tab.close();
-
-  await frame.getByRole('button', { name: 'Continue here' }).click();
-  await expect(frame.locator('.assignment')).toContainText('your work is lost when you close the browser');
-  await frame.getByLabel('Your answer').fill('It has the highest ballot.');
-  await frame.getByRole('button', { name: 'Not saved' }).click();
-  await expect((await openNewTab(page, frame)).getByLabel('Your answer')).toHaveValue('It has the highest ballot.');
 });
 
-test('a lesson from a link opens in a new tab, and a backup moves it', async ({ page, baseURL, embed }) => {
+test('a lesson from a link takes no answer, and opens in a new tab', async ({ page, baseURL, embed }) => {
   const frame = await embed(`${baseURL}#${formatFragment({ 'lesson-text': deflateRawSync(LESSON).toString('base64url') })}`);
-  await frame.getByRole('button', { name: 'Continue here' }).click();
-  await frame.getByRole('button', { name: 'Not saved' }).click();
-  const downloading = page.waitForEvent('download');
-  await promptIn(frame).getByRole('button', { name: 'Back up everything' }).click();
-  const backup = readFileSync(await (await downloading).path());
-  const tab = await openNewTab(page, frame);
-  await expect(tab.locator('.lesson-where')).toContainText('Majorities');
-  await dropFiles(tab, [['backup.json', backup]]);
-  await expect(tab.getByRole('heading', { name: 'The backup was restored' })).toBeVisible();
+  await watchHere(frame);
+  await expect(async () => {
+    if ((await frame.locator('.answer').count()) === 0) await frame.locator('.step-next').click();
+    await expect(frame.locator('.answer').first()).toBeVisible({ timeout: 1000 });
+  }).toPass();
+  await frame.locator('.answer').first().click();
+  await expect((await openNewTab(page, frame)).locator('.lesson-where')).toContainText('Majorities');
 });
 
-test('the editor of assigned levels opens their assignment in a new tab', async ({ page, server, publish, embed }) => {
+test('an assignment of levels opens its editor only in a new tab', async ({ page, server, publish, embed }) => {
   await publish({ 'course.txt': 'publish levels.txt\n', 'levels.txt': 'title Learners\ngoal level late-prepare\n' });
   const frame = await embed(`${server.address}#course=levels`);
-  await frame.getByRole('button', { name: 'Continue here' }).click();
+  await watchHere(frame);
   await frame.getByRole('button', { name: 'Edit your code' }).click();
-  await expect(frame.getByRole('button', { name: 'Check', exact: true })).toBeEnabled();
-  await frame.getByRole('button', { name: 'Not saved' }).click();
   await expect((await openNewTab(page, frame)).getByRole('region', { name: 'Learners' })).toBeVisible();
 });
 
@@ -79,15 +95,17 @@ test('a frame that cannot open a tab shows the address, above an exercise', asyn
   const url = `${baseURL}#practise=leader`;
   const frame = await embed(url, 'credentialless sandbox="allow-scripts allow-same-origin"');
   await expect(promptIn(frame).getByLabel('Address', { exact: true })).toHaveValue(url);
-  await frame.getByRole('button', { name: 'Continue here' }).click();
+  await watchHere(frame);
   await expect(frame.getByRole('dialog', { name: /^You are/ })).toBeVisible();
   expect(page.context().pages()).toHaveLength(1);
 });
 
-test('an embedded lecture asks nothing until it shows the whole page', async ({ baseURL, embed }) => {
+test('an embedded lecture allows experiments, and asks nothing until the user leaves it', async ({ baseURL, embed }) => {
   const frame = await embed(`${baseURL}#world=failover&embed`);
   await frame.getByRole('button', { name: 'Next' }).click();
+  await frame.getByRole('button', { name: 'Send a write' }).click();
+  await expect.poll(async () => (await readRun(frame)).acts).toBeGreaterThan(0);
   await expect(frame.getByRole('dialog')).toHaveCount(0);
   await frame.locator('body').press('L');
-  await expect(promptIn(frame).getByLabel('Address', { exact: true })).toHaveValue(/#trace=/);
+  await expect(promptIn(frame).getByLabel('Address', { exact: true })).toHaveValue(`${baseURL}#world=failover`);
 });

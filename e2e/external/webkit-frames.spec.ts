@@ -51,10 +51,10 @@ for (const [place, nesting] of [
       sites,
       nesting.map((name) => sites[name]),
     );
-    await pollIgnoringErrors(() => visit.text('[role="dialog"] h2')).toBe('Your work is not saved here');
+    await pollIgnoringErrors(() => visit.text('[role="dialog"] h2')).toBe('Work in a new tab');
     const findLink = () => visit.evaluate(() => document.querySelector<HTMLAnchorElement>('[role="dialog"] a[target="_blank"]')!.href);
     await pollIgnoringErrors(findLink).toBe(app + ASSIGNMENT);
-    expect(await visit.text('.shell-storage-warning')).toBe('Not saved');
+    expect(await visit.text('.shell-storage-warning')).toBe('Watch only');
   });
 
 test('in a frame of its own origin, an assignment starts without a warning', async ({ sites }) => {

@@ -8,6 +8,7 @@ import { navigate } from './router.ts';
 import { runCommand } from '../ui/state/controls/commands.ts';
 import { useRunState } from '../ui/state/engine/run-state.ts';
 import { copyRunLink, copyShareLink, useLinkDialog } from '../ui/state/sharing/share.ts';
+import { openTraceFile } from '../ui/state/runs/open-file.ts';
 import { useUiState } from '../ui/state/ui-state.ts';
 import { closePage, renderPage, settle } from './page-testing.tsx';
 
@@ -75,8 +76,17 @@ it('keeps the open dialog and shows the link above it if the clipboard is blocke
   await screen.findByText(/blocked access to the clipboard/);
   expect(screen.getByLabelText<HTMLInputElement>('Link').value).toBe('https://example.edu/#lesson=gaps');
   expect(screen.getByLabelText<HTMLInputElement>('Embed code').value).toContain('#lesson=gaps" title="&quot;&gt;&lt;b&gt;" ');
-  screen.getByText(/do not keep students’ work in an embedded page/);
   expect(useUiState.getState().dialog).toBe('keys');
+});
+
+it('offers no embed code for an assignment', async () => {
+  setPageUrl('http://localhost:5173/');
+  await act(() => openTraceFile({ name: 'a.txt', text: 'title Homework\ngoal leader n1\nfrom below\ncluster 3\n' }));
+  await act(() => copyRunLink());
+  expect(screen.queryByRole('button', { name: 'Embed…' })).toBeNull();
+  click('Set the course address…');
+  await screen.findByLabelText('Link');
+  expect(screen.queryByLabelText('Embed code')).toBeNull();
 });
 
 it('adds the page’s notation to a link that has no trace', async () => {

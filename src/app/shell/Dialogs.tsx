@@ -22,16 +22,16 @@ export function Dialogs(): ReactNode {
   const repairPrompt = useRepairPrompt((state) => state.prompt);
   const name = useUiState((c) => c.dialog);
   const isOpening = useOpeningLink((state) => state.isOpening);
-  const newTabPrompt = useNewTabPrompt((state) => (isOpening ? null : state.prompt));
+  const offersNewTab = useNewTabPrompt((state) => state.isOpen && !isOpening);
   return (
     <>
-      {newTabPrompt !== null && (
+      {offersNewTab && (
         <NoticeBoundary onError={closeNewTabPrompt}>
-          <NewTabDialog prompt={newTabPrompt} />
+          <NewTabDialog />
         </NoticeBoundary>
       )}
       {/* An exercise or a course's front page that loads later would cover the prompt. */}
-      {name !== null && newTabPrompt === null && (
+      {name !== null && !offersNewTab && (
         <NoticeBoundary key={name} onError={closeDialog}>
           {createElement(featureRegistry.dialogs.get(name)!)}
         </NoticeBoundary>

@@ -56,14 +56,7 @@ export function LinkDialog({ link }: { readonly link: BuiltLink }) {
       ) : (
         <div key={url} className="kit-stack">
           <CopyField label={url === firstUrl ? 'Link' : 'New link (copy it again)'} value={url} startsDenied={isCopyDenied} />
-          <CopyField label="Embed code" value={formatEmbedCode(link, url)} />
-          {link.supportsEmbedMode !== true && (
-            <p className="kit-row link-warning">
-              <TriangleAlert className="kit-icon" aria-hidden />
-              Safari and the browsers on iPhones and iPads do not keep students’ work in an embedded page. For homework, give students the
-              link.
-            </p>
-          )}
+          {link.isAssignment !== true && <CopyField label="Embed code" value={formatEmbedCode(link, url)} />}
         </div>
       )}
     </Dialog>

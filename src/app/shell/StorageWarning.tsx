@@ -20,7 +20,7 @@ export function StorageWarning() {
   if (status === 'temporary')
     return (
       <Chip className="shell-storage-warning" tone="warn" aria-haspopup="dialog" onClick={openNewTabPrompt}>
-        Not saved
+        Watch only
       </Chip>
     );
   if (isReadOnly) return <WarningLabel text="Read-only" detail="This run is open in another tab." />;

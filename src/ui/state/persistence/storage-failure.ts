@@ -5,6 +5,7 @@ import { engine } from '../engine/engine-client.ts';
 import { useRunState, type RunState } from '../engine/run-state.ts';
 import { dismissNotice, showNotice } from '../page/notices.ts';
 import { saveRunAsFile } from '../runs/save-run.ts';
+import { selectStorageStatus } from './storage-status.ts';
 
 const NOTICE_ID = 'storage-memory';
 
@@ -34,7 +35,7 @@ export function updateStorageNotice(retryError?: string): void {
   const runFailure = selectRunFailure(useRunState.getState());
   const { failure } = useContentFailure.getState();
   const why = runFailure ?? failure?.why;
-  if (why === undefined) return dismissNotice(NOTICE_ID);
+  if (why === undefined || selectStorageStatus(useRunState.getState()) === 'temporary') return dismissNotice(NOTICE_ID);
   // That notice says that the run is still stored.
   if (runFailure !== null) dismissNotice('storage-second-lost');
   const unsaved = [runFailure !== null && 'this run', failure !== null && 'your lessons, answers, code and marks'];

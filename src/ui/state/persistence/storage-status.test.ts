@@ -23,7 +23,7 @@ function nestIn(origins: readonly string[]): FrameWindow {
 }
 
 const statusIn = (origins: readonly string[], change: Partial<StorageEnvironment> = {}) =>
-  storageStatusOf({ page: nestIn(origins), isWebKit: false, isStandalone: false, isRunInMemory: false, ...change });
+  storageStatusOf({ page: nestIn(origins), isWebKit: false, isStandalone: false, isRunInMemory: false, startedInMemory: false, ...change });
 
 it.each([
   ['a tab of its own', [], 'stored', 'stored', 'memory'],
@@ -34,7 +34,8 @@ it.each([
 ])('decides the storage status in %s', (_, origins, inChromium, inWebKit, withoutStorage) => {
   expect(statusIn(origins)).toBe(inChromium);
   expect(statusIn(origins, { isWebKit: true })).toBe(inWebKit);
-  expect(statusIn(origins, { isRunInMemory: true })).toBe(withoutStorage);
+  expect(statusIn(origins, { isRunInMemory: true, startedInMemory: true })).toBe(withoutStorage);
+  expect(statusIn(origins, { isRunInMemory: true })).toBe('memory');
   expect(statusIn(origins, { isStandalone: true, isWebKit: true, isRunInMemory: true })).toBe('standalone');
 });
 

@@ -3,6 +3,7 @@ import { create } from 'zustand';
 import { formatInteger, formatWordList, removeGuards } from '../../../base/index.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { useRunState } from '../engine/run-state.ts';
+import { selectStorageStatus } from '../persistence/storage-status.ts';
 
 type ReplaceRunChoice = 'keep' | 'save-first' | 'replace';
 
@@ -59,8 +60,9 @@ export function describeUnsavedChanges(run: RunViewModel | null, saved: string):
 }
 
 function describeUnstoredChanges(): string {
-  const { run } = useRunState.getState();
-  return run?.storage.kind === 'indexeddb' ? '' : describeUnsavedChanges(run, useReplaceRunPrompt.getState().savedFingerprint);
+  const state = useRunState.getState();
+  if (state.run?.storage.kind !== 'memory' || selectStorageStatus(state) === 'temporary') return '';
+  return describeUnsavedChanges(state.run, useReplaceRunPrompt.getState().savedFingerprint);
 }
 
 /** Makes the browser ask before it leaves a run whose changes are only in memory. */

@@ -85,9 +85,10 @@ export async function reportCopy(pending: Promise<BuiltLink | null>, isCopied: b
 
 function notifyCopied(link: BuiltLink, url: string, savePage: NoticeAction): void {
   const openDialog = (label: string): NoticeAction => ({ label, run: () => useLinkDialog.setState({ link, isCopyDenied: false }) });
+  const embed = link.isAssignment === true ? [] : [openDialog('Embed…')];
   const reach = describeLimitedReach(url);
   if (reach !== null) {
-    const otherActions = [openDialog('Set the course address…'), savePage, openDialog('Embed…')];
+    const otherActions = [openDialog('Set the course address…'), savePage, ...embed];
     return notify({
       tone: 'warning',
       title: `Link copied, but it ${reach}`,
@@ -102,7 +103,7 @@ function notifyCopied(link: BuiltLink, url: string, savePage: NoticeAction): voi
     title: 'Link copied',
     text: [describeCopy(link.copy), link.description, link.summary, address, chatWarning].filter(Boolean).join(' '),
     action: chatWarning === '' ? undefined : link.saveFile,
-    otherActions: [openDialog('Embed…'), isPageLocal() ? openDialog('Change the address…') : savePage],
+    otherActions: [...embed, isPageLocal() ? openDialog('Change the address…') : savePage],
   });
 }
 

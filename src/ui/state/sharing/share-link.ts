@@ -65,6 +65,7 @@ export async function buildTraceLink(title: string, trace: string, event: number
   const position = formatFragment({ trace: await compressLinkPayload(trace), event });
   return {
     title,
+    isAssignment: findAssignmentBookmark(trace) !== undefined,
     fragment: fragment === '' ? position : `${position}&${fragment}`,
     page: { trace, event, fragment },
     includesCode: revealsCode(trace),

@@ -17,6 +17,8 @@ export interface LinkContent {
   readonly page?: { readonly trace: string; readonly event: EventNumber | null; readonly fragment: string };
   /** Whether the item can be shown without the header and the instruction panels. */
   readonly supportsEmbedMode?: boolean;
+  /** An assignment has no embed code, because some browsers would not let students work in the frame. */
+  readonly isAssignment?: boolean;
   /** Replaces the item's description, if the chosen copy opens something else. */
   readonly description?: string;
   /** Says which steps and answers a run contains. */

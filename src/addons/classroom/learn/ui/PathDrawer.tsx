@@ -314,6 +314,7 @@ const copyLink = (item: CourseItem): Promise<void> =>
       title: item.title,
       fragment: formatFragment({ course: item.id }),
       supportsEmbedMode: item.kind === 'Run',
+      isAssignment: item.kind === 'Assignment',
       page:
         item.kind === 'Lesson'
           ? { trace: '', event: null, fragment: await formatLessonFragment(item.text) }
