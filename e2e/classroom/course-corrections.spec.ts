@@ -95,7 +95,7 @@ test('corrections reach a student who has started, and no work is lost', async (
 
   await test.step('their addresses correct the lesson and the lecture', async () => {
     await visit(student, addressOf('lesson'));
-    await expect(student.notice('Your teacher changed a question')).toContainText('Step 3 has a changed question');
+    await expect(student.notice('Your teacher updated this lesson')).toContainText('Your progress is kept');
     await expectLessonAnswer(page, 'Quorums step 3 of 4');
     await visit(student, addressOf('lecture'));
     expect(await listBookmarks(student)).toEqual([...(await listBookmarks(teacher)), 'My experiment']);

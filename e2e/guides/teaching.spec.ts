@@ -65,9 +65,9 @@ test('a teacher writes, saves and shares a lesson, and a student completes it', 
     await expect(studentPlayer).toContainText('You answered 2 of 2 correctly.');
   });
 
-  await test.step('the saved file opens the same lesson', async () => {
+  await test.step('the saved file opens the same lesson, with the student’s answers', async () => {
     await studentPlayer.getByRole('button', { name: 'Leave the lesson' }).click();
     await dropFiles(student.page, [[name, text]]);
-    await waitForFirstLessonStop(student, lesson!);
+    await expect(studentPlayer).toContainText('You answered 2 of 2 correctly.');
   });
 });

@@ -16,7 +16,7 @@ export const CORRECTED_FILES = {
   'lesson.md': COURSE_FILES['lesson.md']
     .replace('# Majorities', '# Quorums')
     .replace('## The votes', '## A new step\n\nLook at the log.\n\n## The votes')
-    .replace('- [x]', '- [ ] Maybe\n  > It is known.\n- [x]'),
+    .replace(/(- \[x\].*\n.*\n)(.*\n.*\n)/, '$2$1'),
   'homework.txt': ASSIGNMENT.replace('the leader.', 'the leader, then the fourth.').replace('from below', 'goal leader n4\nfrom below'),
 };
 

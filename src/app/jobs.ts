@@ -29,6 +29,7 @@ export const WORKER_JOB_LOADERS = {
       assignment ?? '',
       ...submissionFiles.map(({ text }) => text),
     ]),
+  findLessonErrors: async () => (await import('../addons/classroom/lessons/job/find-errors.ts')).findLessonErrors,
   makeVariant: async () => (await import('../addons/classroom/homework/job/assignment-jobs.ts')).startVariant,
   unstartVariant: async () => {
     const { makeStudentCopy } = await import('../addons/classroom/homework/job/student-copy.ts');

@@ -1,4 +1,4 @@
-// Starts the standalone page, which embeds the engine and a trace and stores nothing. The worker replays and verifies the trace,
+// Starts the standalone page, which embeds the engine and a trace and stores no run. The worker replays and verifies the trace,
 // then seeks to the requested event.
 import './standalone-fonts.css';
 import { createRoot } from 'react-dom/client';
@@ -65,10 +65,13 @@ async function startEngine(lecture: string | null): Promise<void> {
 
 function showStandaloneNotice(): void {
   const noRunHint = trace === null && fragment === '' ? 'The page contains no run, so it starts a built-in scenario. ' : '';
+  const keptWork = parseFragment(fragment).has('lesson-text')
+    ? 'This browser keeps your answers, but not your changes to the run.'
+    : 'Changes are lost when you close the page, so save the run to keep them.';
   showNotice({
     id: 'alone',
     title: 'This is a saved web page',
-    text: `${noRunHint}This file contains all of Synod and works offline. Changes are lost when you close the page, so save the run to keep them.`,
+    text: `${noRunHint}This file contains all of Synod and works offline. ${keptWork}`,
   });
 }
 

@@ -302,21 +302,19 @@ describe('user lessons', () => {
     expect((await reload(tab)).lessons()).toHaveLength(51);
   });
 
-  it('are replaced by a file without confirmation only if they were never edited', async () => {
-    const tab = await openTab();
-    const plan = (name: string, text: string): string => tab.planLessonImport(name, text).action;
-    const id = tab.addUserLesson({ name: 'a', text: '# A\none', imported: true });
-    tab.addUserLesson({ name: tab.UNTITLED_LESSON_NAME, text: 'x', imported: true });
-    expect([plan('a', '# A\r\none'), plan('a', '# A\ntwo'), plan('a', '# A?'), plan(tab.UNTITLED_LESSON_NAME, 'y')]).toEqual([
-      'open',
-      'replace',
-      'ask',
-      'add',
-    ]);
-    tab.editUserLesson(tab.findUserLesson(id)!, 'a', '# A\nedited');
-    tab.replaceUserLesson(tab.findUserLesson(id)!, '# A\none', 'a.md');
-    tab.notice().action!.run();
-    expect([tab.findUserLesson(id)!.text, plan('a', '# A\none')]).toEqual(['# A\nedited', 'ask']);
+  it('are identified by their content after a reload, and keep their answers in an update', async () => {
+    const text = '# A\n\n## One\n\n```scenario\ncluster 3\n```\n\n### Question: Chosen?\n\n- [x] Yes\n  > Right.\n- [ ] No\n';
+    const first = await openTab();
+    const id = first.addUserLesson({ name: 'a', text, imported: true });
+    const progress = { stop: 0, answers: { 0: 1 }, done: true };
+    const tab = await reload(first, () => first.contentStore.edit(`progress/${id}`, null, progress));
+    const { planLessonImport } = await import('../addons/classroom/lessons/state/lesson-identity.ts');
+    const corrected = text.replace('No', 'Never');
+    const texts = [text.replaceAll('\n', '\r\n'), corrected, text.replace('# A', '# B'), 'No title'];
+    expect(texts.map((each) => planLessonImport(each).action)).toEqual(['open', 'ask', 'add', 'add']);
+    await tab.updateUserLesson(tab.findUserLesson(id)!, { name: 'a', text: corrected, imported: true });
+    const progressByText = Object.fromEntries(tab.lessons().map((own) => [own.text, tab.useUiState.getState().lessons[own.id]]));
+    expect(progressByText).toEqual({ [text]: progress, [corrected]: { stop: 0, answers: {}, done: false } });
   });
 
   it('keep their own answers when a backup has another lesson with the same ID', async () => {

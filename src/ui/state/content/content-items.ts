@@ -20,12 +20,12 @@ export type GradingScope = v.InferOutput<typeof GradingScopeSchema>;
 /** Item schemas by kind. The kind is the part of a key before the first slash. */
 const SCHEMAS = {
   lesson: v.object({
-    /** The ID declared in the lesson's text, used to match imported files. */
+    /** The ID declared in the lesson's text. It names the lesson's file, and does not identify the lesson. */
     name: v.string(),
     text: v.string(),
     /** The text came from a file or link and has not been edited since. */
     imported: v.optional(v.boolean()),
-    /** Set on a duplicate of a lesson: whether it came from an edit conflict, a backup, an imported file or a teacher's correction. */
+    /** Set on a duplicate of a lesson: whether it came from an edit conflict, a backup, an imported file or an update. */
     copy: v.optional(v.picklist(['conflict', 'backup', 'file', 'correction'])),
     /** Milliseconds since 1970. Orders the list of lessons. */
     created: v.optional(v.number()),

@@ -7,15 +7,17 @@ import type { Lesson } from '../../lessons/model/lesson.ts';
 import { parseLesson } from '../../lessons/model/parse-lesson.ts';
 import { contentStore } from '../../../../ui/state/content/content.ts';
 import { addUserLesson } from '../../lessons/state/lesson-edits.ts';
-import { findLessonById, resumeLesson } from '../../lessons/state/player.ts';
-import { describeChangedQuestions, updateUserLesson } from '../../lessons/state/update-lesson.ts';
+import { findLessonById, openLinkedLessonStop } from '../../lessons/state/player.ts';
+import { updateUserLesson } from '../../lessons/state/update-lesson.ts';
 import type { UserLesson } from '../../../../ui/state/content/user-lessons.ts';
+import { listOtherSites } from '../../../../ui/state/runs/tab-state.ts';
+import { hasComments, listSameLessons } from '../../lessons/state/lesson-identity.ts';
 import type { PageNotice } from '../../../../ui/state/engine/run-state.ts';
 import type { CourseItem } from '../model/course.ts';
 import { findStoredLesson, originOf } from './course-origin.ts';
 
-/** Opens the published version where the student left the lesson. */
-export async function openCourseLesson(item: CourseItem): Promise<boolean> {
+/** Opens the published version at `stop`, or else where the student left the lesson. */
+export async function openCourseLesson(item: CourseItem, stop?: number): Promise<boolean> {
   const { lesson } = parseLesson(item.text);
   if (lesson === null) {
     const text = 'This page cannot read the published lesson. Reload the page, and tell your teacher if that does not help.';
@@ -26,38 +28,39 @@ export async function openCourseLesson(item: CourseItem): Promise<boolean> {
   closeDrawer();
   // Another tab may have stored or corrected the lesson.
   await contentStore.sync();
-  const stored = findStoredLesson(item);
+  const stored = findStoredLesson(item) ?? (await findLinkedCopy(item));
   const id = stored?.id ?? addUserLesson({ name: lesson.id, text: item.text, imported: true, origin: originOf(item) });
   const notice =
     stored !== undefined && stored.origin?.version !== originOf(item).version ? await correctLesson(stored, item, lesson) : null;
-  await resumeLesson(findLessonById(id)!);
+  await openLinkedLessonStop(findLessonById(id)!, stop);
   if (notice !== null) showNotice(notice);
   return true;
 }
 
+/** Finds the lesson if the student has opened it on this site from a file or link. An author's text never becomes the course's copy. */
+async function findLinkedCopy({ text }: CourseItem): Promise<UserLesson | undefined> {
+  const runs = await engine.request('runs').catch(() => []);
+  const isFromThisSite = ({ id }: UserLesson): boolean =>
+    listOtherSites().length === 0 || runs.some((run) => run.id === useUiState.getState().lessonRuns[id]?.run);
+  return listSameLessons(text).find(
+    (own) => own.imported === true && own.origin === undefined && !hasComments(own.text) && isFromThisSite(own),
+  );
+}
+
 /** Returns null if the student can see no difference. */
 async function correctLesson(stored: UserLesson, item: CourseItem, lesson: Lesson): Promise<PageNotice | null> {
-  const { id, name, text, created } = stored;
-  const before = parseLesson(text).lesson;
-  const { lessons, lessonRuns } = useUiState.getState();
-  const carried = updateUserLesson(stored, { name: lesson.id, text: item.text, imported: true, created, origin: originOf(item) });
-  const sentences = [...describeChangedQuestions(carried)];
-  const title = sentences.length > 0 ? 'Your teacher changed a question' : 'Your teacher updated this lesson';
-  if (carried?.hasDroppedAnswers === true) {
-    contentStore.edit(`progress/${addUserLesson({ name, text, imported: true, copy: 'correction' })}`, null, lessons[id]);
-    sentences.push('The earlier version, with all your answers, is under “My lessons” in Learn > Learning path.');
-  }
-  const run = useUiState.getState().lessonRuns[id]?.run;
-  if (run === undefined && lessonRuns[id] !== undefined)
+  const { id, text, created } = stored;
+  const findRun = (): string => useUiState.getState().lessonRuns[id]?.run ?? '';
+  const earlierRun = findRun();
+  const update = await updateUserLesson(stored, { name: lesson.id, text: item.text, imported: true, created, origin: originOf(item) });
+  if (sameJson({ ...parseLesson(text).lesson, engine: lesson.engine }, lesson)) return null;
+  const sentences = [...update.sentences];
+  if (findRun() !== earlierRun && !update.hasReopenedQuestions)
     sentences.push('The lesson’s run has changed. If you acted in the earlier run, it is in My runs.');
-  // The player recognizes its run by the title.
-  if (run !== undefined && before?.title !== lesson.title)
-    await engine.request('rename-run', { run, title: lesson.title }).catch(() => null);
-  if (sameJson({ ...before, engine: lesson.engine }, lesson)) return null;
   return {
     id: 'correction',
     tone: sentences.length > 0 ? 'warning' : 'info',
-    title,
+    title: update.hasReopenedQuestions ? 'Your teacher changed a question' : 'Your teacher updated this lesson',
     text: sentences.join(' ') || 'Your progress is kept.',
   };
 }

@@ -14,6 +14,7 @@ import { useOpenCourseItem } from './open-item.ts';
 import { openCourseLesson } from './course-lessons.ts';
 import { showCourseRunAt, correctOpenRun, openCourseRun } from './course-runs.ts';
 import { isCourseMigrated, migrateCourseWork } from './migrate-course.ts';
+import { findLinkedStop } from '../../lessons/state/lesson-links.ts';
 import { findRunOrigin } from '../../lessons/state/run-origins.ts';
 import { findUserLesson } from '../../../../ui/state/content/user-lessons.ts';
 import { appBasePath, currentSite, listOtherSites } from '../../../../ui/state/runs/tab-state.ts';
@@ -64,7 +65,7 @@ async function loadAndMigrateCourse(): Promise<Course | null> {
 export async function openCourseLink(id: string, params: FragmentParams = new Map()): Promise<boolean> {
   const course = await runTransition(loadAndMigrateCourse);
   const item = findByCourseId(course?.items ?? [], id);
-  if (item !== undefined) return runTransition(() => openCourseItem(item, parseEventNumber(params.get('event')))).finally(closeCoursePage);
+  if (item !== undefined) return runTransition(() => openCourseItem(item, params)).finally(closeCoursePage);
   if (course !== null || announcedCourse !== null) {
     showCoursePage(id);
     return true;
@@ -74,15 +75,15 @@ export async function openCourseLink(id: string, params: FragmentParams = new Ma
   return false;
 }
 
-async function openCourseItem(item: CourseItem, event: number | null): Promise<boolean> {
-  if (item.kind === 'Lesson') return openCourseLesson(item);
+async function openCourseItem(item: CourseItem, params: FragmentParams): Promise<boolean> {
+  if (item.kind === 'Lesson') return openCourseLesson(item, findLinkedStop(params));
   if (item.kind === 'Assignment') requestLessonFocus();
   if (!(await openCourseRun(item))) return false;
   if (item.kind === 'Assignment') showAssignment();
   else {
     closeDrawer();
     await showPublishedBranch(item);
-    await showCourseRunAt(event);
+    await showCourseRunAt(parseEventNumber(params.get('event')));
   }
   return true;
 }

@@ -3,8 +3,8 @@ import { requestLessonFocus } from '../../../../ui/kit/focus.ts';
 import { openTraceFile } from '../../../../ui/state/runs/open-file.ts';
 import { closeDialog, closeDrawer, openDrawer, useUiState } from '../../../../ui/state/ui-state.ts';
 import { setAssignmentPanelOpen } from '../../homework/state/active-assignment.ts';
-import { restartLesson, resumeLesson } from '../../lessons/state/player.ts';
-import { EMPTY_LESSON_PROGRESS, hasStopsLeft } from '../../lessons/state/progress.ts';
+import { resumeLesson } from '../../lessons/state/player.ts';
+import { EMPTY_LESSON_PROGRESS } from '../../lessons/state/progress.ts';
 import { resumeOrStartExercise } from '../../practice/state/practice-store.ts';
 import { findUnfinishedItem, type PathItem } from '../model/learning-path.ts';
 
@@ -21,10 +21,7 @@ export async function openPathItem(item: PathItem): Promise<void> {
   // The lesson editor's preview would replace the run.
   if (useUiState.getState().drawer === 'writing') closeDrawer();
   if (item.kind === 'Ladder') return (await import('../../../build-paxos/state/open-editor.ts')).openLadder();
-  if (item.kind === 'Lesson') {
-    const progress = useUiState.getState().lessons[item.id] ?? EMPTY_LESSON_PROGRESS;
-    return progress.done && !hasStopsLeft(item.lesson, progress) ? restartLesson(item.lesson) : resumeLesson(item.lesson);
-  }
+  if (item.kind === 'Lesson') return resumeLesson(item.lesson);
   requestLessonFocus();
   if ((await openTraceFile({ name: item.title, text: item.assignment.text })).ok) showAssignment();
 }

@@ -18,7 +18,7 @@ import { deleteUserLesson } from '../../lessons/state/lesson-edits.ts';
 import { formatLessonFragment } from '../../lessons/state/lesson-links.ts';
 import { parseUserLesson } from '../../lessons/state/parse-user-lesson.ts';
 import { restartLesson } from '../../lessons/state/player.ts';
-import { formatLessonProgress, hasStopsLeft } from '../../lessons/state/progress.ts';
+import { findResumeStop, formatLessonProgress, hasStopsLeft } from '../../lessons/state/progress.ts';
 import { findMissedReviewQuestions, type ReviewQuestionCard } from '../../lessons/state/recall.ts';
 import { useUserLessons, type UserLesson } from '../../../../ui/state/content/user-lessons.ts';
 import { BlockMarkdown } from '../../lessons/ui/LessonProse.tsx';
@@ -151,6 +151,7 @@ interface PathCardProps {
 
 function PathCard({ item, isNext = false, children }: PathCardProps) {
   const progress = useUiState((c) => c.lessons[item.id]);
+  const position = useUiState((c) => c.lessonRuns[item.id]);
   const isOpen = useUiState((c) => c.lesson === item.id);
   const passedLevels = useUiState((c) => (item.kind === 'Ladder' ? countPassedLevels(c.lessons) : 0));
   const isDone = progress?.done === true;
@@ -158,7 +159,7 @@ function PathCard({ item, isNext = false, children }: PathCardProps) {
   let status: string = item.kind === 'Assignment' && item.assignment.isWarmUp ? 'Warm-up' : item.kind;
   if (item.kind === 'Lesson')
     status = isBegun
-      ? formatLessonProgress(item.lesson, progress)
+      ? formatLessonProgress(item.lesson, { stop: findResumeStop(item.lesson, progress, position) })
       : `Lesson, ${estimateLessonMinutes(withoutOptionalStops(item.lesson))} min`;
   if (item.kind === 'Ladder') status = `${passedLevels === 0 ? 'Code,' : `${passedLevels} of`} ${LEVELS.length} levels`;
   const resumes = item.kind === 'Lesson' ? isBegun || (isDone && hasStopsLeft(item.lesson, progress)) : passedLevels > 0;
@@ -166,7 +167,7 @@ function PathCard({ item, isNext = false, children }: PathCardProps) {
   return (
     <ListCard
       title={title}
-      label={`${resumes ? 'Continue' : isDone ? 'Repeat' : 'Start'} ${title}`}
+      label={`${resumes ? 'Continue' : isDone ? 'Open' : 'Start'} ${title}`}
       description={children === undefined ? inOwnWording(item, item.description) : ''}
       status={isDone ? <CircleCheck className="kit-icon path-done" role="img" aria-label="Done" /> : status}
       isCompact={!isNext && !isBegun && children === undefined}
@@ -212,8 +213,8 @@ function UserLessons() {
 const COPY_LABELS = {
   conflict: 'Second version, from editing in two tabs',
   backup: 'Second version, from a backup',
-  file: 'Second version, from a file or link',
-  correction: 'Earlier version, from before your teacher’s correction',
+  file: 'Another lesson with this title, from a file or link',
+  correction: 'Earlier version, from before an update',
 } as const;
 
 function UserLessonCard({ stored: { id, copy } }: { readonly stored: UserLesson }) {

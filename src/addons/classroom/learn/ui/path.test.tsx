@@ -17,7 +17,7 @@ import { useOpenCourseItem } from '../state/open-item.ts';
 vi.mock('../../../../ui/state/runs/open-file.ts', () => ({ openTraceFile: vi.fn() }));
 vi.mock('../../lessons/state/player.ts', () => ({ restartLesson: vi.fn(), resumeLesson: vi.fn() }));
 registerFeatures([learnManifest]);
-beforeEach(() => useUiState.setState({ drawer: 'lessons', lessons: {} }));
+beforeEach(() => useUiState.setState({ drawer: 'lessons', lessons: {}, lessonRuns: {} }));
 afterEach(cleanup);
 
 it('counts the finished items, and continues with the first unfinished one without clearing its answers', async () => {
@@ -54,6 +54,16 @@ it('shows progress in the required and in the optional steps, and resumes a fini
   expect(screen.getAllByText(/^step /).map((status) => status.textContent)).toEqual(['step 3 of 6', 'step 8 of 10']);
   fireEvent.click(screen.getByLabelText('Continue Why clients retry'));
   await waitFor(() => expect(resumeLesson).toHaveBeenCalledWith(expect.objectContaining({ id: 'retries' })));
+});
+
+it('opens a finished lesson without restarting it, and shows the step at which a lesson continues', async () => {
+  const lessons = { 'one-log': { stop: 4, answers: { 0: 1 }, done: true }, ballots: { stop: 3, answers: {}, done: false } };
+  useUiState.setState({ lessons, lessonRuns: { ballots: { run: 'a', at: { stop: 1, place: null, left: null } } } });
+  render(<PathDrawer />);
+  expect(screen.getByText(/^step /).textContent).toBe('step 2 of 6');
+  fireEvent.click(screen.getByLabelText('Open Why replicas need one log'));
+  await waitFor(() => expect(resumeLesson).toHaveBeenCalledWith(expect.objectContaining({ id: 'one-log' })));
+  expect(restartLesson).not.toHaveBeenCalled();
 });
 
 it('shows the path when nothing is left', async () => {

@@ -106,7 +106,6 @@ it.each(Object.entries(POSITIONS))('the course keeps the positions of %s', (id, 
   }).toEqual(released);
 });
 
-// Opening a finished lesson restarts it and clears the answers, unless it has stops left.
 eachByTier(
   it,
   { quick: 1, slow: 'all' },

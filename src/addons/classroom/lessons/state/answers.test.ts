@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { isAnswersFile } from '../../homework/submissions/submission-content.ts';
-import { readAnswersFile, tallyClassAnswers, writeAnswersFile, type LessonAnswersFile } from './answers.ts';
+import { nameAnswersFile, readAnswersFile, tallyClassAnswers, writeAnswersFile, type LessonAnswersFile } from './answers.ts';
 
 const options = [
   { text: 'Yes', right: true },
@@ -45,4 +45,12 @@ test('reads a file that another program reformatted', () => {
   const again = JSON.stringify({ ...rest, author: ' Ada\u00a0Lovelace\n', format });
   expect(isAnswersFile(again)).toBe(true);
   expect(readAnswersFile(again, 'ada.json')).toMatchObject({ ok: true, value: { author: 'Ada Lovelace' } });
+});
+
+test.each([
+  ['Ada / L', 'Week 3: leader crash', 'Ada L - Week 3 leader crash.synod-answers.json'],
+  ['Åsa', 'Кворумы', 'Åsa - Кворумы.synod-answers.json'],
+  ['Ada', '???', 'Ada - Lesson.synod-answers.json'],
+])('names the file of %s after the title %s', (author, title, name) => {
+  expect(nameAnswersFile(author, title)).toBe(name);
 });

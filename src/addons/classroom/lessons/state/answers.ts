@@ -1,7 +1,7 @@
 // File format for a student's lesson answers, saved at the end of a lesson and read during grading. It includes the questions, so it can be
 // read without the lesson.
 import * as v from 'valibot';
-import { errorResult, ok, type Result } from '../../../../base/index.ts';
+import { errorResult, ok, replaceUnsafeFileNameCharacters, type Result } from '../../../../base/index.ts';
 
 const text = (max: number): v.GenericSchema<string> => v.pipe(v.string(), v.maxLength(max));
 const name = v.pipe(
@@ -29,6 +29,15 @@ export type LessonAnswersFile = v.InferOutput<typeof AnswersSchema>;
 
 export const writeAnswersFile = (answers: Omit<LessonAnswersFile, 'format' | 'version'>): string =>
   `${JSON.stringify({ format: 'synod-answers', version: 1, ...answers }, null, 1)}\n`;
+
+/** File systems allow 255 bytes, and most letters take at most three. */
+const MAX_NAME_PART_LETTERS = 38;
+
+export function nameAnswersFile(author: string, lessonTitle: string): string {
+  const clean = (part: string): string =>
+    Array.from(replaceUnsafeFileNameCharacters(part).replace(/ +/g, ' ').trim()).slice(0, MAX_NAME_PART_LETTERS).join('').trimEnd();
+  return `${clean(author)} - ${clean(lessonTitle) || 'Lesson'}.synod-answers.json`;
+}
 
 export function readAnswersFile(json: string, name: string): Result<LessonAnswersFile> {
   const errorMessage = `${name} is not a valid Synod answers file. It may have been edited.`;

@@ -3,19 +3,20 @@ import doc from '../../../../../docs/reference/lessons.md?raw';
 import type { Audience, PrivateContent } from '../../../../core/scenario/student-copy.ts';
 import { chooseCopy } from '../../../../ui/state/sharing/audience-prompt.ts';
 import { downloadCopy } from '../../../../ui/state/sharing/shared-copy.ts';
+import { downloadUserText } from '../../../../ui/state/sharing/download.ts';
 import { toStudentLesson } from '../model/student-lesson.ts';
-import { dismissNotice } from '../../../../ui/state/page/notices.ts';
+import { dismissNotice, showNotice } from '../../../../ui/state/page/notices.ts';
 import { withEngineVersionField } from '../model/engine-field.ts';
 import { extractExampleLesson, toExampleIn } from '../model/guide.ts';
 import { errorToDiagnostic } from '../model/lesson-scenarios.ts';
-import { notationOf, titleToLessonId } from '../../../../base/index.ts';
-import { withNotationLines } from '../model/notation-line.ts';
-import { useNotation } from '../../../../ui/state/page/notation.ts';
+import { titleToLessonId, verbatim } from '../../../../base/index.ts';
 import { parseLesson } from '../model/parse-lesson.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { formatLessonFragment } from './lesson-links.ts';
 import type { SharedItem } from '../../../../ui/state/sharing/share.ts';
-import { addUserLesson, UNTITLED_LESSON_NAME } from './lesson-edits.ts';
+import { addUserLesson } from './lesson-edits.ts';
+import { toPortableText } from './lesson-identity.ts';
+import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import { parseUserLesson } from './parse-user-lesson.ts';
 import { findUserLesson, useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
 import { lastLessonStopScenario, tryOpenLessonStop, useLesson } from './player.ts';
@@ -43,42 +44,53 @@ export function createLessonFromExample(): string {
 
 const defaultTitle = (n: number): string => (n === 1 ? 'My lesson' : `My lesson ${n}`);
 
-export const lessonNameFromText = (text: string): string => parseLesson(text).lesson?.id ?? UNTITLED_LESSON_NAME;
+export const lessonNameFromText = (text: string): string => parseLesson(text).lesson?.id ?? 'without-a-title';
 
 const listPrivateLessonContent = (text: string): readonly PrivateContent[] => (toStudentLesson(text) === text ? [] : ['comments']);
 
 const lessonFor = (audience: Audience, text: string): string => (audience === 'teacher' ? text : toStudentLesson(text));
 
-export function downloadLesson(id: string): void {
-  const own = findUserLesson(id);
-  if (own === undefined) return;
-  void chooseCopy({
-    title: 'Save the lesson as a file',
-    confirmLabel: 'Save',
-    privateContent: listPrivateLessonContent(own.text),
-    share: async (copy) => downloadCopy(`${own.name}.md`, toPortableText(lessonFor(copy.audience, own.text)), copy, 'text/markdown'),
-  });
+/** Also runs the scenarios, because the preview finds only the errors up to the step at the cursor. */
+async function describeFirstError(text: string): Promise<string | null> {
+  const error = parseLesson(text).errors[0] ?? (await runJob('findLessonErrors', text))[0];
+  return error === undefined ? null : `The lesson has an error in line ${error.line}: ${verbatim(error.message)}`;
 }
 
-/** `text` may have edits that are not stored yet. */
+/** A lesson with errors has no student copy. It is saved whole, as the author's draft. */
+export async function downloadLesson(id: string): Promise<void> {
+  const own = findUserLesson(id);
+  if (own === undefined) return;
+  // A check that fails must not keep the author from saving.
+  const error = await describeFirstError(own.text).catch(() => null);
+  const privateContent = listPrivateLessonContent(own.text);
+  if (error === null)
+    return chooseCopy({
+      title: 'Save the lesson as a file',
+      confirmLabel: 'Save',
+      privateContent,
+      share: async (copy) => downloadCopy(`${own.name}.md`, toPortableText(lessonFor(copy.audience, own.text)), copy, 'text/markdown'),
+    });
+  downloadUserText(`${own.name}-draft.md`, toPortableText(own.text), 'text/markdown');
+  const title = `Saved as a draft${privateContent.length > 0 ? ', with your comments' : ''}`;
+  showNotice({ id: 'saved', tone: 'warning', title, text: `${error} Correct it before you share the lesson.` });
+}
+
+/** `text` may have edits that are not stored yet. No link or web page can be built from a text with errors. */
 export const toSharedLesson = (id: string, text: string): SharedItem => ({
   subject: 'lesson',
   description: 'The link contains the whole lesson with its answers, and opens a copy of it.',
   listPrivateContent: () => listPrivateLessonContent(text),
-  build: async ({ audience }) => ({
-    title: parseLesson(text).lesson?.title ?? 'Lesson',
-    includesCode: hasRuleCode(text),
-    fragment: await formatLessonFragment(toPortableText(lessonFor(audience, text))),
-  }),
-  saveFile: { label: 'Save the lesson as a file', run: () => downloadLesson(id) },
+  build: async ({ audience }) => {
+    const error = await describeFirstError(text);
+    if (error !== null) throw new Error(error);
+    return {
+      title: parseLesson(text).lesson!.title,
+      includesCode: hasRuleCode(text),
+      fragment: await formatLessonFragment(toPortableText(lessonFor(audience, text))),
+    };
+  },
+  saveFile: { label: 'Save the lesson as a file', run: () => void downloadLesson(id) },
 });
-
-/** Returns the lesson text to save or share, with the engine version and the notation of its preview. */
-function toPortableText(text: string): string {
-  // The open run's own notation does not apply to the lesson's other runs.
-  const notation = { ...useNotation.getState().course, ...notationOf(useUiState.getState().notation) };
-  return withNotationLines(withEngineVersionField(text), notation);
-}
 
 /** Whether the preview shows the lesson stop with an up-to-date scenario, or is playing toward the next step. */
 export function isLessonStopPreviewed(id: string, stop: number): boolean {
@@ -91,7 +103,7 @@ export function isLessonStopPreviewed(id: string, stop: number): boolean {
 export async function previewLessonStop(id: string, stop: number): Promise<LessonDiagnostic | null> {
   const lesson = parseUserLesson(id)?.lesson ?? null;
   if (lesson?.stops[stop] === undefined) return null;
-  const opened = await tryOpenLessonStop(lesson, stop);
+  const opened = await tryOpenLessonStop(lesson, stop, { isPreview: true });
   if (opened.ok || opened.error === '') return null;
   // Dismiss the notification, because the editor shows the error at its line.
   dismissNotice('open');

@@ -5,7 +5,7 @@ import { compareStepPositions } from '../../../../core/view/board/step.ts';
 import type { LessonProgress } from '../../../../ui/state/content/content-items.ts';
 import type { AnswerSource, OpenQuestion } from '../../../../ui/state/lecture/open-question.ts';
 import type { Lesson, LessonHighlight, LessonStop } from '../model/lesson.ts';
-import type { LessonState } from './player.ts';
+import type { LessonState } from './lesson-state.ts';
 import { isAwaitingAnswer } from './progress.ts';
 import { hiddenAtLessonStop } from '../model/stop-question.ts';
 

@@ -2,25 +2,30 @@
 // the next stop and rewinds it, so the steps in between are the author's, whatever the student did at the stop.
 import { create } from 'zustand';
 import { verbatim, type EventNumber } from '../../../../base/index.ts';
-import type { StepMarker } from '../../../../core/view/board/board-frame.ts';
 import { showNotice } from '../../../../ui/state/page/notices.ts';
 import { openStoredRun, type OpenRunResult } from '../../../../ui/state/runs/open-run.ts';
 import type { StepTarget } from '../../../../ui/state/playback/sequence-guide.ts';
 import { moveInSequence } from '../../../../ui/state/playback/step-playback.ts';
-import { FIRST_BRANCH_NAME } from '../../../../core/history/run.ts';
 import { findFinishingStop, turnOf, type Lesson } from '../model/lesson.ts';
 import { LESSONS } from '../model/index.ts';
 import { requestOrShowError, seekToEvent } from '../../../../ui/state/controls/actions.ts';
 import { selectPhoneLessonTab, selectPhoneTab, useUiState } from '../../../../ui/state/ui-state.ts';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
-import type { LessonProgress } from '../../../../ui/state/content/content-items.ts';
 import type { LessonPosition, RunPosition } from '../../../../ui/state/persistence/preferences.ts';
 import { openLessonRun, parseUserLesson, getLessonStopScenario } from './parse-user-lesson.ts';
 import { useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import type { RunViewModel } from '../../../../runtime/host/protocol.ts';
 import { requestLessonFocus } from '../../../../ui/kit/focus.ts';
-import { EMPTY_LESSON_PROGRESS, hasSkippedTo, isAwaitingAnswer, withLessonAnswer, withLessonStopReached } from './progress.ts';
+import {
+  EMPTY_LESSON_PROGRESS,
+  findReopenedStop,
+  findResumeStop,
+  hasSkippedTo,
+  isAwaitingAnswer,
+  withLessonAnswer,
+  withLessonStopReached,
+} from './progress.ts';
 import { frameSource, latestSimFrame } from '../../../../ui/state/engine/frame-source.ts';
 import { useLessonQuestion } from '../../../../ui/state/lecture/open-question.ts';
 import { choosePassageSteps } from '../model/passage-steps.ts';
@@ -30,33 +35,22 @@ import { runTransition } from '../../../../ui/state/playback/transitions.ts';
 import { chooseSpeed, selectedSpeed, type SpeedChoice } from '../../../../ui/state/playback/speed.ts';
 import { playUntil } from '../../../../ui/state/playback/playback.ts';
 import { displayedStepIndex } from '../../../../core/view/board/sequence.ts';
-import { fetchRunPosition, hasRunChangedSince, identityOf } from './run-position.ts';
+import { fetchRunPosition, hasRunChangedSince, hasUserChanges, identityOf } from './run-position.ts';
+import type { LessonState, Passage } from './lesson-state.ts';
+import { lessonProgressOf, saveProgress } from './stored-progress.ts';
 
-/** The way from one stop to the next within a run. */
-interface Passage {
-  /** The stop at which the passage starts. */
-  readonly from: number;
-  readonly steps: readonly StepMarker[];
-  readonly start: RunPosition;
-  readonly endEvent: EventNumber;
-}
-
-export interface LessonState extends LessonPosition {
-  /** `opening` a stop, `there` at a stop, `leaving` it while the run is recreated, or `running` between it and the next stop. */
-  readonly phase: 'opening' | 'there' | 'leaving' | 'running';
-  /** The passage that the student is in or has just completed. It is not stored, so a reload forgets it. */
-  readonly passage: Passage | null;
-  /** Which step of the passage is shown, counted from 1. It is 0 at a stop, and beyond the last step while the run plays to the stop. */
-  readonly step: number;
-  /** Whether the student has just answered at this stop. The feedback then stays in view, even in a lesson that is already done. */
-  readonly hasNewAnswer: boolean;
-}
-
-const AT_STOP = { passage: null, step: 0, hasNewAnswer: false } as const;
+const AT_STOP = { passage: null, step: 0, hasNewAnswer: false, isJustFinished: false } as const;
 /** A stretch of this many events without a step plays at the lesson's speed. */
 const MIN_PLAYED_EVENTS = 200;
 
 const isLoading = (phase: LessonState['phase']): boolean => phase === 'opening' || phase === 'leaving';
+
+/**
+ * `number` identifies the latest move, so that older ones can abort. `speed` is the user's playback speed, which is restored after the
+ * lesson. `scenario` leads to the last stop reached. `preview` is the number of the editor's latest move, which is not stored as the
+ * student's position.
+ */
+const transition = { number: 0, preview: -1, speed: null as SpeedChoice | null, scenario: '' };
 
 export const useLesson = create<LessonState>()(restoreLessonState);
 // Persist the lesson position across page reloads.
@@ -65,7 +59,14 @@ useLesson.subscribe(({ stop, phase, place, left }) => {
   useUiState.setState((c) => {
     c.lessonAt = { stop, place, left };
     // Also store the current stop and run per lesson, so that they are kept when the user opens other runs.
-    if (c.lesson !== '' && !isLoading(phase) && place !== null && run?.session === place.session)
+    if (
+      c.lesson !== '' &&
+      !c.embed &&
+      transition.preview !== transition.number &&
+      !isLoading(phase) &&
+      place !== null &&
+      run?.session === place.session
+    )
       c.lessonRuns[c.lesson] = { run: run.id, at: { stop, place, left } };
   });
 });
@@ -89,15 +90,6 @@ function toLessonState(lesson: Lesson, { stop, place, left }: LessonPosition): L
 export function findLessonById(id: string): Lesson | null {
   return LESSONS.find((l) => l.id === id) ?? parseUserLesson(id)?.lesson ?? null;
 }
-function lessonProgressOf(id: string): LessonProgress {
-  return useUiState.getState().lessons[id] ?? EMPTY_LESSON_PROGRESS;
-}
-
-/**
- * `number` identifies the latest move, so that older ones can abort. `speed` is the user's playback speed, which is restored after the
- * lesson. `scenario` leads to the last stop reached.
- */
-const transition = { number: 0, speed: null as SpeedChoice | null, scenario: '' };
 
 // Clean up when the lesson closes, either by its button or because another run was opened.
 useUiState.subscribe((now, before) => {
@@ -139,18 +131,25 @@ export const lastLessonStopScenario = (): string => transition.scenario;
 export const openLessonStop = async (lesson: Lesson, stop: number): Promise<boolean> => (await tryOpenLessonStop(lesson, stop)).ok;
 
 /** Like `openLessonStop`, but returns the error on failure. The error is '' if a newer request superseded this one. */
-export const tryOpenLessonStop = (lesson: Lesson, stop: number): Promise<OpenRunResult> =>
-  runTransition(() => frameSource.holdDuring(() => loadStop(lesson, stop)));
+export const tryOpenLessonStop = (lesson: Lesson, stop: number, { isPreview = false } = {}): Promise<OpenRunResult> =>
+  runTransition(() => frameSource.holdDuring(() => loadStop(lesson, stop, isPreview)));
 
-/** A teacher's link may start a lesson at a later stop, which counts as reached. Returning to a search result's address does not count. */
-export async function openLinkedLessonStop(lesson: Lesson, stop: number): Promise<void> {
+/**
+ * Resumes the lesson, unless the link names a stop. A teacher's link may start a lesson at a later stop, which counts as reached. Returning
+ * to a search result's address does not count.
+ */
+export async function openLinkedLessonStop(lesson: Lesson, linkedStop: number | undefined): Promise<void> {
+  // An embedded page looks the same for everyone.
+  if (linkedStop === undefined && !useUiState.getState().embed) return resumeLesson(lesson);
+  const stop = Math.min(linkedStop ?? 0, lesson.stops.length - 1);
   const hasSkipped = hasSkippedTo(lessonProgressOf(lesson.id), useUiState.getState().lessonRuns[lesson.id]?.at.stop ?? 0);
   const isOpen = await openLessonStop(lesson, stop);
   if (isOpen && !hasSkipped) saveProgress(lesson, withLessonStopReached(lesson, lessonProgressOf(lesson.id), stop));
 }
 
-async function loadStop(lesson: Lesson, stop: number): Promise<OpenRunResult> {
+async function loadStop(lesson: Lesson, stop: number, isPreview: boolean): Promise<OpenRunResult> {
   const number = ++transition.number;
+  if (isPreview) transition.preview = number;
   const before = useLesson.getState();
   const isJump = useUiState.getState().lesson !== lesson.id || stop !== before.stop + 1;
   useLesson.setState({ stop, phase: 'opening', ...AT_STOP });
@@ -178,19 +177,11 @@ async function showBoardStep(lesson: Lesson, stop: number, { event }: RunPositio
 async function makeRun(lesson: Lesson, stop: number): Promise<OpenRunResult> {
   const { run } = useRunState.getState();
   const own = useUiState.getState().lesson === lesson.id && run?.title === lesson.title && !run.readOnly;
-  const disposable = own && !hasUserChanges(run);
+  const disposable = own && !hasUserChanges(run, useLesson.getState());
   const opened = await openLessonRun(lesson, stop, !own);
   // Delete the previous run, or each stop would add an entry to the list of stored runs.
   if (opened.ok && disposable) engine.request('remove-run', { run: run.id }).catch(() => undefined);
   return opened;
-}
-
-function hasUserChanges(run: RunViewModel): boolean {
-  const { author, notes, bookmarks, branches } = run;
-  const { place, left } = useLesson.getState();
-  const expected = left ?? place;
-  const hasOwnBranch = branches.length > 1 || branches[0]?.name !== FIRST_BRANCH_NAME;
-  return expected === null || hasRunChangedSince(expected, run) || author !== '' || notes !== '' || bookmarks.length > 0 || hasOwnBranch;
 }
 
 /**
@@ -200,7 +191,8 @@ function hasUserChanges(run: RunViewModel): boolean {
 export function adoptContinuedRun(original: RunViewModel): void {
   const { phase, place } = useLesson.getState();
   transition.number++;
-  if (!original.readOnly && !hasUserChanges(original)) engine.request('remove-run', { run: original.id }).catch(() => undefined);
+  if (!original.readOnly && !hasUserChanges(original, useLesson.getState()))
+    engine.request('remove-run', { run: original.id }).catch(() => undefined);
   if (phase !== 'there' || place === null) return;
   useLesson.setState({ place: { ...identityOf(useRunState.getState().run)!, event: place.event, isContinued: true }, passage: null });
 }
@@ -216,16 +208,17 @@ function showLesson(lesson: Lesson): void {
   selectPhoneLessonTab();
 }
 
-/** Resumes the lesson in its stored run, or in a new run if that was deleted or is beyond a skipped stop. */
+/** Resumes the lesson where the student left it: in its stored run, or else in a new one. */
 export const resumeLesson = (lesson: Lesson): Promise<void> => runTransition(() => reopenLessonRun(lesson));
 
 async function reopenLessonRun(lesson: Lesson): Promise<void> {
   const stored = useUiState.getState().lessonRuns[lesson.id];
-  const runs = stored === undefined ? [] : await engine.request('runs').catch(() => []);
-  const canResume =
-    stored !== undefined && !hasSkippedTo(lessonProgressOf(lesson.id), stored.at.stop) && runs.some((r) => r.id === stored.run);
-  if (!canResume || !(await openStoredRun(stored.run, lesson.title, { forLesson: true })).ok)
-    return void (await openLessonStop(lesson, Math.min(lessonProgressOf(lesson.id).stop, lesson.stops.length - 1)));
+  const stop = findResumeStop(lesson, lessonProgressOf(lesson.id), stored);
+  const canResume = stored?.at.stop === stop && (await engine.request('runs').catch(() => [])).some(({ id }) => id === stored.run);
+  const isOpen = canResume && (await openStoredRun(stored.run, lesson.title, { forLesson: true })).ok;
+  const { run } = useRunState.getState();
+  // A run that another tab has open is read-only, which is of use only if it has the student's own actions.
+  if (!isOpen || (run?.readOnly === true && !hasUserChanges(run, stored.at))) return void (await openLessonStop(lesson, stop));
   transition.number++;
   showLesson(lesson);
   useLesson.setState(toLessonState(lesson, stored.at));
@@ -279,11 +272,20 @@ async function leaveStop(lesson: Lesson): Promise<void> {
   const progress = lessonProgressOf(lesson.id);
   useLesson.setState({ hasNewAnswer: false });
   if (stop === findFinishingStop(lesson, stop) && hasSkippedTo(progress, stop)) return offerSkippedStops(lesson);
-  if (next === undefined || (stop === findFinishingStop(lesson, stop) && !progress.done))
-    return saveProgress(lesson, { ...progress, done: true });
+  if (next === undefined || (stop === findFinishingStop(lesson, stop) && !progress.done)) return finishLesson(lesson);
   if (next.scenario !== undefined || place === null) return void (await openLessonStop(lesson, stop + 1));
   const passage = await runTransition(() => frameSource.holdDuring(() => loadPassage(lesson, place.event)));
   if (passage !== null) await showPassageStep(lesson, passage, 1);
+}
+
+async function finishLesson(lesson: Lesson): Promise<void> {
+  const progress = lessonProgressOf(lesson.id);
+  const reopened = findReopenedStop(lesson, progress);
+  if (reopened === undefined) {
+    useLesson.setState({ isJustFinished: true });
+    saveProgress(lesson, { ...progress, done: true });
+  } else if (await openLessonStop(lesson, reopened))
+    showNotice({ id: 'skipped-steps', title: `Step ${reopened + 1} has an open question`, text: 'Answer it to finish the lesson.' });
 }
 
 function offerSkippedStops(lesson: Lesson): void {
@@ -377,16 +379,10 @@ function arriveAtStop(
   { scenario = getLessonStopScenario(lesson, stop), isJump = false } = {},
 ): void {
   transition.scenario = scenario;
-  useLesson.setState({ stop, phase: 'there', place, left: null, step: 0, hasNewAnswer: false });
+  useLesson.setState({ stop, phase: 'there', place, left: null, step: 0, hasNewAnswer: false, isJustFinished: false });
   selectPhoneLessonTab();
   const progress = lessonProgressOf(lesson.id);
   const isInOrder = !isJump && stop === progress.stop + 1;
   const isAuthorPreview = useUiState.getState().drawer === 'writing';
   saveProgress(lesson, isInOrder || isAuthorPreview ? withLessonStopReached(lesson, progress, stop) : progress);
-}
-
-function saveProgress(lesson: Lesson, progress: LessonProgress): void {
-  useUiState.setState((c) => {
-    c.lessons[lesson.id] = { ...progress, answers: { ...progress.answers } };
-  });
 }

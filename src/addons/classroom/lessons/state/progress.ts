@@ -1,6 +1,7 @@
 // Pure functions over a lesson and the progress stored on this device.
 import { findFinishingStop, turnOf, type Lesson, type LessonAnswerOption, type LessonQuestion, type LessonTask } from '../model/lesson.ts';
-import type { LessonProgress } from '../../../../ui/state/content/content-items.ts';
+import type { ContentItem, LessonProgress } from '../../../../ui/state/content/content-items.ts';
+import { isUserLessonId } from '../../../../ui/state/content/user-lessons.ts';
 
 export const EMPTY_LESSON_PROGRESS: LessonProgress = { stop: 0, answers: {}, done: false };
 
@@ -42,11 +43,39 @@ export const canFinishAt = (lesson: Lesson, progress: LessonProgress, stop: numb
 export const isFinishPending = (lesson: Lesson, progress: LessonProgress, stop: number, hasNewAnswer: boolean): boolean =>
   canFinishAt(lesson, progress, stop) && (!progress.done || hasNewAnswer || isAwaitingAnswer(lesson, progress, stop));
 
-/** Returns the number of correct answers as `right` and the number of answered questions as `of`. */
+const listAnswers = (lesson: Lesson, progress: LessonProgress): readonly LessonAnswer[] =>
+  lesson.stops.map((_, i) => answerAtLessonStop(lesson, progress, i)).filter((a) => a !== null);
+
+export const countWrongAnswers = (lesson: Lesson, progress: LessonProgress): number =>
+  listAnswers(lesson, progress).filter((a) => !a.option.right).length;
+
+/** Returns the number of correct answers as `right`, and the number of questions that the student has answered or gone past as `of`. */
 export function scoreLesson(lesson: Lesson, progress: LessonProgress): { readonly right: number; readonly of: number } {
-  const answers = lesson.stops.map((_, i) => answerAtLessonStop(lesson, progress, i)).filter((a) => a !== null);
-  return { right: answers.filter((a) => a.option.right).length, of: answers.length };
+  const answers = listAnswers(lesson, progress);
+  return { right: answers.filter((a) => a.option.right).length, of: answers.length + listPassedQuestions(lesson, progress).length };
 }
+
+/** Lists the stops before the furthest one whose question has no answer. */
+const listPassedQuestions = (lesson: Lesson, progress: LessonProgress): readonly number[] =>
+  [...lesson.stops.keys()].filter((i) => i < progress.stop && isAwaitingAnswer(lesson, progress, i));
+
+/**
+ * Returns the first stop whose question the student must go back to before finishing, as after a correction. A built-in lesson has none:
+ * its questions do not change, and a teacher may assign only its later steps.
+ */
+export const findReopenedStop = (lesson: Lesson, progress: LessonProgress): number | undefined =>
+  isUserLessonId(lesson.id) ? listPassedQuestions(lesson, progress)[0] : undefined;
+
+/** Returns the stop at which the lesson continues. `position` is where the student left it. */
+export function findResumeStop(lesson: Lesson, progress: LessonProgress, position: ContentItem<'position'> | undefined): number {
+  const reopened = findReopenedStop(lesson, progress);
+  // Releases up to 0.5.0 let a student finish without answering a changed question.
+  const canReturn = position !== undefined && (progress.done ? reopened === undefined : !hasSkippedTo(progress, position.at.stop));
+  return Math.min(canReturn ? position.at.stop : (reopened ?? progress.stop), lesson.stops.length - 1);
+}
+
+/** A position from which the lesson continues in a new run. */
+export const positionWithoutRun = (stop: number): ContentItem<'position'> => ({ run: '', at: { stop, place: null, left: null } });
 
 export function withLessonAnswer(progress: LessonProgress, stop: number, option: number): LessonProgress {
   return { ...progress, answers: { ...progress.answers, [String(stop)]: option } };

@@ -1,7 +1,7 @@
 // Spaced repetition of questions about earlier lessons: missed questions first, then unasked ones, then those answered correctly long ago.
 import type { Lesson, LessonQuestion } from '../model/lesson.ts';
 import type { LessonProgress, RecallQuizResults } from '../../../../ui/state/content/content-items.ts';
-import { EMPTY_LESSON_PROGRESS, scoreLesson } from './progress.ts';
+import { countWrongAnswers, EMPTY_LESSON_PROGRESS } from './progress.ts';
 
 export interface ReviewQuestionCard {
   /** Storage key of the student's answer: the lesson ID and question index, such as `phantom/0`. */
@@ -34,10 +34,7 @@ export function selectReviewQuestions(
   const next = nextNumber(recalled);
   const prerequisites = findPrerequisites(all, after);
   const isDone = ({ id }: Lesson): boolean => lessons[id]?.done === true;
-  const wrong = ({ lesson }: ReviewQuestionCard): number => {
-    const { right, of } = scoreLesson(lesson, lessons[lesson.id] ?? EMPTY_LESSON_PROGRESS);
-    return of - right;
-  };
+  const wrong = ({ lesson }: ReviewQuestionCard): number => countWrongAnswers(lesson, lessons[lesson.id] ?? EMPTY_LESSON_PROGRESS);
   const lastAt = ({ key }: ReviewQuestionCard): number => recalled[key]?.at ?? 0;
   const distance = ({ lesson }: ReviewQuestionCard): number => prerequisites.get(lesson.id) ?? all.length;
   const due = all

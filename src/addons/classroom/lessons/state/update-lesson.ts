@@ -1,68 +1,150 @@
 // Replaces a stored lesson with another version, together with the student's answers and position.
 import { formatWordList, sameJson } from '../../../../base/index.ts';
 import { removeEngineDirective } from '../../../../core/scenario/engine-line.ts';
-import type { ContentItem } from '../../../../ui/state/content/content-items.ts';
+import type { ContentItem, LessonProgress } from '../../../../ui/state/content/content-items.ts';
 import { showNotice } from '../../../../ui/state/page/notices.ts';
 import { randomId } from '../../../../ui/state/content/content-store.ts';
+import { engine } from '../../../../ui/state/engine/engine-client.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
 import type { Lesson } from '../model/lesson.ts';
 import { parseLesson } from '../model/parse-lesson.ts';
 import { scenarioUpToLessonStop } from '../model/stop-scenario.ts';
 import { carryProgress, carryStop, matchStops, type CarriedProgress } from './carry-progress.ts';
 import { contentStore } from '../../../../ui/state/content/content.ts';
-import type { UserLesson } from '../../../../ui/state/content/user-lessons.ts';
+import { findUserLesson, type UserLesson } from '../../../../ui/state/content/user-lessons.ts';
+import { addUserLesson } from './lesson-edits.ts';
+import { positionWithoutRun } from './progress.ts';
+
+/** The student's work on one version of a lesson. */
+interface LessonWork {
+  readonly lesson: Lesson;
+  readonly progress: LessonProgress;
+  readonly position: ContentItem<'position'> | null;
+}
+
+type CarriedWork = LessonWork & CarriedProgress;
+
+/** Returns null if the text defines no lesson, or the student has not opened it. */
+function readWork({ id, text }: UserLesson): LessonWork | null {
+  const { lessons, lessonRuns } = useUiState.getState();
+  const [{ lesson }, progress] = [parseLesson(text), lessons[id]];
+  return lesson === null || progress === undefined ? null : { lesson, progress, position: lessonRuns[id] ?? null };
+}
+
+function storeWork(id: string, { progress, position }: LessonWork): void {
+  for (const [key, value] of Object.entries({ [`progress/${id}`]: progress, [`position/${id}`]: position })) {
+    const stored = contentStore.items.get(key) ?? null;
+    if (!sameJson(stored, value)) contentStore.edit(key, stored, value);
+  }
+}
 
 const scenarioTextsOf = (lesson: Lesson, stop: number): readonly string[] =>
   removeEngineDirective(scenarioUpToLessonStop({ ...lesson, title: '', about: '' }, stop))
     .split('\n')
     .filter((line) => line.trim() !== '');
 
-/** Keeps the student's run only if the lesson still reaches the stop in the same way. */
-function carryPosition(before: Lesson, after: Lesson, { run, at }: ContentItem<'position'>): ContentItem<'position'> | null {
-  const stop = carryStop(matchStops(before, after), at.stop, after);
-  return sameJson(scenarioTextsOf(before, at.stop), scenarioTextsOf(after, stop)) ? { run, at: { ...at, stop } } : null;
+/** The position moves to the first reopened question. It keeps the student's run only if the lesson still reaches the stop in the same way. */
+function carryWork({ lesson: before, progress, position }: LessonWork, lesson: Lesson): CarriedWork {
+  const carried = carryProgress(before, lesson, progress);
+  const [reopened] = carried.reopenedStops;
+  if (position === null) return { ...carried, lesson, position };
+  const { run, at } = position;
+  const sameStop = carryStop(matchStops(before, lesson), at.stop, lesson);
+  const stop = reopened === undefined ? sameStop : Math.min(reopened, carried.progress.stop);
+  // Between two stops, the run is already on its way to the next one.
+  const ahead = at.left === null ? 0 : 1;
+  const keepsRun =
+    stop === sameStop &&
+    (reopened === undefined || at.left === null) &&
+    at.stop + ahead < before.stops.length &&
+    stop + ahead < lesson.stops.length &&
+    [0, ahead].every((offset) => sameJson(scenarioTextsOf(before, at.stop + offset), scenarioTextsOf(lesson, stop + offset)));
+  return { ...carried, lesson, position: keepsRun ? { run, at: { ...at, stop } } : positionWithoutRun(stop) };
 }
 
-/** Returns null if there is no progress to translate. */
-export function updateUserLesson({ id, ...stored }: UserLesson, updated: ContentItem<'lesson'>): CarriedProgress | null {
-  const [before, after] = [parseLesson(stored.text).lesson, parseLesson(updated.text).lesson];
+/**
+ * The work from before the author's current series of edits, and the result of the latest edit. Each edit starts from the former, because
+ * a step that is cut and pasted is missing from the versions in between.
+ */
+const editSeries = new Map<string, { readonly start: LessonWork; readonly latest: LessonWork }>();
+
+/** The first argument is the version that the user edited. If another tab has saved a different version since, both are kept. */
+export function editUserLesson(edited: UserLesson, name: string, text: string): void {
+  const { id, ...base } = edited;
+  if (text === base.text) return;
   const { lessons, lessonRuns } = useUiState.getState();
-  const [progress, position] = [lessons[id], lessonRuns[id]];
-  contentStore.edit(`lesson/${id}`, stored, updated);
-  if (before === null || after === null || progress === undefined) return null;
-  const carried = carryProgress(before, after, progress);
-  contentStore.edit(`progress/${id}`, progress, carried.progress);
-  if (position !== undefined) contentStore.edit(`position/${id}`, position, carryPosition(before, after, position));
-  return carried;
+  const series = editSeries.get(id);
+  const isInSeries = series !== undefined && isSameResult(series.latest, lessons[id], lessonRuns[id]);
+  const start = isInSeries ? series.start : readWork(findUserLesson(id) ?? edited);
+  contentStore.edit(`lesson/${id}`, base, { name, text, created: base.created, copy: name === base.name ? base.copy : undefined });
+  if (start === null) return;
+  const { lesson } = parseLesson(text);
+  const latest = lesson === null ? start : carryWork(start, lesson);
+  const reached = lessons[id]?.stop ?? 0;
+  const previewed = isInSeries && reached > series.latest.progress.stop ? Math.min(reached, latest.lesson.stops.length - 1) : 0;
+  storeWork(id, { ...latest, progress: { ...latest.progress, stop: Math.max(latest.progress.stop, previewed) } });
+  editSeries.set(id, { start, latest });
 }
 
-/** Returns the sentences that announce the changed questions. */
-export function describeChangedQuestions(carried: CarriedProgress | null): readonly string[] {
-  const { changedStops = [], reopenedStops = [] } = carried ?? {};
-  const nameSteps = (stops: readonly number[]): string =>
-    stops.length === 1 ? `Step ${stops[0]! + 1} has` : `Steps ${formatWordList(stops.map((stop) => String(stop + 1)))} each have`;
-  return [
-    reopenedStops.length > 0 && `${nameSteps(reopenedStops)} a new or changed question to answer.`,
-    changedStops.length > 0 && `${nameSteps(changedStops)} a changed question, and your answer is kept.`,
-  ].filter((sentence) => sentence !== false);
+/** Ignores the furthest stop, which the editor's preview advances. */
+const isSameResult = ({ progress, position }: LessonWork, stored?: LessonProgress, storedPosition?: LessonWork['position']): boolean =>
+  sameJson([progress.answers, progress.done, position], [stored?.answers, stored?.done, storedPosition ?? null]);
+
+export interface LessonUpdate {
+  /** Sentences that tell the student about reopened questions, and where the earlier version is. */
+  readonly sentences: readonly string[];
+  readonly hasReopenedQuestions: boolean;
+  readonly undo: () => void;
 }
 
-/** Replaces a lesson with the text of the file or link named `source`. Returns the lesson's ID. */
-export function replaceUserLesson(stored: UserLesson, text: string, source: string): string {
+/** If the update would lose an answer or an edit, the earlier version stays as a lesson of its own. */
+export async function updateUserLesson(stored: UserLesson, updated: ContentItem<'lesson'>): Promise<LessonUpdate> {
   const { id, ...before } = stored;
-  const after = { ...before, text, imported: true };
-  const progress = useUiState.getState().lessons[id];
-  const carried = updateUserLesson(stored, after);
+  const [work, { lesson }] = [readWork(stored), parseLesson(updated.text)];
+  const carried = work === null || lesson === null ? null : carryWork(work, lesson);
+  const losesWork = before.imported !== true || (work !== null && (carried?.hasDroppedAnswers ?? true));
+  const earlierId = losesWork ? addUserLesson({ ...before, origin: undefined, copy: 'correction' }) : null;
+  if (earlierId !== null && work !== null)
+    storeWork(earlierId, { ...work, position: work.position && positionWithoutRun(work.position.at.stop) });
+  editSeries.delete(id);
+  contentStore.edit(`lesson/${id}`, before, updated);
+  if (carried !== null) storeWork(id, carried);
+  if (carried !== null && carried.lesson.title !== work?.lesson.title) await renameRun(carried);
   const undo = (): void => {
-    updateUserLesson({ id, ...after }, before);
-    // Restores the answers that the other version could not keep.
-    if (progress !== undefined) void contentStore.import([[`progress/${id}`, progress]]);
+    const now = findUserLesson(id);
+    const newWork = now === undefined ? null : readWork(now);
+    const newAnswers = newWork !== null && work !== null ? carryWork(newWork, work.lesson).progress.answers : {};
+    const earlier = contentStore.items.get(`lesson/${earlierId}`) as ContentItem<'lesson'> | undefined;
+    editSeries.delete(id);
+    contentStore.edit(`lesson/${id}`, updated, before);
+    if (work !== null) storeWork(id, { ...work, progress: { ...work.progress, answers: { ...newAnswers, ...work.progress.answers } } });
+    if (earlier?.text === before.text) contentStore.edit(`lesson/${earlierId}`, earlier, null);
   };
+  const reopenedStops = carried?.reopenedStops ?? [];
+  const sentences = [
+    reopenedStops.length > 0 && `${nameSteps(reopenedStops)} a new or changed question to answer.`,
+    losesWork &&
+      `The earlier version, with all your ${before.imported === true ? 'answers' : 'edits and answers'}, is under “My lessons” in Learn > Learning path.`,
+  ].filter((sentence) => sentence !== false);
+  return { sentences, hasReopenedQuestions: reopenedStops.length > 0, undo };
+}
+
+const nameSteps = (stops: readonly number[]): string =>
+  stops.length === 1 ? `Step ${stops[0]! + 1} has` : `Steps ${formatWordList(stops.map((stop) => String(stop + 1)))} each have`;
+
+/** The player takes a run with another title for one that the student has renamed, and keeps it. */
+async function renameRun({ lesson, position }: LessonWork): Promise<void> {
+  if (position?.at.place) await engine.request('rename-run', { run: position.run, title: lesson.title }).catch(() => null);
+}
+
+/** Updates a lesson with the text of a file or link, and offers to undo that. `reopen` shows the restored version. */
+export async function replaceUserLesson(stored: UserLesson, name: string, text: string, reopen: () => void): Promise<void> {
+  const { sentences, hasReopenedQuestions, undo } = await updateUserLesson(stored, { name, text, imported: true, created: stored.created });
   showNotice({
     id: `replaced:${randomId()}`,
-    title: 'The lesson was replaced',
-    text: [`${source} replaced the stored version.`, ...describeChangedQuestions(carried)].join(' '),
-    action: { label: 'Undo', run: undo },
+    tone: hasReopenedQuestions ? 'warning' : 'info',
+    title: 'The lesson was updated',
+    text: sentences.join(' ') || 'Your progress is kept.',
+    action: { label: 'Undo', run: () => (undo(), reopen()) },
   });
-  return id;
 }

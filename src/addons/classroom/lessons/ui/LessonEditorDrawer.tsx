@@ -6,7 +6,7 @@ import { estimateLessonMinutes } from '../model/index.ts';
 import { withNeededNotationLines } from '../model/notation-line.ts';
 import type { LessonParseResult } from '../model/parse-lesson.ts';
 import { closeDrawer, useUiState } from '../../../../ui/state/ui-state.ts';
-import { editUserLesson } from '../state/lesson-edits.ts';
+import { editUserLesson } from '../state/update-lesson.ts';
 import { useUserLessons, type UserLesson } from '../../../../ui/state/content/user-lessons.ts';
 import { saveAsWebPage } from '../../../../ui/state/sharing/share-actions.ts';
 import { copyShareLink } from '../../../../ui/state/sharing/share.ts';
@@ -95,13 +95,13 @@ function LessonEditor({ stored }: { readonly stored: UserLesson }) {
   return (
     <div className="writing">
       <div className="kit-actions">
-        <Button size="sm" icon={Download} onClick={() => (saveNow(), downloadLesson(id))}>
+        <Button size="sm" icon={Download} onClick={() => (saveNow(), void downloadLesson(id))}>
           Save as a file
         </Button>
         <Button size="sm" icon={FileCode} disabled={errors.length > 0} onClick={() => void saveAsWebPage(toSharedLesson(id, text))}>
           Save as a web page
         </Button>
-        <Button size="sm" icon={Link} onClick={() => void copyShareLink(toSharedLesson(id, text))}>
+        <Button size="sm" icon={Link} disabled={errors.length > 0} onClick={() => void copyShareLink(toSharedLesson(id, text))}>
           Copy a link
         </Button>
         {phone && (

@@ -1,31 +1,18 @@
-// Imports a lesson from a file, a link or the clipboard and starts it. A lesson with errors opens in the editor. Asks before replacing
-// edits.
+// Imports the pending lesson, and asks the user what to do if a stored lesson has its title.
 import { useEffect, useState, type ReactNode } from 'react';
-import { flushSync } from 'react-dom';
 import { pluralize, verbatim } from '../../../../base/index.ts';
-import { showNotice } from '../../../../ui/state/page/notices.ts';
-import { LESSONS } from '../model/index.ts';
-import { MAX_LESSON_LENGTH, parseLesson } from '../model/parse-lesson.ts';
-import { closeDrawer, useUiState } from '../../../../ui/state/ui-state.ts';
-import { addUserLesson, planLessonImport, UNTITLED_LESSON_NAME } from '../state/lesson-edits.ts';
 import { useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
-import { usePendingLesson, type QueuedLessonImport } from '../state/pending-lesson.ts';
-import { parseUserLesson } from '../state/parse-user-lesson.ts';
+import { importLesson, type ConflictChoice, type ResolveConflict } from '../state/import-lesson.ts';
+import { usePendingLesson } from '../state/pending-lesson.ts';
+import type { Lesson } from '../model/lesson.ts';
 import { Button } from '../../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../../ui/kit/Dialog.tsx';
-import { openLessonStop, openLinkedLessonStop } from '../state/player.ts';
-import { openLessonEditor } from '../state/authoring.ts';
-import { replaceUserLesson } from '../state/update-lesson.ts';
-
-type ConflictChoice = 'cancel' | 'replace' | 'keep-both';
 
 interface ConflictPrompt {
   readonly source: string;
-  readonly title: string;
+  readonly namesake: Lesson;
   readonly answer: (choice: ConflictChoice) => void;
 }
-
-type ResolveConflict = (source: string, title: string) => Promise<ConflictChoice>;
 
 export function LessonImporter(): ReactNode {
   const lesson = usePendingLesson((b) => b.lesson);
@@ -33,26 +20,25 @@ export function LessonImporter(): ReactNode {
   const [question, setQuestion] = useState<ConflictPrompt | null>(null);
   useEffect(() => {
     if (lesson === null || !loaded) return undefined;
-    const resolveConflict: ResolveConflict = (source, title) =>
-      new Promise<ConflictChoice>((answer) => setQuestion({ source, title, answer })).finally(() => setQuestion(null));
+    const resolveConflict: ResolveConflict = (source, namesake) =>
+      new Promise<ConflictChoice>((answer) => setQuestion({ source, namesake, answer })).finally(() => setQuestion(null));
     const done = (): void => usePendingLesson.setState((now) => (now.lesson === lesson ? { lesson: null } : now));
     // Defer `importLesson` with a timer: it renders synchronously, which React does not allow inside `useEffect`.
     const timer = setTimeout(() => void importLesson(lesson, resolveConflict).finally(done));
     return () => clearTimeout(timer);
   }, [lesson, loaded]);
   if (question === null) return null;
-  const { source, title, answer } = question;
+  const { source, namesake, answer } = question;
+  const { title, stops } = namesake;
   return (
     <Dialog
       onClose={() => answer('cancel')}
-      title={`Replace your version of “${verbatim(title)}”?`}
-      text={`${source} differs from the version in this browser. Replacing it discards any edits that you made here.`}
+      title={`You already have a lesson “${verbatim(title)}”`}
+      text={`${verbatim(source)} differs from yours, which has ${pluralize(stops.length, 'step')} and starts with “${verbatim(stops[0]!.title)}”. If it is a new version, update yours: you keep your answers to unchanged questions. If it is another lesson, keep both.`}
       actions={
         <>
           <Button onClick={() => answer('cancel')}>Cancel</Button>
-          <Button variant="danger" onClick={() => answer('replace')}>
-            Replace
-          </Button>
+          <Button onClick={() => answer('update')}>Update</Button>
           <Button variant="primary" onClick={() => answer('keep-both')}>
             Keep both
           </Button>
@@ -61,53 +47,3 @@ export function LessonImporter(): ReactNode {
     />
   );
 }
-
-/** Stores the lesson and returns its ID, or null if the user canceled. */
-async function store(source: string, name: string, text: string, resolveConflict: ResolveConflict): Promise<string | null> {
-  const plan = planLessonImport(name, text);
-  if (plan.action === 'add') return addUserLesson({ name, text, imported: true });
-  if (plan.action === 'open') return plan.stored.id;
-  const choice = plan.action === 'ask' ? await resolveConflict(source, parseUserLesson(plan.stored.id)?.lesson?.title ?? name) : 'replace';
-  if (choice === 'cancel') return null;
-  return choice === 'replace' ? replaceUserLesson(plan.stored, text, source) : addUserLesson({ name, text, imported: true, copy: 'file' });
-}
-
-async function importLesson(pending: QueuedLessonImport, resolveConflict: ResolveConflict): Promise<void> {
-  const { drawer } = useUiState.getState();
-  // Closing the editor saves its last keystrokes and stops its preview.
-  flushSync(closeDrawer);
-  if (pending.kind === 'course') {
-    const lesson = LESSONS.find((l) => l.id === pending.id);
-    if (lesson !== undefined) return openLinkedLessonStop(lesson, Math.min(pending.stop ?? 0, lesson.stops.length - 1));
-    return showImportError(
-      'Lesson not found',
-      `No lesson has the ID “${verbatim(pending.id.slice(0, 60))}”. Learn > Learning path lists all lessons.`,
-    );
-  }
-  const { name, text } = pending;
-  const { lesson, errors, warnings } = parseLesson(text);
-  if (text.length > MAX_LESSON_LENGTH) return showImportError(`${verbatim(name)} was not opened`, errors[0]!.message);
-  const before = useUserLessons.getState().lessons;
-  const id = await store(name, lesson?.id ?? UNTITLED_LESSON_NAME, text, resolveConflict);
-  if (id === null) return useUiState.setState({ drawer });
-  const isNewText = before.find((own) => own.id === id)?.text !== parseUserLesson(id)?.text;
-  if (errors.length > 0) {
-    openLessonEditor(id);
-    const details = `Line ${errors[0]!.line}: ${errors[0]!.message} The lesson is open in the editor.`;
-    return showImportError(`${verbatim(name)} has ${pluralize(errors.length, 'error')}`, details);
-  }
-  await openLessonStop(parseUserLesson(id)!.lesson!, 0);
-  if (drawer === 'writing' && isNewText && !pending.linked) openLessonEditor(id);
-  // Hide warnings for a lesson opened from a link: they are meant for the author, and links are mostly opened by students.
-  const [warning] = pending.linked ? [] : warnings;
-  if (warning !== undefined)
-    showNotice({
-      id: 'opened',
-      tone: 'warning',
-      title: `${verbatim(name)} has ${pluralize(warnings.length, 'warning')}`,
-      text: `Line ${warning.line}: ${warning.message}`,
-      action: { label: 'Edit the lesson', run: () => openLessonEditor(id) },
-    });
-}
-
-const showImportError = (title: string, text: string): void => showNotice({ id: 'open', tone: 'error', title, text });

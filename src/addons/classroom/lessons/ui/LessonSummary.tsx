@@ -7,14 +7,14 @@ import { LESSONS } from '../model/index.ts';
 import type { Lesson } from '../model/lesson.ts';
 import { leaveLesson, toggleDrawer, useUiState } from '../../../../ui/state/ui-state.ts';
 import type { LessonProgress } from '../../../../ui/state/content/content-items.ts';
-import { pluralize, replaceUnsafeFileNameCharacters, verbatim } from '../../../../base/index.ts';
+import { pluralize, verbatim } from '../../../../base/index.ts';
 import { inlineToPlainText } from '../../../../core/markdown/markup.ts';
-import { writeAnswersFile } from '../state/answers.ts';
+import { nameAnswersFile, writeAnswersFile } from '../state/answers.ts';
 import { TextField } from '../../../../ui/kit/Field.tsx';
 import { Button } from '../../../../ui/kit/Button.tsx';
 import { Status } from '../../../../ui/kit/Status.tsx';
 import { focusLessonIfAllowed } from '../../../../ui/kit/focus.ts';
-import { moveInLesson, restartLesson } from '../state/player.ts';
+import { moveInLesson, restartLesson, useLesson } from '../state/player.ts';
 import { scoreLesson } from '../state/progress.ts';
 import { selectReviewQuestions, withReviewAnswer, type ReviewQuestionCard } from '../state/recall.ts';
 import { PredictionQuestion } from './PredictionQuestion.tsx';
@@ -40,8 +40,7 @@ function SubmitLessonAnswers({ lesson, progress }: LessonSummaryProps) {
       className="kit-field-row"
       onSubmit={(e) => {
         e.preventDefault();
-        const fileName = `${replaceUnsafeFileNameCharacters(author)} - ${lesson.id}.synod-answers.json`;
-        if (author !== '') downloadUserText(fileName, serializeAnswers(lesson, progress, author));
+        if (author !== '') downloadUserText(nameAnswersFile(author, lesson.title), serializeAnswers(lesson, progress, author));
       }}
     >
       <TextField label="Your name" maxLength={200} value={name} autoFocus onChange={(e) => setName(e.target.value)} />
@@ -68,7 +67,7 @@ export function LessonSummary({ lesson, progress, stop }: LessonSummaryProps & {
   const optionalStops = lesson.stops.length - 1 - stop;
   const { right, of } = scoreLesson(lesson, progress);
   const [cards] = useState(() => selectReviewQuestions(LESSONS, useUiState.getState(), lesson, MAX_REVIEW_QUESTIONS));
-  const [reviewing, setReviewing] = useState(cards.length > 0);
+  const [reviewing, setReviewing] = useState(() => cards.length > 0 && useLesson.getState().isJustFinished);
   const section = useRef<HTMLElement>(null);
   useEffect(() => focusLessonIfAllowed(section.current), []);
   return (

@@ -75,9 +75,10 @@ export async function startExercise(level: PracticeLevel, seed: number): Promise
   openDialog('exercise');
 }
 
+/** A finished exercise reopens with its results. */
 export async function resumeOrStartExercise(level: PracticeLevel): Promise<void> {
   const state = usePracticeStore.getState();
-  if (state.exercise?.level === level && currentExerciseStep(state) !== null && !state.showingSolution) openDialog('exercise');
+  if (state.exercise?.level === level && !state.showingSolution) openDialog('exercise');
   else await startExercise(level, randomExerciseSeed());
 }
 
