@@ -2,6 +2,10 @@
 import { readFile } from 'node:fs/promises';
 import { inflateRawSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
+import { makeMarkedSubmission, WORK_MARKERS } from '../../src/addons/classroom/homework/job/marked-submission-testing.ts';
+import '../../src/protocols/register/all.ts';
+import { findMarkers, LESSON_MARKERS, makeMarkedLecture, MARKED_LESSON, RUN_MARKERS } from '../../src/runtime/traces/marker-testing.ts';
+import { dropFiles } from '../support/drop-files.ts';
 import { HEALTHY_SCENARIO, expect, LabPage, test, watchErrors } from '../support/lab.ts';
 import { addBookmark } from '../support/sample-lecture.ts';
 
@@ -91,4 +95,17 @@ test('a link and a standalone page have private notes only in the teacher’s co
   await expect.poll(linkedTrace).toContain(NOTES);
   expect(await page.evaluate(() => window.synod.standAlone())).not.toContain(NOTES);
   expect(await page.evaluate(() => window.synod.standAlone({ teacherCopy: true }))).toContain(NOTES);
+});
+
+test('a backup keeps every private field', async ({ lab, page }) => {
+  await lab.openPaused();
+  await dropFiles(page, [['lecture.synod.json', makeMarkedLecture()]]);
+  await expect.poll(async () => (await lab.run()).title).toBe('Lecture');
+  await dropFiles(page, [['work.synod.json', makeMarkedSubmission()]]);
+  await expect.poll(async () => (await lab.run()).title).toBe('Elect n3');
+  await dropFiles(page, [['quorums.md', MARKED_LESSON]]);
+  await expect(lab.lessonHeading('One leader')).toBeVisible();
+  await lab.openDrawer('My runs');
+  const { bytes } = await lab.download(() => lab.button('Back up everything').click());
+  expect(findMarkers(bytes)).toEqual([...new Set([...RUN_MARKERS, ...WORK_MARKERS, ...LESSON_MARKERS])].sort());
 });
