@@ -59,7 +59,7 @@ async function takeOutput(): Promise<File> {
 }
 
 /** Starts an action that asks for a copy, and accepts the default unless `copy` is given. */
-async function share(start: () => unknown, copy?: 'Teacher copy' | 'With answers'): Promise<File> {
+async function share(start: () => unknown, copy?: 'Teacher copy' | 'With answers' | 'Without answers'): Promise<File> {
   act(() => void start());
   await settle();
   expect(outputs).toEqual([]);
@@ -119,6 +119,8 @@ const EXPORTS: Readonly<Record<ExportFormatId, ExpectedExport>> = {
   csv: { notice: 'No table of logs was read' },
 };
 
+const ANSWER_FORMATS: readonly ExportFormatId[] = ['slides', 'video', 'messages'];
+
 it('covers every entry of the Share menu and every export format', async () => {
   const { EXPORT_ENTRIES } = await import('../features/export/ui/export-formats.ts');
   expect(listMenuSections('Share')).toEqual([['link', 'save', 'export']]);
@@ -127,9 +129,9 @@ it('covers every entry of the Share menu and every export format', async () => {
 
 it.each(Object.keys(EXPORTS) as ExportFormatId[])('the %s export is a student copy by default, and is not misread', async (format) => {
   const { teacher, notice } = EXPORTS[format];
-  const file = await share(() => openExport(format));
+  const file = await share(() => openExport(format), ANSWER_FORMATS.includes(format) ? 'With answers' : undefined);
   expect(await markersOf(file)).toEqual([]);
-  expect(file.name.split('-student-copy')).toHaveLength(teacher === undefined && format !== 'slides' ? 1 : 2);
+  expect(file.name.split('-student-copy')).toHaveLength(teacher === undefined ? 1 : 2);
   expect(isSaved()).toBe(false);
   if (teacher === undefined) expect(screen.queryByRole('radio', { name: 'Teacher copy' })).toBeNull();
   else expect(await markersOf(await share(() => openExport(format), 'Teacher copy'))).toEqual(teacher);
@@ -146,16 +148,37 @@ it.each(Object.keys(EXPORTS) as ExportFormatId[])('the %s export is a student co
 it('says whether an export includes the answers, and keeps the private notes out of slides that do', async () => {
   for (const [format, statement] of [
     ['page', '2 steps. Includes the answer to 1 question.'],
-    ['video', '2 steps. Includes the answer to 1 question.'],
     ['lesson', /^2 steps\. Includes the answer to 1 question\. .* It shows 1 question as text with its answer/],
-    ['picture', 'Has no questions, but the board can show their answers.'],
-    ['slides', '2 slides from 2 steps. Leaves out the answer to 1 question. The slides after the question on slide 1 can show its answer.'],
   ] as const) {
     act(() => openExport(format));
     await screen.findByText(statement);
   }
   expect(await markersOf(await share(() => openExport('slides'), 'With answers'))).toEqual([]);
   expect(useExportState.getState().status).toMatchObject({ note: '3 slides from 2 steps. Includes the answer to 1 question.' });
+});
+
+it.each(ANSWER_FORMATS)('the %s export waits for a choice about the answers, each time', async (format) => {
+  act(() => openExport(format));
+  await screen.findByText('Choose “Without answers” or “With answers”.');
+  expect(screen.queryByRole('radio', { name: /answers$/, checked: true })).toBeNull();
+  expect(screen.getByRole('button', { name: 'Export' })).toHaveProperty('disabled', true);
+  await click('With answers', 'radio');
+  expect(screen.getByRole('button', { name: 'Export' })).toHaveProperty('disabled', false);
+  act(closeDialog);
+  expect(useExportState.getState().options.answers).toBeNull();
+});
+
+it.each([
+  [
+    'slides',
+    '1 slide from 1 step. Leaves out the answer to 1 question. Stops at the first question, because the later steps can show its answer.',
+  ],
+  ['video', 'from 1 step.'],
+] as const)('the %s export without answers stops at the first question', async (format, note) => {
+  const file = await share(() => openExport(format), 'Without answers');
+  expect(file.name).toContain('-student-copy');
+  expect(useExportState.getState().status).toMatchObject({ note: expect.stringContaining(note) as string });
+  expect(await markersOf(file)).toEqual([]);
 });
 
 it('marks the run as saved only when the file has the notes', async () => {

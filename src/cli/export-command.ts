@@ -17,9 +17,10 @@ import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { drawRunFigure, drawRunFigurePages, type RunFigureOptions } from '../core/print/run-figure.ts';
 import { toTikz } from '../core/print/to-tikz.ts';
 import { drawPicture, explainMoment } from '../core/view/board/draw-slide.ts';
-import { findLecture, type Lecture } from '../core/history/lecture.ts';
+import { findFirstQuestion, findLecture, listPathBookmarks, type Lecture } from '../core/history/lecture.ts';
+import type { Bookmark } from '../core/history/run-annotations.ts';
 import { isTraceText } from '../runtime/engines/trace-engine.ts';
-import { readTraceOrThrow } from '../runtime/traces/open-source.ts';
+import { findBranchIdOrThrow, readTraceOrThrow } from '../runtime/traces/open-source.ts';
 import { isHeavyLoad } from '../core/metrics/load/heavy-load.ts';
 import type { ChunkedTask, RunCursor, TraceOperationInput } from '../runtime/traces/trace-operations.ts';
 import { drawExternalLogImage } from '../addons/experiments/import-log/model/external-log-image.ts';
@@ -69,8 +70,10 @@ export async function exportCommand(options: CommandOptions<'export'>): Promise<
     applyRunNotation(source.text);
     if (FIGURE_FORMATS.includes(format)) {
       const lecture = branch === null ? readStoredLecture(source) : undefined;
-      const cursor = makeRunCursor({ ...source, ...(lecture && { branch: lecture.branch }) });
-      return writeOutput(out, [await renderRunImage(cursor, options, reporter, lecture)], reporter);
+      const drawn = { ...source, ...(lecture && { branch: lecture.branch }) };
+      const stop = question && options.event === null ? readFirstQuestion(drawn) : undefined;
+      if (stop !== undefined) printStderr(`The figure stops at the first question, at event ${stop.event}. Use --event for a later one.`);
+      return writeOutput(out, [await renderRunImage(makeRunCursor(drawn), options, reporter, lecture, stop)], reporter);
     }
     await streamEngineTask(
       out,
@@ -115,27 +118,34 @@ function readStoredLecture(source: TraceOperationInput): Lecture | undefined {
   return run?.lectureEnd && findLecture(run);
 }
 
-/** By default, a figure shows the end of the lecture, and a space-time diagram starts at its first step. */
+function readFirstQuestion(source: TraceOperationInput): Bookmark | undefined {
+  if (!isTraceText(source.text)) return undefined;
+  const { run } = readTraceOrThrow(source);
+  return findFirstQuestion(listPathBookmarks(run, findBranchIdOrThrow(run, source)));
+}
+
+/** By default, a figure shows `stop` or else the end of the lecture, and a space-time diagram starts at its first step. */
 async function renderRunImage(
   cursor: RunCursor,
   options: CommandOptions<'export'>,
   reporter: ProgressReporter,
   lecture: Lecture | undefined,
+  stop: Bookmark | undefined,
 ): Promise<string | Uint8Array> {
-  const to = options.event ?? lecture?.end?.event ?? cursor.end;
+  const to = options.event ?? stop?.event ?? lecture?.end?.event ?? cursor.end;
   const from = lecture?.stops.find(({ event }) => event < to)?.event;
   if (to > cursor.end) throw new UserFacingError(`--event is ${to}; expected at most ${cursor.end}, where the branch ends.`);
   cursor.to(to, (_, done, total) => reporter.report(done, total));
-  const pages = drawPages(cursor, options, from);
+  const pages = drawPages(cursor, options, from, stop?.step ?? 0);
   if (options.format === 'pdf') return (await import('./pdf.ts')).createImagesPdf(pages[0]!.title, pages);
   return options.format === 'svg' ? toSvg(pages[0]!) : toTikz(...pages);
 }
 
-function drawPages(cursor: RunCursor, options: CommandOptions<'export'>, from: DiagramExtent['from']): VectorImage[] {
+function drawPages(cursor: RunCursor, options: CommandOptions<'export'>, from: DiagramExtent['from'], stepIndex: number): VectorImage[] {
   const { format, figure, question, title, caption, logSlots: slots } = options;
   const isSlide = format === 'svg' && !hasFigureOptions(options);
   const view = isSlide ? 'both' : figure;
-  const board = cursor.board(view, 0, slots === null ? undefined : { firstSlot: slots.first, slots: slots.last - slots.first + 1 });
+  const board = cursor.board(view, stepIndex, slots === null ? undefined : { firstSlot: slots.first, slots: slots.last - slots.first + 1 });
   const history = view === 'space-time' && cursor.diagram({ from });
   const frame = { ...cursor.frame(), board: { ...board, ...(history && { history }) } };
   if (isSlide) return [drawPicture(frame, { title: cursor.title, theme: 'light', view })];

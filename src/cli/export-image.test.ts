@@ -1,5 +1,8 @@
 import { expect, it } from 'vitest';
+import { HostTestPage } from '../runtime/host/testing.ts';
 import { runCli } from './testing.ts';
+
+const ONE_WRITE = 'cluster 3 clients=0\ntimeout n1\nrun until leader n1\nrun 20ms\ncommand x=1\nrun 50ms';
 
 const exportImage = (...options: string[]): ReturnType<typeof runCli> => runCli(['export', 'world:leader-dies', ...options]);
 
@@ -10,6 +13,20 @@ it('draws the selected slots of the log, with or without the answers', { tags: [
   const question = await exportImage('--format', 'tikz', '--question');
   expect(question.out).toMatch(/\\begin\{tikzpicture\}[^]*\{n5\};/);
   expect(question.out).not.toContain('global view');
+});
+
+it('draws a lecture’s first question, unless the user picks an event', { tags: ['slow'] }, async () => {
+  const page = await HostTestPage.open(undefined, { fallback: { title: 'Lecture', scenario: ONE_WRITE } });
+  const { event, index } = (await page.request('steps-between', { from: 0, to: 100 })).find(({ kind }) => kind === 'elected')!;
+  const question = { ask: 'What does n1 propose?', answers: [], why: '' };
+  await page.request('put-bookmark', { bookmark: { branch: 1, event, step: index, title: 'Asked', text: '', question } });
+  const { text } = await page.request('save');
+  const draw = (...options: string[]): ReturnType<typeof runCli> =>
+    runCli(['export', '-', '--format', 'svg', '--question', ...options], text);
+  const { out, err } = await draw();
+  expect([out.includes('x=1'), err]).toEqual([false, expect.stringContaining(`stops at the first question, at event ${event}`)]);
+  expect((await draw('--branch', '1')).out).toBe(out);
+  expect((await draw('--event', String((await page.request('digest')).event))).out).toContain('x=1');
 });
 
 it.each([

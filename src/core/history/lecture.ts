@@ -28,6 +28,10 @@ export function listPathBookmarks<B extends Bookmark>(run: Pick<LectureRun<B>, '
   return run.bookmarks.filter(({ branch, event }) => event <= (path.get(branch) ?? -1)).sort(compareBookmarkPositions);
 }
 
+/** An export without answers stops at this bookmark by default, because every later state can show its answer. */
+export const findFirstQuestion = <B extends Bookmark>(stops: readonly B[]): B | undefined =>
+  stops.find(({ question, skipped }) => question !== undefined && !skipped);
+
 export interface Lecture<B extends Bookmark = Bookmark> {
   /** A branch that has every stop. */
   readonly branch: number;

@@ -1,4 +1,5 @@
 // Reads trace or scenario text as a run or as its settings, and executes one of its branches.
+import type { Run } from '../../core/history/run.ts';
 import { verbatim, notationOf, type Notation } from '../../base/index.ts';
 import { loadAndSetUpScenario, type LinePrinter } from '../../core/scenario/open-scenario.ts';
 import { readScenario } from '../../core/scenario/scenario-json.ts';
@@ -41,14 +42,19 @@ export function readRunSettings(text: string): { readonly config: WorldConfig; r
   return scenario.ok ? scenario.value : null;
 }
 
-function openedBranch(name: string, file: TraceFile, branch: string | number | null): OpenedTraceOrScenario {
-  const { run } = file;
+export function findBranchIdOrThrow(run: Run, { name, branch = null }: Omit<TraceOperationInput, 'text'>): number {
   const found =
     branch === null ? run.current : run.branches.find((b) => b.id === branch || b.name === branch || String(b.id) === branch)?.id;
   if (found === undefined) {
     const names = run.branches.map((b) => `${b.id} “${b.name}”`).join(', ');
     throw new UserFacingError(`${verbatim(name)} has no branch ${branch}; expected one of ${sanitizeForTerminal(names)}.`);
   }
+  return found;
+}
+
+function openedBranch(name: string, file: TraceFile, branch: string | number | null): OpenedTraceOrScenario {
+  const { run } = file;
+  const found = findBranchIdOrThrow(run, { name, branch });
   return { title: run.title, course: toFlattenedRun(run, found), file, digests: digestsOf(file, found) };
 }
 

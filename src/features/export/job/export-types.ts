@@ -68,6 +68,8 @@ export interface LectureSlidesJob {
   readonly source: LectureSource;
   readonly audience: Audience;
   readonly isBoardOnly?: boolean;
+  /** Replaces the title in the footer of the last slide, to say that the lecture goes on. */
+  readonly endNote?: string;
 }
 
 export interface VideoExportJob extends ExportImageStyle, EventRange {
@@ -75,6 +77,8 @@ export interface VideoExportJob extends ExportImageStyle, EventRange {
   readonly as: VideoFormat;
   /** If set, the video pauses at each bookmark or step for reading. Otherwise it covers events `from` to `to`. */
   readonly source?: LectureSource;
+  /** For students, the video does not show the answers of `source`. The default is the teacher. */
+  readonly audience?: Audience;
   /** Virtual seconds per second of video. */
   readonly speed: number;
   readonly fps: number;

@@ -71,7 +71,7 @@ export function replayDiagram({ text, to, stepIndex = LAST_STEP_INDEX, ...extent
 export function exportFileName({ job, title }: ExportRequest): string {
   const name = titleToFileName(title);
   if (job.kind === 'image') return `${name}-${job.name}`;
-  if (job.kind === 'slides' && job.audience === 'students') return `${name}-student-copy`;
+  if ((job.kind === 'slides' || job.kind === 'video') && job.audience === 'students') return `${name}-student-copy`;
   if (job.kind === 'slides' || (job.kind === 'video' && job.source !== undefined))
     return name.endsWith('-lecture') ? name : `${name}-lecture`;
   return job.kind === 'text' || job.kind === 'lesson' ? name : `${name}-events-${job.from}-${job.to}`;

@@ -11,7 +11,7 @@ import { listPauses, seekToPause } from './lecture-pauses.ts';
 const RASTER_SCALE = 2;
 
 export async function exportLectureSlides(
-  { as, theme, source, audience, isBoardOnly = false }: LectureSlidesJob,
+  { as, theme, source, audience, isBoardOnly = false, endNote }: LectureSlidesJob,
   title: string,
   cursor: RunCursor,
   report: ProgressCallback,
@@ -22,7 +22,7 @@ export async function exportLectureSlides(
     let drawn = 0;
     for (const pause of pauses)
       for (const { shown } of pause.stills) {
-        const footer = { title, page: `${drawn + 1} / ${count}` };
+        const footer = { title: (drawn + 1 === count && endNote) || title, page: `${drawn + 1} / ${count}` };
         yield drawLectureSlide(seekToPause(cursor, pause, report), shown, {
           theme,
           view: pause.view,
@@ -33,7 +33,7 @@ export async function exportLectureSlides(
         report('Drawing', ++drawn, count);
       }
   }
-  const note = describeSlides({ items: pauses, omitted: [], isComplete: true }, audience);
+  const note = `${describeSlides({ items: pauses, isComplete: true }, audience)} ${endNote ?? ''}`.trimEnd();
   const showsAnswers = pauses.some(({ stills }) => stills.some(({ shown }) => shown.question !== null && shown.revealed));
   if (as === 'pdf') return { file: await encodePdf(title, drawSlides(), showsAnswers), extension: '.pdf', note };
   const zip = new ImageZipWriter(count, as, RASTER_SCALE);

@@ -21,7 +21,7 @@ import { readTraceOrThrow } from '../../../runtime/traces/open-source.ts';
 import { makeRunCursor } from '../../../runtime/traces/run-walker.ts';
 import { makeStepBookmark } from '../../bookmarks/model/edit-bookmark.ts';
 import { describeSlides, planExport } from '../model/export-plan.ts';
-import { findDefaultRange, listRangeBounds, type RangeSource } from '../model/step-range.ts';
+import { findDefaultRange, findRangeWithoutAnswers, listRangeBounds, type RangeSource } from '../model/step-range.ts';
 import { listPauses } from './lecture-pauses.ts';
 import { traceToLessonText } from './lesson.ts';
 import { exportLectureSlides } from './slides-job.ts';
@@ -85,14 +85,14 @@ eachByTier(
   for (const range of [findDefaultRange(lecture, 'steps'), { first: bounds[2]!, last: bounds.at(-3)! }]) {
     for (const audience of ['teacher', 'students'] as const) {
       const pauses = listPauses({ ...range, stops: lecture.stops }, makeRunCursor(lecture), audience);
-      expect(pauses.map(positionOf)).toEqual(planExport(lecture, range, audience).items.map(positionOf));
+      expect(pauses.map(positionOf)).toEqual(planExport(lecture, range).items.map(positionOf));
     }
     const lesson = parseLesson(traceToLessonText(lecture, range)).lesson!;
-    expect(lesson.stops).toHaveLength(planExport(lecture, range, 'teacher').items.length);
+    expect(lesson.stops).toHaveLength(planExport(lecture, range).items.length);
     const end = unwrapOrReject(loadAndSetUpScenario(scenarioUpToLessonStop(lesson, lesson.stops.length - 1)));
     expect(end.startEvent).toBe(range.last.event);
   }
-  expect(planExport(lecture, lecture.extent, 'teacher').items.map(positionOf)).toEqual(bounds.map(positionOf));
+  expect(planExport(lecture, lecture.extent).items.map(positionOf)).toEqual(bounds.map(positionOf));
 });
 
 async function expectSameStepsInCopies(lecture: Lecture): Promise<void> {
@@ -134,18 +134,23 @@ it('states the slides and the answers that a deck has, and the steps that Next s
   expect(describeLectureCounts(extent)).toBe(`${stepCount} steps. Includes the answer to 1 question.`);
 
   const withAnswers = await exportSlides(lecture, extent, 'teacher');
-  expect(describeSlides(planExport(lecture, extent, 'teacher'), 'teacher')).toBe(
+  expect(describeSlides(planExport(lecture, extent), 'teacher')).toBe(
     `${withAnswers.length} slides from ${stepCount} steps. Includes the answer to 1 question.`,
   );
   expect(withAnswers.findIndex((slide) => slide.includes(QUESTION.why))).toBe(QUESTION_INDEX + 1);
 
-  const withoutAnswers = await exportSlides(lecture, extent, 'students');
+  const range = findRangeWithoutAnswers(lecture, 'steps');
+  const withoutAnswers = await exportSlides(lecture, range, 'students');
   expect(withoutAnswers).toHaveLength(QUESTION_INDEX + 1);
-  expect(describeSlides(planExport(lecture, extent, 'students'), 'students')).toBe(
-    `5 slides from 5 steps. Leaves out the answer to 1 question, and ${stepCount - 5} steps with the outcome.`,
-  );
+  expect(describeSlides(planExport(lecture, range), 'students')).toBe('5 slides from 5 steps. Leaves out the answer to 1 question.');
   expect(withoutAnswers.join('')).not.toContain(QUESTION.why);
   expect([...withAnswers, ...withoutAnswers].join('')).not.toContain('PRIVATE NOTE');
+});
+
+it('ends an export by events before the first question, whose answer the board would show', async () => {
+  const lecture = await openWithQuestion(RUNS['routine writes']);
+  const { first, last } = findRangeWithoutAnswers(lecture, 'events');
+  expect([first.event, last.event < lecture.stops[0]!.event, last.event > 0]).toEqual([lecture.extent.first.event, true, true]);
 });
 
 it('counts only the selected steps if the lecture skips the others', async () => {
@@ -153,7 +158,7 @@ it('counts only the selected steps if the lecture skips the others', async () =>
   await page.request('lecture', { lecture: 'bookmarks' });
   const lecture = await readLecture(page);
   expect(lecture.extent).toMatchObject({ stepCount: 1, last: { caption: 'Question' } });
-  expect(describeSlides(planExport(lecture, null, 'teacher'), 'teacher')).toBe('2 slides from 1 step. Includes the answer to 1 question.');
+  expect(describeSlides(planExport(lecture, null), 'teacher')).toBe('2 slides from 1 step. Includes the answer to 1 question.');
   expect(parseLesson(traceToLessonText(lecture)).lesson!.stops).toHaveLength(1);
 });
 
@@ -176,6 +181,6 @@ it('prints only the teacher’s captions, the faults and the elections before a 
 it('states no number for a range beyond the listed steps of a long run', async () => {
   const lecture = await openWithQuestion(RUNS['routine writes']);
   const partial = { ...lecture, steps: lecture.steps.slice(2, -2), isPartial: true };
-  expect(describeSlides(planExport(partial, lecture.extent, 'teacher'), 'teacher')).toBe('Includes the answer to 1 question.');
-  expect(planExport(partial, findDefaultRange(partial, 'steps'), 'teacher').isComplete).toBe(true);
+  expect(describeSlides(planExport(partial, lecture.extent), 'teacher')).toBe('Includes the answer to 1 question.');
+  expect(planExport(partial, findDefaultRange(partial, 'steps')).isComplete).toBe(true);
 });

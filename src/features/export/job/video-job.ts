@@ -100,7 +100,7 @@ async function exportLecture(
   report: ProgressCallback,
 ): Promise<ExportedFile> {
   const { fps } = job;
-  const pauses = listPauses(source, cursor, 'teacher');
+  const pauses = listPauses(source, cursor, job.audience ?? 'teacher');
   const ahead = cursor.fork();
   const stills = pauses.flatMap((pause) => pause.stills);
   const motionSeconds = pauses.map((pause, i) => {

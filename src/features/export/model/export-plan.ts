@@ -4,28 +4,23 @@ import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import type { Audience } from '../../../core/scenario/student-copy.ts';
 import { positionOfStop, type SequenceItem } from '../../../core/view/board/sequence.ts';
 import { countQuestions, isInRange, nameAnswers, type StepRange } from '../../../core/view/board/shared-steps.ts';
-import { compareStepPositions, type StepPosition } from '../../../core/view/board/step.ts';
+import type { StepPosition } from '../../../core/view/board/step.ts';
 import { listLectureItems } from './lecture-slides.ts';
 import { isAmongListedSteps, type RangeSource } from './step-range.ts';
 
 export interface ExportPlan {
   readonly items: readonly SequenceItem<Bookmark>[];
-  /** The steps that slides without answers leave out, because they show the outcome of a question. */
-  readonly omitted: readonly StepPosition[];
   /** False if the range reaches beyond the listed steps of a long run. `items` then lacks some steps. */
   readonly isComplete: boolean;
 }
 
 /** Without a range, the export has exactly the selected steps. */
-export function planExport(source: RangeSource, range: StepRange | null, audience: Audience): ExportPlan {
+export function planExport(source: RangeSource, range: StepRange | null): ExportPlan {
   const isIncluded = (position: StepPosition): boolean => range === null || isInRange(range, position);
   const steps = source.steps.filter(isIncluded);
   const stops = source.stops.filter((stop) => isIncluded(positionOfStop(stop)));
-  const items = listLectureItems(steps, stops, audience, range === null);
-  const isOmitted = (position: StepPosition): boolean => !items.some((item) => compareStepPositions(item, position) === 0);
   return {
-    items,
-    omitted: listLectureItems(steps, stops, 'teacher', range === null).filter(isOmitted),
+    items: listLectureItems(steps, stops, range === null),
     isComplete: range === null || !source.isPartial || [range.first, range.last].every(({ event }) => isAmongListedSteps(source, event)),
   };
 }
@@ -34,16 +29,10 @@ export function planExport(source: RangeSource, range: StepRange | null, audienc
 export const countSlides = ({ stop }: Pick<SequenceItem<Bookmark>, 'stop'>, audience: Audience): number =>
   stop?.question !== undefined && audience === 'teacher' ? 2 : 1;
 
-export function describeSlides({ items, omitted, isComplete }: ExportPlan, audience: Audience): string {
+export function describeSlides({ items, isComplete }: ExportPlan, audience: Audience): string {
   const slideCount = items.reduce((sum, item) => sum + countSlides(item, audience), 0);
   const size = isComplete ? `${pluralize(slideCount, 'slide')} from ${pluralize(items.length, 'step')}.` : '';
   const questionCount = countQuestions(items.map(({ stop }) => stop));
   if (questionCount === 0) return size;
-  const answers = nameAnswers(questionCount);
-  if (audience === 'teacher') return `${size} Includes ${answers}.`.trimStart();
-  const outcome = omitted.length === 0 ? '' : `, and ${isComplete ? pluralize(omitted.length, 'step') : 'the steps'} with the outcome`;
-  const questionIndex = items.slice(0, -1).findIndex(({ stop }) => stop?.question !== undefined);
-  const question = isComplete ? `the question on slide ${questionIndex + 1}` : 'a question';
-  const warning = questionIndex < 0 ? '' : ` The slides after ${question} can show its answer.`;
-  return `${size} Leaves out ${answers}${outcome}.${warning}`.trimStart();
+  return `${size} ${audience === 'teacher' ? 'Includes' : 'Leaves out'} ${nameAnswers(questionCount)}.`.trimStart();
 }

@@ -18,8 +18,8 @@ it('keeps every step around the bookmarks, and shows a question only at its own 
   expect(slides[2]!.reason).toBe('Step 3. Why.');
 });
 
-it('leaves the answer, the steps after a question and their outcome out of a student copy', () => {
-  expect(slidesFor('students').map((s) => s.sentence)).toEqual(['Step 1.', 'Asked', 'Step 7.', 'Step 9.']);
+it('leaves the answer out of a student copy', () => {
+  expect(slidesFor('students').map((s) => s.sentence)).toEqual(['Step 1.', 'Asked', 'Step 5.', 'Outcome', 'Step 7.', 'Step 9.']);
 });
 
 it('shows only the selected steps, each with its explanation', () => {

@@ -17,25 +17,13 @@ export interface LecturePause extends SequenceItem<Bookmark, Step> {
   readonly stills: readonly Still[];
 }
 
-/**
- * With `isSelection`, exactly the bookmarks are listed. Otherwise a student copy omits the steps and the bookmark after a question, which
- * usually show the outcome, unless that bookmark asks too.
- */
+/** With `isSelection`, exactly the bookmarks are listed. */
 export function listLectureItems<T extends StepMarker>(
   steps: readonly T[],
   bookmarks: readonly Bookmark[],
-  audience: Audience,
   isSelection = false,
 ): SequenceItem<Bookmark, T>[] {
-  const items = listLectureSteps(steps, bookmarks);
-  if (isSelection) return items.filter(({ stop }) => stop !== null);
-  let followsQuestion = false;
-  return items.filter(({ stop }) => {
-    const asks = stop?.question !== undefined;
-    const showsOutcome = followsQuestion && !asks;
-    if (stop !== null) followsQuestion = asks;
-    return audience === 'teacher' || !showsOutcome;
-  });
+  return listLectureSteps(steps, bookmarks).filter(({ stop }) => !isSelection || stop !== null);
 }
 
 /** A student copy has no answer slides. */
@@ -45,7 +33,7 @@ export function listLecturePauses(
   audience: Audience,
   isSelection = false,
 ): LecturePause[] {
-  return listLectureItems(steps, bookmarks, audience, isSelection).map((item) => ({
+  return listLectureItems(steps, bookmarks, isSelection).map((item) => ({
     ...item,
     stills: listStills(item).slice(0, audience === 'students' ? 1 : undefined),
   }));

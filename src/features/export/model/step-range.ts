@@ -1,7 +1,8 @@
 // The positions at which an export can start and end, and its default range.
 import type { EventNumber } from '../../../base/index.ts';
+import { findFirstQuestion } from '../../../core/history/lecture.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
-import { listLectureSteps } from '../../../core/view/board/sequence.ts';
+import { listLectureSteps, positionOfStop } from '../../../core/view/board/sequence.ts';
 import { compareStepPositions, type StepPosition } from '../../../core/view/board/step.ts';
 import {
   sharedCaptionOf,
@@ -83,4 +84,23 @@ export function findDefaultRange(source: RangeSource, kind: RangeKind): StepRang
   const shown = listed.findLastIndex(({ event }) => event <= (shownEvent ?? 0));
   const start = Math.max(0, Math.min(shown - MAX_EXPORTED_STEPS / 2, listed.length - MAX_EXPORTED_STEPS));
   return { first: listed[start]!, last: listed.slice(start, start + MAX_EXPORTED_STEPS).at(-1)! };
+}
+
+/** Ends a range at `last` if it goes further. */
+export function endRangeAt(range: StepRange, last: StepPosition): StepRange {
+  const earlierOf = (position: StepPosition): StepPosition => (compareStepPositions(position, last) <= 0 ? position : last);
+  return { first: earlierOf(range.first), last: earlierOf(range.last) };
+}
+
+/**
+ * Returns the default range of an export without answers. It ends at the first question. An export by events cannot hide that step's
+ * answer, so it ends one step earlier.
+ */
+export function findRangeWithoutAnswers(source: RangeSource, kind: RangeKind): StepRange {
+  const question = findFirstQuestion(source.stops);
+  if (question === undefined) return findDefaultRange(source, kind);
+  const range = findDefaultRange({ ...source, shownEvent: question.event }, kind);
+  if (kind === 'steps') return endRangeAt(range, positionOfStop(question));
+  const before = listRangeBounds(source, kind).findLast(({ event }) => range.first.event <= event && event < question.event);
+  return endRangeAt(range, before ?? { event: Math.max(0, question.event - 1), index: 0 });
 }

@@ -36,6 +36,10 @@ export interface ExportDialogOptions {
   readonly audience: Audience;
   /** Is reset together with `audience`. */
   readonly includesRest: boolean;
+  /** Whether the slides, the video or the pictures of a lecture have its answers. Null until the user chooses. Is reset with `audience`. */
+  readonly answers: 'with' | 'without' | null;
+  /** Which moment a figure without answers shows if the playhead is past the lecture's first question. Is reset with `audience`. */
+  readonly figureMoment: 'question' | 'shown';
   readonly pictureFormat: Exclude<ImageFileFormat, 'tikz'>;
   readonly pictureView: BoardView;
   readonly figureFormat: ImageFileFormat;
@@ -64,7 +68,7 @@ export interface ExportDialogOptions {
   readonly embed: boolean;
 }
 
-const DEFAULT_COPY = { audience: 'students', includesRest: false } as const;
+const DEFAULT_COPY = { audience: 'students', includesRest: false, answers: null, figureMoment: 'question' } as const;
 
 const DEFAULT_OPTIONS: ExportDialogOptions = {
   format: 'page',

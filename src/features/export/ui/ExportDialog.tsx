@@ -24,14 +24,15 @@ import { useLayoutMode } from '../../../ui/kit/layout-mode.ts';
 import {
   contentOf,
   describeExport,
-  effectiveSlidesAudience,
+  answerAudienceOf,
+  offersAnswerChoice,
   toSharedCopy,
   buildExportJob,
   buildStandaloneHtmlExport,
   type ContentSettings,
   type ExportSettings,
 } from './export-job.ts';
-import { SlideFields, SlidePreview } from './LectureFields.tsx';
+import { AnswersField, SlideFields, SlidePreview } from './LectureFields.tsx';
 import { HiddenPreview, MomentPreview } from './ImagePreview.tsx';
 import { useSlideSlots } from '../state/slide-draft.ts';
 import { VideoFields, nearestVideoSpeed } from './VideoFields.tsx';
@@ -47,10 +48,12 @@ import { DiagramWarningNote } from './DiagramWarningNote.tsx';
 import { MoreOptions } from './MoreOptions.tsx';
 import { FigureFields, ImageFormatFields, PictureFields, StillPreview, ThemeAndLogFields } from './ImageFields.tsx';
 import { StepRangeFields } from './RangeFields.tsx';
-import { useExportImage, type ExportImage } from './use-export-image.ts';
+import { useExportImage, type ExportImage, type FigureMoment } from './use-export-image.ts';
+import { findFirstQuestion } from '../../../core/history/lecture.ts';
+import { compareToPlayhead, displayedStepIndex, positionOfStop } from '../../../core/view/board/sequence.ts';
+import type { StepPosition } from '../../../core/view/board/step.ts';
 import type { StepRange } from '../../../core/view/board/shared-steps.ts';
-import { planExport } from '../model/export-plan.ts';
-import { findDefaultRange, type RangeKind } from '../model/step-range.ts';
+import { endRangeAt, findDefaultRange, findRangeWithoutAnswers, type RangeKind } from '../model/step-range.ts';
 import { useExportedRun, type ExportedRun } from './use-exported-run.ts';
 import type { DiagramSource } from './load-diagram.ts';
 import { LectureSummary, OtherBranchWarning } from '../../../ui/panels/LectureSummary.tsx';
@@ -77,6 +80,25 @@ function rangeKindOf(settings: ContentSettings): RangeKind {
   return isEventFormat(format) || contentOf(settings) === 'events' ? 'events' : 'steps';
 }
 
+const hidesFigureAnswers = ({ options }: ContentSettings): boolean => options.format === 'figure' && options.figure.question;
+const hidesAnswers = (settings: ContentSettings): boolean => hidesFigureAnswers(settings) || answerAudienceOf(settings) === 'students';
+const isDiagramOfSteps = ({ options }: ContentSettings): boolean => options.figureView === 'space-time' && options.span === null;
+const positionOfFrame = (frame: Frame): StepPosition => ({ event: frame.event, index: displayedStepIndex(frame) ?? 0 });
+
+/** Returns the lecture's first question if the displayed moment is later, and may therefore show its answer. */
+function findPassedQuestion({ stops, extent }: ExportedRun, frame: Frame): FigureMoment | undefined {
+  const question = findFirstQuestion(stops);
+  const position = question && positionOfStop(question);
+  return position && compareToPlayhead(position, frame) < 0 ? { ...position, branch: extent.branch } : undefined;
+}
+
+/** A diagram without answers ends at the figure's moment. */
+function findInitialRange(content: ContentSettings, exported: ExportedRun, figureMoment: StepPosition): StepRange {
+  const kind = rangeKindOf(content);
+  if (hidesFigureAnswers(content)) return endRangeAt(findDefaultRange({ ...exported, shownEvent: figureMoment.event }, kind), figureMoment);
+  return (hidesAnswers(content) ? findRangeWithoutAnswers : findDefaultRange)(exported, kind);
+}
+
 function ExportForm({ frame }: { readonly frame: Frame }) {
   const options = useExportState((s) => s.options);
   const working = useExportState((s) => s.status.stage === 'working');
@@ -86,12 +108,15 @@ function ExportForm({ frame }: { readonly frame: Frame }) {
   const { exported, error } = useExportedRun(options.format);
   const content = { options, bookmarks: exported?.stops ?? [], isSelection };
   const [chosenRanges, setChosenRanges] = useState<Readonly<Record<string, StepRange>>>({});
-  const rangeKey = `${exported?.scope} ${rangeKindOf(content)}`;
-  const steps = exported && (chosenRanges[rangeKey] ?? findDefaultRange(exported, rangeKindOf(content)));
+  // A range that was chosen for an export with answers must not apply to one without.
+  const rangeKey = `${exported?.scope} ${rangeKindOf(content)} ${hidesAnswers(content) && options.format}`;
+  const passedQuestion = exported && hidesFigureAnswers(content) ? findPassedQuestion(exported, frame) : undefined;
+  const question = options.figureMoment === 'question' || isDiagramOfSteps(content) ? passedQuestion : undefined;
+  const steps = exported && (chosenRanges[rangeKey] ?? findInitialRange(content, exported, question ?? positionOfFrame(frame)));
   const setRange = (range: StepRange): void => setChosenRanges({ ...chosenRanges, [rangeKey]: range });
   const pageTheme = usePageTheme();
   const theme = options.theme ?? pageTheme;
-  const still = useExportImage(frame, title, theme, exported && steps ? toDiagramSource(exported, steps) : undefined);
+  const still = useExportImage(frame, title, theme, exported && steps ? toDiagramSource(exported, steps) : undefined, question);
   const slots = useSlideSlots();
   const speed = options.speed ?? nearestVideoSpeed(playbackSpeed);
   const settings = exported &&
@@ -130,6 +155,7 @@ function ExportForm({ frame }: { readonly frame: Frame }) {
               <FormatField format={options.format} />
               {settings === null && error === '' && <p className="kit-sentence">Reading the run.</p>}
               {settings && <AudienceField copy={toSharedCopy(settings)} onChange={updateExportOptions} />}
+              {settings && offersAnswerChoice(settings) && <AnswersField settings={settings} />}
               {settings && <FormatOptions settings={settings} exportImage={still} onRange={setRange} />}
             </div>
             {FORMATS_WITH_PREVIEW.includes(options.format) && (
@@ -166,21 +192,20 @@ interface FormatOptionsProps {
 
 function FormatOptions({ settings, exportImage, onRange }: FormatOptionsProps) {
   const { options, exported, steps, theme } = settings;
-  const { omitted } = planExport(exported, { first: steps.first, last: exported.extent.last }, effectiveSlidesAudience(settings));
-  const fields = <StepRangeFields source={exported} kind={rangeKindOf(settings)} range={steps} omitted={omitted} onChange={onRange} />;
+  const isSelection = contentOf(settings) === 'bookmarks' && options.format !== 'figure' && rangeKindOf(settings) === 'steps';
+  const source = isSelection && hidesAnswers(settings) ? { ...exported, steps: [], isPartial: false } : exported;
+  const fields = <StepRangeFields source={source} kind={rangeKindOf(settings)} range={steps} onChange={onRange} />;
   const summary = <LectureSummary extent={exported.extent} />;
-  const lectureFields = contentOf(settings) === 'bookmarks' ? summary : fields;
-  const isDiagramOfSteps = options.figureView === 'space-time' && options.span === null;
+  const lectureFields = isSelection && !hidesAnswers(settings) ? summary : fields;
+  const hasMomentChoice =
+    !isDiagramOfSteps(settings) && options.figure.question && findPassedQuestion(exported, settings.frame) !== undefined;
   switch (options.format) {
     case 'picture':
       return <PictureFields theme={theme} />;
     case 'figure':
       return (
-        <FigureFields still={exportImage}>
-          {isDiagramOfSteps && fields}
-          {isDiagramOfSteps && options.figure.question && settings.frame.event < steps.last.event && (
-            <p className="kit-sentence">To hide the answers, the diagram already ends at the step that the board shows.</p>
-          )}
+        <FigureFields still={exportImage} hasMomentChoice={hasMomentChoice}>
+          {isDiagramOfSteps(settings) && fields}
         </FigureFields>
       );
     case 'lesson':
@@ -225,11 +250,12 @@ function FormatOptions({ settings, exportImage, onRange }: FormatOptionsProps) {
   }
 }
 
-/** Whether the picture, the figure or the moment that the dialog previews could answer an open question. */
+/** Whether the figure or the moment that the dialog previews could answer an open question. */
 function useIsStillHidden({ options: { format, figure, figureView, span }, exported, steps }: ExportSettings): boolean {
   const concealment = useConcealment(exported.stops);
   const isAtQuestion = useCurrentBookmark()?.isOpen === true && concealment.questions.length > 0;
-  if (format === 'figure' && figure.question) return false;
+  if (format === 'picture' || (format === 'figure' && figure.question && figureView !== 'space-time')) return false;
+  if (format === 'figure' && figure.question) return span === null && isAfterNextQuestion(concealment, steps.last);
   if (format !== 'figure' || figureView !== 'space-time') return isAtQuestion;
   if (span !== null) return concealment.next !== undefined;
   return isConcealedQuestion(concealment, steps.last) || isAfterNextQuestion(concealment, steps.last);

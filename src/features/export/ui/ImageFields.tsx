@@ -27,9 +27,16 @@ export function PictureFields({ theme }: { readonly theme: ImageTheme }) {
   );
 }
 
-/** `children` are the fields of a diagram's range. */
-export function FigureFields({ still, children }: { readonly still: ExportImage; readonly children: ReactNode }) {
-  const { figureView: view, figureFormat, figure } = useExportState((s) => s.options);
+interface FigureFieldsProps {
+  readonly still: ExportImage;
+  /** True if the figure hides the answers, and the playhead is past the lecture's first question. */
+  readonly hasMomentChoice: boolean;
+  /** The fields of a diagram's range. */
+  readonly children: ReactNode;
+}
+
+export function FigureFields({ still, hasMomentChoice, children }: FigureFieldsProps) {
+  const { figureView: view, figureFormat, figure, figureMoment } = useExportState((s) => s.options);
   const { choose } = useTerms();
   const { slots, setSlots } = still;
   const { hasLog } = useMode();
@@ -50,6 +57,14 @@ export function FigureFields({ still, children }: { readonly still: ExportImage;
         sentence={`Leaves out the global view, the marks on ${choose.participle} entries, captions and later events.`}
         onChange={(question) => update({ question })}
       />
+      {hasMomentChoice && (
+        <Segmented
+          label="Moment"
+          value={figureMoment}
+          options={{ question: 'First question', shown: 'Current moment' }}
+          onChange={(moment) => updateExportOptions({ figureMoment: moment })}
+        />
+      )}
       <MoreOptions startsOpen={figure.title || figure.caption}>
         <ToggleSwitch label="Title" checked={figure.title} onChange={(title) => update({ title })} />
         <ToggleSwitch

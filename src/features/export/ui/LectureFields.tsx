@@ -15,7 +15,7 @@ import { listStills } from '../model/lecture-slides.ts';
 import { countSlides } from '../model/export-plan.ts';
 import { updateExportOptions } from '../state/export-state.ts';
 import { MAX_SLIDE_SLOTS, setSlideSlots } from '../state/slide-draft.ts';
-import { effectiveSlidesAudience, offersAnswerChoice, planOf, type ExportSettings } from './export-job.ts';
+import { answerAudienceOf, planOf, type ExportSettings } from './export-job.ts';
 import { ExportThemeField, FileFormatField } from './ImageFields.tsx';
 import { HiddenPreview, ImagePreview } from './ImagePreview.tsx';
 import { SlotRangeFields } from './RangeFields.tsx';
@@ -58,20 +58,28 @@ export function BoardFields({ settings }: { readonly settings: ExportSettings })
   );
 }
 
+const ANSWER_OPTIONS = [
+  { value: 'without', label: 'Without answers' },
+  { value: 'with', label: 'With answers' },
+] as const;
+
+export function AnswersField({ settings }: { readonly settings: ExportSettings }) {
+  return (
+    <Segmented<'with' | 'without' | ''>
+      bare
+      label="Answers"
+      value={settings.options.answers ?? ''}
+      options={ANSWER_OPTIONS}
+      onChange={(answers) => updateExportOptions({ answers: answers || null })}
+    />
+  );
+}
+
 /** `children` say which steps the slides have. */
 export function SlideFields({ settings, children }: { readonly settings: ExportSettings; readonly children: ReactNode }) {
-  const { slidesFormat: as, audience, boardOnly } = settings.options;
+  const { slidesFormat: as, boardOnly } = settings.options;
   return (
     <>
-      {offersAnswerChoice(settings) && (
-        <Segmented
-          bare
-          label="Answers"
-          value={audience}
-          options={{ students: 'Without answers', teacher: 'With answers' }}
-          onChange={(chosen) => updateExportOptions({ audience: chosen })}
-        />
-      )}
       {children}
       <FileFormatField
         formats={['pdf', 'png', 'svg']}
@@ -97,7 +105,7 @@ export function SlidePreview({ settings }: { readonly settings: ExportSettings }
   const isVideo = settings.options.format === 'video';
   const { items, isComplete } = planOf(settings);
   const slides = items.flatMap((item) =>
-    Array.from({ length: isVideo ? 1 : countSlides(item, effectiveSlidesAudience(settings)) }, (_, stillIndex) => ({ item, stillIndex })),
+    Array.from({ length: isVideo ? 1 : countSlides(item, answerAudienceOf(settings)) }, (_, stillIndex) => ({ item, stillIndex })),
   );
   const [position, setPosition] = useState(0);
   const index = Math.min(position, slides.length - 1);

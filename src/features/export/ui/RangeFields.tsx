@@ -2,7 +2,7 @@
 import type { Slot } from '../../../base/index.ts';
 import type { SlotRange } from '../../../core/print/figure-style.ts';
 import { isInRange, type StepRange } from '../../../core/view/board/shared-steps.ts';
-import { compareStepPositions, type StepPosition } from '../../../core/view/board/step.ts';
+import { compareStepPositions } from '../../../core/view/board/step.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { NumberField } from '../../../ui/kit/Field.tsx';
@@ -14,15 +14,12 @@ interface StepRangeFieldsProps {
   readonly source: RangeSource;
   readonly kind: RangeKind;
   readonly range: StepRange;
-  /** The steps that the export leaves out. The lists do not offer them. */
-  readonly omitted: readonly StepPosition[];
   readonly onChange: (range: StepRange) => void;
 }
 
 /** The bound that the user did not change follows, so that the range stays valid. */
-export function StepRangeFields({ source, kind, range, omitted, onChange }: StepRangeFieldsProps) {
-  const allBounds = listRangeBounds(source, kind);
-  const bounds = allBounds.filter((bound) => !omitted.some((step) => compareStepPositions(step, bound) === 0));
+export function StepRangeFields({ source, kind, range, onChange }: StepRangeFieldsProps) {
+  const bounds = listRangeBounds(source, kind);
   const concealment = useConcealment(source.stops);
   const options = bounds.map((bound, i) => {
     const caption = visibleCaptionOf(concealment, bound);
@@ -51,7 +48,7 @@ export function StepRangeFields({ source, kind, range, omitted, onChange }: Step
       {!isWhole && (
         <div className="kit-row">
           <p className="kit-sentence">This range leaves out some steps.</p>
-          <Button size="sm" onClick={() => onChange({ first: allBounds[0]!, last: allBounds.at(-1)! })}>
+          <Button size="sm" onClick={() => onChange({ first: bounds[0]!, last: bounds.at(-1)! })}>
             All steps
           </Button>
         </div>

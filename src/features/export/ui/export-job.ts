@@ -1,6 +1,9 @@
 // Converts the export dialog's settings into a worker job or a standalone page.
 import { titleToFileName } from '../../../base/index.ts';
-import { countQuestions, describeLectureCounts, type StepRange } from '../../../core/view/board/shared-steps.ts';
+import { findFirstQuestion } from '../../../core/history/lecture.ts';
+import { positionOfStop } from '../../../core/view/board/sequence.ts';
+import { compareStepPositions } from '../../../core/view/board/step.ts';
+import { countQuestions, describeLectureCounts, isInRange, nameAnswers, type StepRange } from '../../../core/view/board/shared-steps.ts';
 import { describeSlides, planExport, type ExportPlan } from '../model/export-plan.ts';
 import { describeUnaskedQuestions } from '../model/lesson-questions.ts';
 import { MAX_EXPORTED_STEPS, TOO_MANY_STEPS_MESSAGE } from '../model/video-timing.ts';
@@ -43,9 +46,12 @@ const FIGURE_PNG_SCALE = 6;
 /** A step shows the state after its event, so the range starts one event before the first step. */
 export const toEventRange = ({ first, last }: StepRange): EventRange => ({ from: Math.max(0, first.event - 1), to: last.event });
 
-/** Returns null if the format does not use the worker, or its data is not ready. */
+/** Returns null if the format does not use the worker, its data is not ready, or the user has yet to choose. */
 export function buildExportJob(settings: ExportSettings): ExportJob | null {
-  const { options, steps, theme, speed, frame, image, selection, bookmarks, slots } = settings;
+  const { options, steps, theme, speed, frame, image, selection, slots } = settings;
+  const bookmarks = listExportedBookmarks(settings);
+  if (awaitsAnswerChoice(settings)) return null;
+  const audience = answerAudienceOf(settings);
   const range = toEventRange(steps);
   const content = contentOf(settings);
   const pauses = content === 'bookmarks' ? { bookmarks } : { first: steps.first, last: steps.last, stops: bookmarks };
@@ -74,12 +80,13 @@ export function buildExportJob(settings: ExportSettings): ExportJob | null {
         as: options.slidesFormat,
         theme,
         source,
-        audience: effectiveSlidesAudience(settings),
+        audience,
+        endNote: describeEarlyEnd(settings),
         isBoardOnly: options.boardOnly,
       };
     case 'video': {
       const [fps, width] = [options.fps[videoFormat], options.width[videoFormat]];
-      const video = { kind: 'video', as: videoFormat, speed, fps, width, ...range, ...style } as const;
+      const video = { kind: 'video', as: videoFormat, audience, speed, fps, width, ...range, ...style } as const;
       return content === 'events' ? video : { ...video, source };
     }
     case 'page':
@@ -103,37 +110,70 @@ export function contentOf({ options, bookmarks, isSelection }: ContentSettings):
   return bookmarks.length > 0 && isSelection ? 'bookmarks' : 'sequence';
 }
 
-/** Only slides with questions can leave out answers. */
-export const offersAnswerChoice = (settings: ContentSettings): boolean =>
-  settings.options.format === 'slides' && settings.bookmarks.some(({ question }) => question !== undefined);
+const FORMATS_WITH_ANSWER_CHOICE: readonly ExportDialogOptions['format'][] = ['slides', 'video', 'messages'];
 
-export const effectiveSlidesAudience = (settings: ContentSettings): Audience =>
-  offersAnswerChoice(settings) && settings.options.audience === 'students' ? 'students' : 'teacher';
+export const offersAnswerChoice = ({ options, bookmarks }: ContentSettings): boolean =>
+  FORMATS_WITH_ANSWER_CHOICE.includes(options.format) && findFirstQuestion(bookmarks) !== undefined;
+
+const awaitsAnswerChoice = (settings: ContentSettings): boolean => offersAnswerChoice(settings) && settings.options.answers === null;
+
+/** Until the user chooses, the dialog previews the export without answers. */
+export const answerAudienceOf = (settings: ContentSettings): Audience =>
+  offersAnswerChoice(settings) && settings.options.answers !== 'with' ? 'students' : 'teacher';
+
+/** The range narrows a selection only if the answers are left out. */
+function listExportedBookmarks(settings: ExportSettings): readonly Bookmark[] {
+  const { bookmarks, steps } = settings;
+  return answerAudienceOf(settings) === 'teacher' ? bookmarks : bookmarks.filter((stop) => isInRange(steps, positionOfStop(stop)));
+}
 
 const selectLectureRange = (settings: ExportSettings): StepRange | null => (contentOf(settings) === 'bookmarks' ? null : settings.steps);
 
 export const planOf = (settings: ExportSettings): ExportPlan =>
-  planExport(settings.exported, selectLectureRange(settings), effectiveSlidesAudience(settings));
+  planExport({ ...settings.exported, stops: listExportedBookmarks(settings) }, selectLectureRange(settings));
 
-/** Says how many steps the export has, and whether the answers are in it. Returns '' for a figure and for data. */
+const STOPS_AT_QUESTION = 'Stops at the first question, because the later steps can show its answer.';
+
+/** Compares the end of an export without answers with the first question. Returns null for any other export. */
+const compareEndToQuestion = (settings: ExportSettings): number | null =>
+  answerAudienceOf(settings) === 'students'
+    ? compareStepPositions(settings.steps.last, positionOfStop(findFirstQuestion(settings.bookmarks)!))
+    : null;
+
+/** Returns '' unless the export stops at the first question and the lecture goes on. */
+function describeEarlyEnd(settings: ExportSettings): string {
+  const { steps, exported } = settings;
+  return compareEndToQuestion(settings) === 0 && compareStepPositions(steps.last, exported.extent.last) < 0 ? STOPS_AT_QUESTION : '';
+}
+
+/** Says how many steps the export has, and whether the answers are in it. Returns '' for a picture, a figure and data. */
 export function describeExport(settings: ExportSettings): string {
-  const { options, exported } = settings;
-  const { format } = options;
+  const { format } = settings.options;
   if (omitsWork(toSharedCopy(settings)))
     return format === 'page'
       ? 'The page has the unstarted assignment.'
       : 'This format shows the work on the assignment. Include the work to export it.';
-  if (format === 'page') return describeLectureCounts(exported.extent);
-  if (format === 'picture' || format === 'messages' || contentOf(settings) === 'events')
-    return exported.extent.questionCount > 0 ? 'Has no questions, but the board can show their answers.' : '';
-  if (format !== 'slides' && format !== 'video' && format !== 'lesson') return '';
+  if (format === 'page') return describeLectureCounts(settings.exported.extent);
+  if (awaitsAnswerChoice(settings)) return 'Choose “Without answers” or “With answers”.';
+  const order = compareEndToQuestion(settings) ?? 0;
+  const end = order > 0 ? 'Continues after the first question.' : describeEarlyEnd(settings);
+  if (format === 'messages' || contentOf(settings) === 'events') return order < 0 ? 'Stops before the first question.' : end;
+  return format === 'slides' || format === 'video' || format === 'lesson' ? `${describeSteps(settings)} ${end}`.trim() : '';
+}
+
+function describeSteps(settings: ExportSettings): string {
+  const { format } = settings.options;
   const plan = planOf(settings);
-  if (plan.items.length + plan.omitted.length > MAX_EXPORTED_STEPS && contentOf(settings) === 'sequence') return TOO_MANY_STEPS_MESSAGE;
+  const audience = answerAudienceOf(settings);
+  if (plan.items.length > MAX_EXPORTED_STEPS && contentOf(settings) === 'sequence') return TOO_MANY_STEPS_MESSAGE;
   if (plan.items.length === 0) return 'This range has no steps.';
-  if (format === 'slides') return describeSlides(plan, effectiveSlidesAudience(settings));
+  if (format === 'slides') return describeSlides(plan, audience);
   const stops = plan.items.map(({ stop }) => stop);
-  const counts = describeLectureCounts({ stepCount: plan.isComplete ? plan.items.length : null, questionCount: countQuestions(stops) });
-  return format === 'lesson' ? `${counts} ${describeUnaskedQuestions(stops)}`.trim() : counts;
+  const [stepCount, questionCount] = [plan.isComplete ? plan.items.length : null, countQuestions(stops)];
+  if (audience === 'students' && questionCount > 0)
+    return `${describeLectureCounts({ stepCount, questionCount: 0 })} Leaves out ${nameAnswers(questionCount)}.`;
+  const counts = describeLectureCounts({ stepCount, questionCount });
+  return format === 'lesson' ? `${counts} ${describeUnaskedQuestions(stops)}` : counts;
 }
 
 const FORMATS_WITH_CODE: readonly ExportSettings['options']['format'][] = ['page', 'lesson'];

@@ -10,12 +10,14 @@ import {
   type RunFigureOptions,
 } from '../../../core/print/run-figure.ts';
 import { focusOfStep } from '../../../core/view/board/board-frame.ts';
-import { drawPicture, explainMoment } from '../../../core/view/board/draw-slide.ts';
+import { composeSlide, drawLectureSlide, drawPicture, explainMoment } from '../../../core/view/board/draw-slide.ts';
 import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
 import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { useLatestReply } from '../../../ui/state/engine/use-reply.ts';
 import { engine } from '../../../ui/state/engine/engine-client.ts';
+import { useCurrentBookmark } from '../../../ui/state/lecture/open-question.ts';
+import type { StepPosition } from '../../../core/view/board/step.ts';
 import { useExportState } from '../state/export-state.ts';
 import type { SlotRange } from '../../../core/print/figure-style.ts';
 import { displayedStepIndex } from '../../../core/view/board/sequence.ts';
@@ -39,8 +41,18 @@ export interface ExportImage {
 
 const NO_DATA_MESSAGE = 'This run has no data for this view. Choose another view.';
 
-/** A figure's space-time diagram and Mermaid cover `lecture`. Every other image shows the moment `shown`. */
-export function useExportImage(shown: Frame, title: string, theme: ImageTheme, lecture?: DiagramSource): ExportImage {
+export interface FigureMoment extends StepPosition {
+  readonly branch: number;
+}
+
+/** A figure's space-time diagram and Mermaid cover `lecture`. Every other image shows `moment`, or else the frame `shown`. */
+export function useExportImage(
+  shown: Frame,
+  title: string,
+  theme: ImageTheme,
+  lecture?: DiagramSource,
+  moment?: FigureMoment,
+): ExportImage {
   const { format, pictureView, figureView, figureFormat, figure, span: figureSpan } = useExportState((s) => s.options);
   const [chosenSlots, setChosenSlots] = useState<SlotRange | null>(null);
   const isMermaid = format === 'mermaid';
@@ -57,15 +69,19 @@ export function useExportImage(shown: Frame, title: string, theme: ImageTheme, l
   const isQuestion = format === 'figure' && figure.question;
   const steps = selectDiagramSteps(shown, format === 'picture' ? undefined : lecture, isQuestion);
   const loadFrame = (wanted: BoardView): Promise<Frame> => {
-    if (wanted !== 'space-time') return loadBoard(shown, wanted, range);
-    return span === null ? loadDiagramOfSteps(steps) : loadDiagramOfSpan(span, isQuestion ? shown.event : Infinity);
+    if (wanted !== 'space-time') return loadBoard(shown, wanted, range, moment);
+    return span === null ? loadDiagramOfSteps(steps) : loadDiagramOfSpan(span, isQuestion ? (moment ?? shown).event : Infinity);
   };
-  const key = JSON.stringify([view, range, view === 'space-time' && [span, steps, isQuestion]]);
+  const key = JSON.stringify([view, range, moment, view === 'space-time' && [span, steps, isQuestion]]);
   const { reply: loaded, error } = useLatestReply(key, async () => view && { key, frame: await loadFrame(view) });
   const frame = loaded?.key === key ? loaded.frame : null;
   const isUnavailable = frame !== null && view !== null && !hasFigureData(frame, view);
+  const current = useCurrentBookmark();
+  const openQuestion = current?.isOpen === true ? current.bookmark : null;
   const image = useMemo(() => {
     if (frame === null || view === null || isUnavailable || isMermaid) return null;
+    if (format === 'picture' && openQuestion !== null)
+      return [drawLectureSlide(frame, composeSlide(frame.board?.step ?? null, openQuestion, false), { theme, view })];
     if (format === 'picture') return [drawPicture(frame, { title, theme, view })];
     const { headline, reason } = explainMoment(frame);
     const content: RunFigureOptions = {
@@ -78,7 +94,7 @@ export function useExportImage(shown: Frame, title: string, theme: ImageTheme, l
     return figureFormat === 'pdf' || figureFormat === 'tikz'
       ? drawRunFigurePages(frame, content, figureFormat)
       : [drawRunFigure(frame, content)];
-  }, [frame, view, isUnavailable, isMermaid, format, title, theme, figure, figureFormat, range]);
+  }, [frame, view, isUnavailable, isMermaid, format, title, theme, figure, figureFormat, range, openQuestion]);
 
   const { log = shown.log, step = null } = loaded?.frame.board ?? {};
   const slots = chosenSlots ?? defaultFigureSlots(log, focusOfStep(step));
@@ -87,16 +103,16 @@ export function useExportImage(shown: Frame, title: string, theme: ImageTheme, l
   return { image, error: isUnavailable ? NO_DATA_MESSAGE : error, warning, selection, slots, setSlots: setChosenSlots };
 }
 
-/** A question version ends at the displayed step, because the later steps show the answer. */
+/** A question at the lecture's first step gets the rows that lead to it. */
 function selectDiagramSteps(shown: Frame, lecture: DiagramSource | undefined, isQuestion: boolean): DiagramSource {
-  const displayed = { to: shown.event, stepIndex: displayedStepIndex(shown) ?? 0 };
-  if (lecture === undefined) return displayed;
-  if (!isQuestion || shown.event > lecture.to) return lecture;
-  return shown.event > (lecture.from ?? 0) ? { ...displayed, from: lecture.from } : displayed;
+  if (lecture === undefined) return { to: shown.event, stepIndex: displayedStepIndex(shown) ?? 0 };
+  return isQuestion && lecture.from === lecture.to ? { ...lecture, from: undefined } : lecture;
 }
 
-async function loadBoard(frame: Frame, view: BoardView, slots: SlotRange | null): Promise<Frame> {
+async function loadBoard(frame: Frame, view: BoardView, slots: SlotRange | null, moment?: FigureMoment): Promise<Frame> {
   const log = slots && { firstSlot: slots.first, slots: slots.last - slots.first + 1 };
+  if (moment !== undefined)
+    return engine.request('frame-at', { branch: moment.branch, event: moment.event, stepIndex: moment.index, view, ...(log && { log }) });
   const { board } = await engine.request('frame-at', {
     event: frame.event,
     view,
