@@ -151,6 +151,40 @@ test('a lecture with two windows: bookmarks, questions, a remote, an action, and
   expect(errors).toEqual([]);
 });
 
+test('the projector keeps its question during an action, and when the presenter’s window reloads or closes', async ({
+  lab,
+  page,
+  context,
+}) => {
+  await prepareSampleLecture(lab);
+  const [audience] = await Promise.all([page.waitForEvent('popup'), lab.choose('Teach', 'Present on two screens')]);
+  const question = audience.getByRole('region', { name: 'Question' });
+  await expect(question).toContainText(SAMPLE_STOPS[0].ask!);
+  await waitForStablePage(audience);
+  const seen = await audience.evaluateHandle(() => {
+    const texts = new Set<string>();
+    const record = (): unknown =>
+      texts.add(['.hall-caption', '.hall-board .board-picture'].map((part) => document.querySelector(part)?.textContent).join());
+    record();
+    new MutationObserver(record).observe(document.body, { subtree: true, childList: true, characterData: true });
+    return texts;
+  });
+
+  await lab.button('Send a write').click();
+  await expect(lab.notice('The question comes first')).toBeVisible();
+  await page.reload();
+  await expect(page.getByRole('region', { name: 'Lecture', exact: true })).toContainText('The projector window is open.');
+  await context.newPage(); // The browser exits when its last window closes, so keep another one open.
+  await page.close();
+  await audience.waitForFunction(() => window.synod.ready());
+  await waitForStablePage(audience);
+  expect(await seen.evaluate((texts) => [...texts])).toHaveLength(1);
+  await audience.locator('body').press('PageDown');
+  await expect(question).toContainText(SAMPLE_STOPS[0].why!);
+  await audience.locator('body').press('PageDown');
+  await expect(audience.locator('.hall-sentence')).toHaveText(SAMPLE_STOPS[1].title);
+});
+
 test('single-screen mode, stable layout on hover, and reversing each kind of step', async ({ lab, page }) => {
   await lab.openWorld(LECTURE_SCENARIO);
 
@@ -314,6 +348,9 @@ test('slides and video are exported from the bookmarks, including their question
   expect(slides[0]).not.toContain('promises from a majority');
   expect(slides[1]).toContain('promises from a majority');
   await dialog.getByRole('radio', { name: 'Without answers' }).click();
+  await expect(dialog).toContainText('1 slide from 1 step. Leaves out the answer to 1 question. Stops at the first question');
+  await dialog.getByRole('combobox', { name: 'Last step' }).click();
+  await page.getByRole('option').last().click();
   await expect(dialog).toContainText('3 slides from 3 steps. Leaves out the answers to 2 questions.');
   const copy = await downloadExport();
   expect([copy.name, Object.keys(unzipSync(copy.bytes))]).toEqual([
@@ -321,6 +358,7 @@ test('slides and video are exported from the bookmarks, including their question
     ['1.svg', '2.svg', '3.svg'],
   ]);
   await dialog.getByRole('radio', { name: 'Video', exact: true }).click();
+  await dialog.getByRole('radio', { name: 'With answers' }).click();
   const videoFile = await downloadExport();
   expect(videoFile.name).toMatch(/^the-leader-dies-in-class-lecture\.(mp4|webm)$/);
   const seconds = await page.evaluate(

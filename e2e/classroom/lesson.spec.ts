@@ -175,12 +175,12 @@ test('a lesson shows a violation, continues past it, and then replays with all r
   // Continue past the violation, change the run, and return to the current stop.
   await answerLessonStop(player, phantom, 1, true);
   await expect(player.getByRole('heading', { name: phantom.stops[2]!.title })).toBeVisible();
-  // The open question hides the checks.
+  // The open question hides the checks, also after an action.
   await expect(banners).not.toContainText('Durable acknowledgments (I9)');
   const atReply = await lab.digest();
   await page.keyboard.press('x');
   await expect(player).toContainText('You changed the run');
-  await expect(banners).toContainText('Durable acknowledgments (I9)');
+  await expect(banners).not.toContainText('Durable acknowledgments (I9)');
   await player.getByRole('button', { name: 'Back to the lesson' }).click();
   await expect.poll(() => lab.digest()).toMatchObject({ event: atReply.event, digest: atReply.digest });
 

@@ -7,7 +7,9 @@ import { eachByTier } from '../base/tier-testing.ts';
 import { traceToLessonText } from '../features/export/job/lesson.ts';
 import { migrateSlideEdits } from '../features/export/state/migrate-slide-edits.ts';
 import { useSlideDraft } from '../features/export/state/slide-draft.ts';
-import { sendSimInput } from '../ui/state/controls/actions.ts';
+import { deliverInFlightMessage, sendSimInput, stepForward, triggerPowerFailure } from '../ui/state/controls/actions.ts';
+import { continueStory, runScript } from '../ui/state/controls/scripts.ts';
+import { crashAtNextWrite } from '../ui/state/playback/run-until.ts';
 import { engine } from '../ui/state/engine/engine-client.ts';
 import { chooseNotation } from '../ui/state/page/notation.ts';
 import { openTraceFile } from '../ui/state/runs/open-file.ts';
@@ -157,6 +159,30 @@ it('previews a question with the teacherâ€™s caption, and shows a reopened runâ€
     await click('Show the answers and edit');
     expect([screen.queryAllByDisplayValue('My answer').length, checkboxes().length]).toEqual([1, stepCount]);
   }
+});
+
+it('keeps the run at an open question, whatever the action, until the answer is shown', async () => {
+  const { event, index } = (await listSteps()).find(({ kind }) => kind === 'propose')!;
+  const question = { ask: 'Is x=1 chosen?', answers: [], why: 'Not yet.' };
+  await perform(() => engine.request('put-bookmark', { bookmark: { branch: 1, event, step: index, title: 'Asked', text: '', question } }));
+  await reopenFromFile();
+  await perform(() => showStep({ event, index }));
+  const actions = [
+    () => runScript('send'),
+    () => sendSimInput({ kind: 'crash', node: 2 }),
+    () => deliverInFlightMessage(currentFrame().flights[0]!.id),
+    () => crashAtNextWrite(2),
+    () => stepForward('message'),
+    continueStory,
+    triggerPowerFailure,
+  ];
+  for (const action of actions) {
+    await perform(action);
+    expect([position(), run().branches.length, useRunState.getState().playing]).toEqual([[event, index], 1, false]);
+  }
+  await click('Reveal the answer');
+  await perform(actions[1]!);
+  expect(run().branches).toHaveLength(2);
 });
 
 it('opens a run with questions but no selection at its start', async () => {

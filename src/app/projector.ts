@@ -6,7 +6,9 @@ import { frameSource } from '../ui/state/engine/frame-source.ts';
 import { preferenceAutosave } from '../ui/state/persistence/preferences.ts';
 import { initLecture } from '../addons/classroom/lecture/state/lecture.ts';
 import { applySharedState, type FromProjectorMessage, type ToProjectorMessage } from '../addons/classroom/lecture/state/projector.ts';
-import { PROJECTOR_HANDSHAKE, toggleFullScreen } from '../addons/classroom/lecture/state/projector-window.ts';
+import { getProjectedPlace, goToProjectedPlace } from '../addons/classroom/lecture/state/projected-place.ts';
+import { runTransition } from '../ui/state/playback/transitions.ts';
+import { toggleFullScreen, type ProjectorHandshake } from '../addons/classroom/lecture/state/projector-window.ts';
 import { useRunState } from '../ui/state/engine/run-state.ts';
 import { AUDIENCE_PAGE_TITLE, formatPageHash } from './url-sync.ts';
 
@@ -23,8 +25,9 @@ export function runProjectorWindow(start: (trace: string | null) => Promise<void
   const connection = { lastMessageAt: performance.now(), connected: false, trace: null as string | null };
   preferenceAutosave.on = false;
   document.title = AUDIENCE_PAGE_TITLE;
-  const post = (message: FromProjectorMessage | typeof PROJECTOR_HANDSHAKE): void =>
+  const post = (message: FromProjectorMessage | ProjectorHandshake): void =>
     presenter.postMessage(message, location.origin === 'null' ? '*' : location.origin);
+  const postHandshake = (): void => post({ type: 'synod projector', place: getProjectedPlace() });
   startRenderLoop(() => post({ painted: true }));
   const onMessage = ({ data, source }: MessageEvent<ToProjectorMessage>): void => {
     if (source !== presenter || typeof data !== 'object') return;
@@ -45,13 +48,13 @@ export function runProjectorWindow(start: (trace: string | null) => Promise<void
   const watchdog = setInterval(() => {
     if (performance.now() - connection.lastMessageAt > HEARTBEAT_TIMEOUT_MS) connection.connected = false;
     const gone = presenter.closed || (!connection.connected && performance.now() - connection.lastMessageAt > RECONNECT_TIMEOUT_MS);
-    if (!gone) return connection.connected ? undefined : post(PROJECTOR_HANDSHAKE);
+    if (!gone) return connection.connected ? undefined : postHandshake();
     clearInterval(watchdog);
     window.removeEventListener('message', onMessage);
     window.removeEventListener('keydown', onKeyDown);
     continueWithOwnEngine(start, connection.trace);
   }, HELLO_INTERVAL_MS);
-  post(PROJECTOR_HANDSHAKE);
+  postHandshake();
 }
 
 function applyMessage(message: ToProjectorMessage): void {
@@ -65,9 +68,12 @@ function applyMessage(message: ToProjectorMessage): void {
 /** Starts a local engine and continues the lecture from the same position. */
 function continueWithOwnEngine(start: (trace: string | null) => Promise<void>, trace: string | null): void {
   const { run } = useRunState.getState();
+  const place = getProjectedPlace();
   history.replaceState(history.state, '', formatPageHash() ?? location.pathname);
   preferenceAutosave.on = true;
   useUiState.setState({ lecture: run === null ? 'off' : 'hall' });
   if (run !== null) initLecture();
-  void start(trace);
+  if (place === null) return void start(trace);
+  // The new engine first shows the end of the run, which can answer a question.
+  void runTransition(() => frameSource.holdDuring(() => start(trace).then(() => goToProjectedPlace(place))));
 }

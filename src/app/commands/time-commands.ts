@@ -1,6 +1,6 @@
 // Commands that move the playhead or change the playback speed.
 import { ChevronsRight, CornerUpRight, FastForward, Goal, SkipBack, StepBack, Undo2 } from 'lucide-react';
-import { seekToEvent, sendSimInput, stepBack, stepPlayhead, undoLastChange } from '../../ui/state/controls/actions.ts';
+import { seekToEvent, sendSimInput, stepBack, stepForward, stepPlayhead, undoLastChange } from '../../ui/state/controls/actions.ts';
 import { isRunReady, type AppCommand } from '../../ui/state/controls/commands.ts';
 import { openDialogAfterTransitions } from '../../ui/state/runs/run-scope.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
@@ -24,12 +24,12 @@ export const PLAYBACK_COMMANDS = {
     tooltip: 'Execute the next event',
     shortcut: { key: 'ArrowRight', group: 'Time', description: 'Next event, or next step in the guided view', repeats: true },
     isEnabled: isRunReady,
-    run: () => (movesBySteps() ? showStep('next') : stepPlayhead('event', 1)),
+    run: () => (movesBySteps() ? showStep('next') : stepForward('event')),
   },
   singleEvent: {
     label: 'Next event, in any view',
     shortcut: { key: 'Shift+ArrowRight', group: 'Time', repeats: true },
-    run: () => stepPlayhead('event', 1),
+    run: () => stepForward('event'),
   },
   singleEventBack: {
     label: 'Previous event, in any view',
@@ -49,7 +49,7 @@ export const PLAYBACK_COMMANDS = {
     tooltip: 'Run until the next message is delivered',
     shortcut: { key: 'M', group: 'Time', description: 'Next message delivery', repeats: true },
     isEnabled: isRunReady,
-    run: () => stepPlayhead('message', 1),
+    run: () => stepForward('message'),
   },
   messageBack: {
     label: 'Previous message delivery',
@@ -61,7 +61,7 @@ export const PLAYBACK_COMMANDS = {
     tooltip: (t) => `Run until the next ${t.entry.singular} is ${t.choose.participle}`,
     shortcut: { key: 'C', group: 'Time', description: (t) => `Next ${t.choose.participle} ${t.entry.singular}`, repeats: true },
     isEnabled: isRunReady,
-    run: () => stepPlayhead('commit', 1),
+    run: () => stepForward('commit'),
   },
   commitBack: {
     label: 'Step back one commit',
@@ -73,7 +73,7 @@ export const PLAYBACK_COMMANDS = {
     tooltip: () => `Run until the next phase: ${currentMode().help.phaseChanges}`,
     shortcut: { key: 'P', group: 'Time', description: 'Next phase', repeats: true },
     isEnabled: isRunReady,
-    run: () => stepPlayhead('phase', 1),
+    run: () => stepForward('phase'),
   },
   hurry: {
     label: 'Next key event',
@@ -81,7 +81,7 @@ export const PLAYBACK_COMMANDS = {
     tooltip: 'Skip to the next key event, such as a crash',
     shortcut: { key: 'H', group: 'Time', repeats: true },
     isEnabled: isRunReady,
-    run: () => stepPlayhead('landmark', 1),
+    run: () => stepForward('landmark'),
   },
   hurryBack: {
     label: 'Previous key event',

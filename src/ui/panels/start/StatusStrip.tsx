@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import { Lightbulb, X } from 'lucide-react';
 import { KeyHint } from '../../kit/KeyHint.tsx';
-import { deliverInFlightMessage, sendSimInput, stepPlayhead } from '../../state/controls/actions.ts';
+import { deliverInFlightMessage, sendSimInput, stepForward } from '../../state/controls/actions.ts';
 import { useUiState, openDrawer } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
 import { Button, ToolButton } from '../../kit/Button.tsx';
@@ -83,6 +83,6 @@ function SuggestionHint() {
 function perform(action: SuggestedAction): void {
   if ('node' in action) void sendSimInput(action);
   else if (action.kind === 'deliver') void deliverInFlightMessage(action.flight);
-  else if (action.kind === 'hurry') void stepPlayhead('landmark', 1);
+  else if (action.kind === 'hurry') void stepForward('landmark');
   else openDrawer(action.kind);
 }

@@ -4,6 +4,7 @@ import type { ConfigFieldName, SimulationInput } from '../../../core/sim/types.t
 import type { MembershipPolicy, Operation, ReadMode } from '../../../consensus/index.ts';
 import type { EngineRequest, StepGranularity } from '../../../runtime/host/protocol.ts';
 import { assignedBookmark } from '../lecture/bookmark-queries.ts';
+import { refuseDuringQuestion } from '../lecture/question-guard.ts';
 import { engine, EngineLostError } from '../engine/engine-client.ts';
 import { dismissNotice, showNotice } from '../page/notices.ts';
 import { useRunState } from '../engine/run-state.ts';
@@ -47,6 +48,11 @@ export async function stepPlayhead(unit: StepGranularity, direction: 1 | -1): Pr
   } finally {
     steps.waiting--;
   }
+}
+
+/** Steps forward for the user, who must not pass an open question by accident. */
+export async function stepForward(unit: StepGranularity): Promise<void> {
+  if (!refuseDuringQuestion()) await stepPlayhead(unit, 1);
 }
 
 /** Moves the playhead back to where it was before the last step of any kind. With no recorded step, moves back one event. */
@@ -105,11 +111,11 @@ export async function sendExactInput(input: SimulationInput): Promise<void> {
 }
 
 /**
- * Shows a notice and returns true if the run is an old run, or if an action would fork before the assignment's start. Such a branch could
- * not be handed in.
+ * Shows a notice and returns true if the run is an old run, if a question is open, or if an action would fork before the assignment's
+ * start. Such a branch could not be handed in.
  */
 export function refuseAction(): boolean {
-  if (offerToContinueOldRun()) return true;
+  if (offerToContinueOldRun() || refuseDuringQuestion()) return true;
   const { run, frame } = useRunState.getState();
   const start = assignedBookmark(run);
   if (start === undefined || frame === null || frame.event >= start.event) return false;
@@ -148,7 +154,7 @@ export const requestElection = (node: NodeId): Promise<void> => sendSimInput({ k
 export const takeCheckpoint = (node: NodeId): Promise<void> => sendSimInput({ kind: 'checkpoint', node });
 /** Delivers an in-flight message now. If paused, also steps to its arrival. */
 export async function deliverInFlightMessage(flight: number): Promise<void> {
-  if (offerToContinueOldRun()) return;
+  if (refuseAction()) return;
   await sendSimInput({ kind: 'deliver', flight });
   if (!useRunState.getState().playing) await stepPlayhead('message', 1);
 }
@@ -188,6 +194,7 @@ export async function undoLastAction(): Promise<void> {
 export async function triggerPowerFailure(): Promise<void> {
   const { run } = useRunState.getState();
   if (run?.storage.kind !== 'indexeddb' || assignedBookmark(run) !== undefined) return sendSimInput({ kind: 'power-failure' });
+  if (refuseDuringQuestion()) return;
   const done = await requestOrShowError('Could not restart the cluster', async () => {
     await engine.restart({ powerFailure: true });
     return true;

@@ -6,6 +6,7 @@ import type { Repair } from '../../../core/scripts/user-faults.ts';
 import type { EngineReplies, EngineRequest } from '../../../runtime/host/protocol.ts';
 import type { ScriptId } from '../../../core/sim/script-mark.ts';
 import { notifyForked, refuseAction, requestOrShowError } from './actions.ts';
+import { refuseDuringQuestion } from '../lecture/question-guard.ts';
 import { engine } from '../engine/engine-client.ts';
 import { latestSimFrame } from '../engine/frame-source.ts';
 import { dismissNotice, showNotice } from '../page/notices.ts';
@@ -81,6 +82,7 @@ function notifyPreparation({ kind, end }: ScriptPreparation): void {
 
 export function continueStory(approved: Repair[] = []): Promise<void> {
   return afterTransitions(async () => {
+    if (refuseDuringQuestion()) return;
     const scenario = findChapterScenario('next');
     if (scenario !== undefined) {
       // The second press of a double click finds the next chapter playing.

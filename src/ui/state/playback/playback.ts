@@ -69,10 +69,11 @@ useRunState.subscribe((state, before) => {
 export function togglePlay(): Promise<void> {
   if (useRunState.getState().playing) return pausePlayback();
   return afterTransitions(async () => {
+    if (revealAnswer()) return;
     const frame = latestSimFrame();
     const scenario = frame?.board?.story?.status === 'waiting' ? findFollowingChapter() : undefined;
     if (scenario !== undefined) return void (await openChapterScenario(scenario, { paused: false }));
     if (waitsForChapter({ frame, tempo: useRunState.getState().tempo })) await continueStory();
-    if (!revealAnswer()) await (useSequenceGuide.getState().guide?.play ?? startPlayback)();
+    await (useSequenceGuide.getState().guide?.play ?? startPlayback)();
   });
 }

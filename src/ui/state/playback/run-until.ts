@@ -4,6 +4,7 @@ import { violatedInvariantName } from '../../../core/view/labels.ts';
 import type { EngineReplies } from '../../../runtime/host/protocol.ts';
 import { crashNode } from '../controls/actions.ts';
 import { engine, EngineLostError } from '../engine/engine-client.ts';
+import { refuseDuringQuestion } from '../lecture/question-guard.ts';
 import { showNotice } from '../page/notices.ts';
 import { useRunState } from '../engine/run-state.ts';
 import { offerAtEndOfOldRun } from '../runs/old-run.ts';
@@ -22,6 +23,7 @@ export async function checkConditionAtPlayhead(condition: string): Promise<Engin
  * reached.
  */
 export async function runUntilCondition(condition: string, watch: boolean): Promise<boolean> {
+  if (refuseDuringQuestion()) return false;
   const speed = watch ? useRunState.getState().speed : null;
   try {
     const { reached } = await engine.request('run-until', { condition, speed });

@@ -13,7 +13,9 @@ import { useSequenceGuide, type StepTarget } from '../../../../ui/state/playback
 import { goToBookmark, moveInSequence } from '../../../../ui/state/playback/step-playback.ts';
 import { leaveLesson, selectPhoneLessonTab, useUiState } from '../../../../ui/state/ui-state.ts';
 import type { LessonResumePoint } from './lesson-lecture.ts';
-import { closeProjector, connectProjector, markProjectorOpening, useAudience } from './projector.ts';
+import { goToProjectedPlace, type ProjectedPlace } from './projected-place.ts';
+import { afterTransitions } from '../../../../ui/state/playback/transitions.ts';
+import { askProjectorToWait, closeProjector, connectProjector, markProjectorOpening, useAudience } from './projector.ts';
 import { pausePlayback } from '../../../../ui/state/playback/playback.ts';
 import { closeCaptionEditor } from '../../../../ui/state/lecture/lecture-mode.ts';
 import { displayedStepIndex } from '../../../../core/view/board/sequence.ts';
@@ -80,11 +82,22 @@ async function withAudienceHidden(open: () => Promise<void>): Promise<void> {
   await open().finally(() => useAudience.setState({ isBlank: false }));
 }
 
-/** Connects to a projector window, either newly opened or left open across a reload of this page. */
-export function attachProjectorWindow(window: Window): void {
-  if (useUiState.getState().lecture === 'off') initLecture();
-  useUiState.setState({ lecture: 'desk' });
-  connectProjector(window);
+/**
+ * Connects to a projector window, either newly opened or left open across a reload of this page. The window keeps its picture until this
+ * page has started and has returned to `place`.
+ */
+export async function attachProjectorWindow(window: Window, place: ProjectedPlace | null): Promise<void> {
+  askProjectorToWait(window);
+  const attach = async (): Promise<boolean> => {
+    if (window.closed) return false;
+    const hasReloaded = useUiState.getState().lecture === 'off';
+    if (hasReloaded) initLecture();
+    useUiState.setState({ lecture: 'desk' });
+    if (hasReloaded) await goToProjectedPlace(place);
+    connectProjector(window);
+    return true;
+  };
+  await afterTransitions(() => enqueueMove(attach));
 }
 
 export function endLecture(): void {

@@ -2,16 +2,20 @@
 // connect through `opener`, which works in every browser, over plain HTTP and from a file. The message protocol is in projector.ts.
 import { PROJECTOR_HASH } from '../../../../ui/state/sharing/standalone.ts';
 import { currentSite } from '../../../../ui/state/runs/tab-state.ts';
+import type { ProjectedPlace } from './projected-place.ts';
 import { runTransition } from '../../../../ui/state/playback/transitions.ts';
 
-/** Handshake message that the projector window repeats until it gets a reply. */
-export const PROJECTOR_HANDSHAKE = 'synod projector';
+/** The message that the projector window repeats until it gets a reply. */
+export interface ProjectorHandshake {
+  readonly type: 'synod projector';
+  readonly place: ProjectedPlace | null;
+}
 
 /** Listens for a projector window, either newly opened or left open across a reload of this page. */
 export function listenForProjector(): void {
-  window.addEventListener('message', ({ data, source, origin }) => {
-    if (data === PROJECTOR_HANDSHAKE && origin === location.origin)
-      void import('./lecture.ts').then(({ attachProjectorWindow }) => attachProjectorWindow(source as Window));
+  window.addEventListener('message', ({ data, source, origin }: MessageEvent<Partial<ProjectorHandshake> | null>) => {
+    if (data?.type === 'synod projector' && origin === location.origin)
+      void import('./lecture.ts').then(({ attachProjectorWindow }) => attachProjectorWindow(source as Window, data.place ?? null));
   });
 }
 

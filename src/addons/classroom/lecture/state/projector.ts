@@ -45,11 +45,17 @@ export function markProjectorOpening(opened: Window | null): void {
   else if (opened !== connection.window) useProjector.setState({ state: 'opening' });
 }
 
+const postTo = (to: Window, outgoing: ToProjectorMessage): void =>
+  to.postMessage(outgoing, location.origin === 'null' ? '*' : location.origin);
+
+/** Keeps the projector window from starting its own engine while this page is starting. */
+export const askProjectorToWait = (to: Window): void => postTo(to, { here: true });
+
 /** Connects to a projector window that has sent its handshake. */
 export function connectProjector(to: Window): void {
   connection.stop();
   connection.window = to;
-  const post = (outgoing: ToProjectorMessage): void => to.postMessage(outgoing, location.origin === 'null' ? '*' : location.origin);
+  const post = (outgoing: ToProjectorMessage): void => postTo(to, outgoing);
   const postState = (): void => post({ state: getSharedState() });
   const { run } = useRunState.getState();
   const frame = frameSource.latestMessage();

@@ -113,7 +113,7 @@ function updateViews(): void {
   const { lesson: id, lecture, embed, hidesBallots: hid } = useUiState.getState();
   const lesson = lecture === 'off' && !embed ? findLessonById(id) : null;
   const state = useLesson.getState();
-  const isAsking = lesson !== null && isAwaitingAnswer(lesson, lessonProgressOf(id), state.stop) && !isOnOwnRun(state);
+  const isAsking = lesson !== null && isAwaitingAnswer(lesson, lessonProgressOf(id), state.stop);
   useLessonQuestion.setState({ question: isAsking ? describeStopQuestion(lesson.stops[state.stop]!) : null });
   if (hid !== (lesson?.hidesBallots === true)) useUiState.setState({ hidesBallots: !hid });
 }

@@ -1,0 +1,21 @@
+// Keeps the run at a lecture's open question. The question belongs to the playhead, so any action would end it and show its answer.
+import { dismissNotice, showNotice } from '../page/notices.ts';
+import { useUiState } from '../ui-state.ts';
+import { editorShowsAnswers } from './lecture-mode.ts';
+import { getCurrentBookmark, revealAnswer, useBookmarkResponses } from './open-question.ts';
+
+const NOTICE_ID = 'open-question';
+
+useBookmarkResponses.subscribe(() => dismissNotice(NOTICE_ID));
+
+/** Shows a notice and returns true if a question is open. The author may act while editing, but not in front of a class. */
+export function refuseDuringQuestion(): boolean {
+  if (getCurrentBookmark()?.isOpen !== true || (useUiState.getState().lecture === 'off' && editorShowsAnswers())) return false;
+  showNotice({
+    id: NOTICE_ID,
+    title: 'The question comes first',
+    text: 'You can act on the cluster once the answer is shown.',
+    action: { label: 'Reveal the answer', run: () => void revealAnswer() },
+  });
+  return true;
+}
