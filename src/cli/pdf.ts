@@ -28,7 +28,7 @@ function loadFonts(): PdfFonts {
       const font = failures < MAX_FAILED_SEARCHES ? findSystemFont(codePoint) : null;
       if (font === null && failures++ === 0)
         printStderr(
-          `Warning: no installed font has the character U+${codePoint.toString(16).toUpperCase()}, so the PDF shows a box. Install a font for it, or create the PDF in the app.`,
+          `Warning: no installed font has the character U+${codePoint.toString(16).toUpperCase()}, so the PDF shows its code point in a box. Install a font for it, or create the PDF in the app.`,
         );
       return font;
     },

@@ -1,10 +1,12 @@
 // Escapes text for pdfLaTeX with the T1 encoding. Any input compiles, and none is interpreted as a command.
+import { codePointRowsOf } from './code-point.ts';
 
 /**
  * pdfLaTeX has no glyphs for most non-Latin scripts. Such text is written as `\SynodUnicode{text}{substitute}`, so that users of LuaLaTeX
- * or XeLaTeX can define the macro to print its first argument.
+ * or XeLaTeX can define the macro to print its first argument. `\SynodCode` prints a code point in a box of the size of one character.
  */
-export const UNICODE_MACRO_DEFINITION = '\\providecommand{\\SynodUnicode}[2]{#2}';
+export const UNICODE_MACRO_DEFINITION = String.raw`\providecommand{\SynodUnicode}[2]{#2}%
+\providecommand{\SynodCode}[2]{\leavevmode\raisebox{-0.1em}{\resizebox{0.95em}{0.9em}{\fboxsep=0.1em\fbox{\ttfamily\vbox{\hbox{#1}\nointerlineskip\kern0.1em\hbox{#2}}}}}\hskip0.05em\relax}`;
 
 const pairs = (table: string): [string, string][] => table.split(' ').map((pair) => [pair[0]!, pair.slice(1)]);
 
@@ -27,12 +29,16 @@ const ESCAPES: ReadonlyMap<string, string> = new Map([
   ...pairs('οo ΑA ΒB ΕE ΖZ ΗH ΙI ΚK ΜM ΝN ΟO ΡP ΤT ΧX −\\ensuremath{-}'),
 ]);
 
-/** Cyrillic is transliterated, which is more useful than a row of question marks. */
+/** Cyrillic is transliterated as in ISO 9, which has one character for each letter, so that different words stay different. */
 const TRANSLITERATION: ReadonlyMap<string, string> = new Map(
-  pairs(
-    'аa бb вv гg ґg дd еe ёyo єye жzh зz иi іi їyi йy јj кk лl мm нn оo пp рr сs тt уu фf хkh цts чch шsh щshch ъ ыy ь эe юyu яya ħh ŧt',
-  ),
+  pairs('аa бb вv гg ґġ дd еe ёë єê жž зz иi іì їï йj јĵ кk лl мm нn оo пp рr сs тt уu фf хh цc чč шš щŝ ъ” ыy ь’ эè юû яâ'),
 );
+
+/** The accent command for each combining mark. A ring stands in for the Vietnamese hook. */
+const ACCENTS: ReadonlyMap<string, string> = new Map(
+  pairs('\u0300` \u0301\' \u0302^ \u0303~ \u0304= \u0306u \u0307. \u0308" \u0309r \u030ar \u030cv \u0323d \u0327c \u0331b'),
+);
+const HORN = '\u031b';
 
 /** Characters that LaTeX's UTF-8 input defines for the T1 and TS1 encodings. */
 const SUPPORTED = /^(?![ĦħĸĿŀŉŦŧſ])[ -~\u00a0-\u017fȘșȚț–—‘’‚“”„†‡•…‰‹›€™←↑→↓]$/u;
@@ -40,12 +46,27 @@ const INVISIBLE = /[\p{Cc}\p{Cf}\p{Cs}\p{Variation_Selector}]/gu;
 
 const escapeCharacter = (c: string): string | undefined => ESCAPES.get(c) ?? (SUPPORTED.test(c) ? c : undefined);
 
-function substitute(c: string): string {
-  const lower = c.toLowerCase();
-  const latin = TRANSLITERATION.get(lower);
-  if (latin !== undefined) return c === lower ? latin : latin.charAt(0).toUpperCase() + latin.slice(1);
-  return [...c.normalize('NFKD').replaceAll(/\p{M}/gu, '')].map((base) => escapeCharacter(base) ?? '?').join('');
+function transliterate(c: string): string | undefined {
+  const latin = TRANSLITERATION.get(c.toLowerCase());
+  if (latin === undefined || c === c.toLowerCase()) return latin;
+  return latin === latin.toUpperCase() ? `\\textbf{${latin}}` : latin.toUpperCase();
 }
+
+/** Returns an approximation of the character that keeps its marks, or undefined if there is none. */
+function approximate(c: string): string | undefined {
+  let text = '';
+  let suffix = '';
+  for (const part of c.normalize('NFKD')) {
+    const base = transliterate(part) ?? escapeCharacter(part);
+    if (part === HORN) suffix = '’';
+    else if (ACCENTS.has(part) && text.trim() !== '') text = `\\${ACCENTS.get(part)}{${text}}`;
+    else if (base === undefined) return undefined;
+    else text += base;
+  }
+  return text + suffix;
+}
+
+const substitute = (c: string): string => transliterate(c) ?? approximate(c) ?? `\\SynodCode{${codePointRowsOf(c).join('}{')}}`;
 
 /** TeX limits the length of an input line. */
 const MAX_CHARACTERS_PER_LINE = 500;

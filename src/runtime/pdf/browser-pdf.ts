@@ -18,7 +18,7 @@ async function loadFonts(): Promise<PdfFonts> {
     fetchFont(new URL('../../../node_modules/dejavu-fonts-ttf/ttf/DejaVuSansCondensed-Bold.ttf', import.meta.url)),
     fetchFont(new URL('../../../node_modules/dejavu-fonts-ttf/ttf/DejaVuSansMono.ttf', import.meta.url)),
   ]);
-  return { regular, bold, mono, ...(typeof OffscreenCanvas === 'undefined' ? {} : { rasterizeText, measureText }) };
+  return { regular, bold, mono, ...(typeof OffscreenCanvas === 'undefined' ? {} : { rasterizeText, canRasterize, measureText }) };
 }
 
 async function fetchFont(url: URL): Promise<Uint8Array> {
@@ -44,4 +44,16 @@ function rasterizeText(text: string, bold: boolean): TextBitmap {
   context.fillText(text, 0, BITMAP_FONT_PIXELS * ASCENT);
   const { data, height } = context.getImageData(0, 0, width, context.canvas.height);
   return { rgba: data, pixelWidth: width, pixelHeight: height, width: width / BITMAP_FONT_PIXELS, ascent: ASCENT };
+}
+
+/** No font has a glyph for this noncharacter, so it shows the browser's replacement glyph. */
+const NONCHARACTER = '\u{10ffff}';
+const hasGlyphByCharacter = new Map<string, boolean>();
+
+function canRasterize(character: string): boolean {
+  if (!hasGlyphByCharacter.has(character)) {
+    const [own, replacement] = [rasterizeText(character, false).rgba, rasterizeText(NONCHARACTER, false).rgba];
+    hasGlyphByCharacter.set(character, own.length !== replacement.length || own.some((value, i) => value !== replacement[i]));
+  }
+  return hasGlyphByCharacter.get(character)!;
 }

@@ -1,6 +1,8 @@
 // The parts of two untyped libraries that the PDF writer uses.
 declare module 'fontkit' {
   export interface Font {
+    readonly unitsPerEm: number;
+    glyphForCodePoint(codePoint: number): { readonly advanceWidth: number; readonly path: { toSVG(): string } };
     hasGlyphForCodePoint(codePoint: number): boolean;
   }
   /** `postscriptName` selects a font from a collection. */

@@ -3,6 +3,7 @@
 import createBidi from 'bidi-js';
 import { create as openFont, type Font } from 'fontkit';
 import PDFDocument from 'pdfkit';
+import { codePointRowsOf } from '../../core/print/code-point.ts';
 import type { PrintSpan } from '../../core/print/document.ts';
 
 type PdfFontStyle = 'regular' | 'bold' | 'mono';
@@ -27,6 +28,8 @@ export interface PdfFonts extends Readonly<Record<PdfFontStyle, Uint8Array>> {
   readonly findSystemFont?: (codePoint: number) => SystemFont | null;
   /** Draws text that no font covers. Only browsers have a canvas. */
   readonly rasterizeText?: (text: string, bold: boolean) => TextBitmap;
+  /** Whether `rasterizeText` has a glyph for the character. By default, it has one for all. */
+  readonly canRasterize?: (character: string) => boolean;
   /** Measures the text that `rasterizeText` draws, in multiples of the font size. */
   readonly measureText?: (text: string, bold: boolean) => number;
 }
@@ -116,26 +119,49 @@ export class PdfTypesetter {
   /** Also selects the run's font. */
   #runWidth({ text, font, span }: TextRun, size: number): number {
     this.#pdf.font(font ?? 'regular').fontSize(size);
-    const { measureText } = this.#sources;
-    return font === null && measureText !== undefined ? measureText(text, span.bold === true) * size : this.#pdf.widthOfString(text);
+    if (font !== null) return this.#pdf.widthOfString(text);
+    return size * (this.#canRasterize(text) ? this.#sources.measureText!(text, span.bold === true) : [...text].length);
   }
 
-  /** Draws a bitmap, or else the font's replacement boxes. The run is searchable in both cases. */
-  #drawWithoutFont({ text, span }: TextRun, x: number, y: number, size: number, color: string): void {
+  #canRasterize(text: string): boolean {
+    const { rasterizeText, canRasterize = () => true } = this.#sources;
+    return rasterizeText !== undefined && [...text].every((character) => ATTACHED.test(character) || canRasterize(character));
+  }
+
+  /** Draws a bitmap, or else the code points. The run is searchable in both cases. */
+  #drawWithoutFont(run: TextRun, x: number, y: number, size: number, color: string): void {
+    const { text, span } = run;
     const pdf = this.#pdf;
-    const bitmap = this.#sources.rasterizeText?.(text, span.bold === true);
     pdf.save().fillColor(color);
-    let stretch = {};
-    if (bitmap !== undefined) {
+    if (this.#canRasterize(text)) {
+      const bitmap = this.#sources.rasterizeText!(text, span.bold === true);
       const pixel = (bitmap.width * size) / bitmap.pixelWidth;
       pdf.save().transform(pixel, 0, 0, pixel, x, y - bitmap.ascent * size);
       paintMask(pdf, bitmap);
       pdf.restore();
-      // Rendering mode 3 makes text invisible.
-      pdf.addContent('3 Tr');
-      stretch = { horizontalScaling: Math.round((100 * bitmap.width * size) / pdf.widthOfString(text)) };
-    }
+    } else for (const [i, character] of [...text].entries()) this.#drawCodePoint(character, x + i * size, y, size, color);
+    // Rendering mode 3 makes text invisible.
+    pdf.addContent('3 Tr');
+    const stretch = { horizontalScaling: Math.round((100 * this.#runWidth(run, size)) / pdf.widthOfString(text)) };
     pdf.withActualText(text, () => pdf.text(text, x, y, { lineBreak: false, baseline: 'alphabetic', ...stretch }));
+    pdf.restore();
+  }
+
+  /** A font's replacement glyph would make all such characters look the same. The digits are outlines, so a search ignores them. */
+  #drawCodePoint(character: string, x: number, y: number, size: number, color: string): void {
+    const pdf = this.#pdf;
+    const font = this.#fonts.get('mono')!;
+    // One unit is the font size, and the y axis points up.
+    pdf.save().transform(size, 0, 0, -size, x, y);
+    pdf.rect(0.04, -0.14, 0.92, 0.98).lineWidth(0.04).stroke(color);
+    for (const [row, digits] of codePointRowsOf(character).entries())
+      for (const [column, digit] of [...digits].entries()) {
+        const { path, advanceWidth } = font.glyphForCodePoint(digit.codePointAt(0)!);
+        const width = 0.76 / digits.length;
+        pdf.save().transform(width / advanceWidth, 0, 0, 0.5 / font.unitsPerEm, 0.12 + column * width, 0.39 - 0.44 * row);
+        pdf.path(path.toSVG()).fill(color);
+        pdf.restore();
+      }
     pdf.restore();
   }
 }
