@@ -65,4 +65,13 @@ test('a student passes a level by keyboard alone, and keeps the draft', { tag: '
     await keys.press(lab.button('Download rules.js'));
     expect(await readFile(await (await download).path(), 'utf8')).toContain('> size / 2) return true;');
   });
+
+  await test.step('a later visit returns to the level and the draft', async () => {
+    await page.close();
+    const later = new LabPage(await context.newPage());
+    await later.open();
+    await later.command('Edit your code');
+    await expect(later.page.getByRole('textbox', { name: 'Your code' })).toContainText('// first tab, second tab');
+    await expect(later.button(/^Level 2 of \d+, 1 passed/)).toBeVisible();
+  });
 });

@@ -12,6 +12,7 @@ import { initContentStore, contentStore } from '../ui/state/content/content.ts';
 import { LEVELS, NAIVE_SOURCE, LADDER_ID } from '../addons/build-paxos/model/ladder/levels.ts';
 import * as jobs from '../runtime/jobs/run-job.ts';
 import { readDraft, saveDraftNow } from '../addons/build-paxos/state/drafts.ts';
+import { closeEditor, useEditor } from '../addons/build-paxos/state/editor-store.ts';
 import { markLevelPassed } from '../addons/build-paxos/state/level-progress.ts';
 import { editRules, openAssignmentEditor, openLadder } from '../addons/build-paxos/state/open-editor.ts';
 import { serveJobsInProcess } from '../runtime/jobs/testing.ts';
@@ -138,6 +139,16 @@ it('keeps names in code and in its errors under another notation', { tags: ['soa
   await check('function isDuplicate() { return n1; }');
   expect(resultText()).toContain('n1');
   expect((await findEditor()).dom.closest('[translate=no]')?.textContent).toContain('return n1;');
+});
+
+it('returns to the level and its latest draft after a restart', async () => {
+  await act(() => openLadder(LEVELS[1]!.id));
+  const draft = `${await shownCode()}// typed after the check`;
+  await type(draft);
+  act(closeEditor);
+  act(() => useEditor.setState({ lastDocument: null, ownRun: null }));
+  await act(editRules);
+  expect([await shownCode(), useEditor.getState().lastDocument]).toMatchObject([draft, { kind: 'ladder', levelId: LEVELS[1]!.id }]);
 });
 
 it('opens a file and the code of a run without changing the draft', async () => {

@@ -1,4 +1,5 @@
-// The state of the open editor. Its document survives a reload of the tab; the results are computed again.
+// The state of the open editor. Its document survives a reload of the tab, and stays with the editor's runs after a restart. The results
+// are computed again.
 import * as v from 'valibot';
 import { create } from 'zustand';
 import type { RuleFunctionName } from '../../../consensus/rule-code.ts';
@@ -32,6 +33,23 @@ const DocumentSchema = v.object({
 export type EditorDocument = v.InferOutput<typeof DocumentSchema>;
 
 const StoredStateSchema = v.object({ lastDocument: v.nullable(DocumentSchema), ownRun: v.nullable(v.string()) });
+
+const RUN_DOCUMENTS_KEY = 'synod editor runs';
+const MAX_RUN_DOCUMENTS = 10;
+/** The documents that the editor's runs were made from, latest first. */
+const RunDocumentsSchema = v.fallback(v.array(v.object({ run: v.string(), document: DocumentSchema })), []);
+
+const readRunDocuments = (): v.InferOutput<typeof RunDocumentsSchema> => v.parse(RunDocumentsSchema, readLocalJson(RUN_DOCUMENTS_KEY));
+
+export const findRunDocument = (runId: string | undefined): EditorDocument | undefined =>
+  readRunDocuments().find(({ run }) => run === runId)?.document;
+
+/** Drops an origin's trace, which may be large and exists only if the browser stores no runs. */
+function writeRunDocument(run: string, document: EditorDocument): void {
+  const entry = { run, document: { ...document, origin: document.origin?.trace === null ? document.origin : null } };
+  const others = readRunDocuments().filter((other) => other.run !== run && other.run !== useEditorNavigation.getState().replacedRun);
+  writeLocalJson(RUN_DOCUMENTS_KEY, [entry, ...others].slice(0, MAX_RUN_DOCUMENTS));
+}
 
 export interface CursorRequest {
   /** A function or a line. */
@@ -90,8 +108,11 @@ export const useEditor = create<EditorState>()(() => ({
 }));
 
 useEditor.subscribe(({ lastDocument, ownRun }, before) => {
-  if (lastDocument !== before.lastDocument || ownRun !== before.ownRun)
-    writeLocalJson(STORAGE_KEY, { lastDocument, ownRun }, 'sessionStorage');
+  if (lastDocument === before.lastDocument && ownRun === before.ownRun) return;
+  writeLocalJson(STORAGE_KEY, { lastDocument, ownRun }, 'sessionStorage');
+  if (lastDocument === null || ownRun === null) return;
+  // A level opens no run of its own if the draft does not compile.
+  if (ownRun !== before.ownRun || findRunDocument(ownRun)?.draftKey === lastDocument.draftKey) writeRunDocument(ownRun, lastDocument);
 });
 
 export const checkJob = new LatestJobController();

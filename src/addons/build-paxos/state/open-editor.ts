@@ -15,7 +15,17 @@ import { findLevel, LADDER_ID, LEVELS, startingSource } from '../model/ladder/le
 import { readDraft, replaceDraft, writeDraft } from './drafts.ts';
 import { useEditorNavigation } from './editor-navigation.ts';
 import { replaceOwnRun } from './editor-runs.ts';
-import { checkJob, closeEditor, currentDocument, focusCode, NO_CHECK, sourceOf, useEditor, type EditorDocument } from './editor-store.ts';
+import {
+  checkJob,
+  closeEditor,
+  currentDocument,
+  findRunDocument,
+  focusCode,
+  NO_CHECK,
+  sourceOf,
+  useEditor,
+  type EditorDocument,
+} from './editor-store.ts';
 import { findRuleFunction } from './find-functions.ts';
 import { isLevelPassed } from './level-progress.ts';
 import { runCheck } from './run-check.ts';
@@ -133,6 +143,11 @@ function openCodeOfRun(name: RuleFunctionName): Promise<void> {
   const { lastDocument, ownRun } = useEditor.getState();
   const source = frame?.config.rules?.source;
   if (lastDocument !== null && source !== undefined && run?.id === ownRun) return openDocument(lastDocument);
+  const document = findRunDocument(run?.id);
+  if (document !== undefined && run !== null) {
+    useEditor.setState({ lastDocument: document, ownRun: run.id });
+    return openDocument(document);
+  }
   if (source === readDraft(LADDER_ID)) return openLadder();
   if (source !== undefined && source !== readDraft(FREE_DRAFT_KEY)) return openImportedCode('The code of this run', source);
   return openWithoutLevels({ kind: 'free', title: 'Your code', draftKey: FREE_DRAFT_KEY, initialSource: `${REFERENCE_FUNCTIONS[name]}\n` });
