@@ -1,5 +1,5 @@
 // Edits a table of logs, as found in exams and incident reports, and shows what follows from it.
-import { useEffect, useId, useMemo, useState } from 'react';
+import { useEffect, useId, useMemo } from 'react';
 import { Download, ChevronDown, ClipboardPaste, Eraser, FolderOpen, Undo2 } from 'lucide-react';
 import type { Notation } from '../../../base/notation/notation.ts';
 import { describeChosenPrefix, hasTerms, quorumOptionsOf, MAX_TABLE_NODES, type LogTable } from '../../../core/table/log-table.ts';
@@ -10,7 +10,7 @@ import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import type { MenuAction } from '../../../ui/kit/Menu.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { isAssignmentOpen, requestSolver } from '../../../ui/state/controls/solver-access.ts';
+import { useSolverAccess } from '../../../ui/state/controls/solver-access.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { isGridEmpty, changeGridProtocol, maxSlotCountOf, resizeGrid, slotCountOf } from '../model/edit-grid.ts';
 import { describeChart } from '../model/table-input.ts';
@@ -25,7 +25,6 @@ import {
   importTableText,
   replaceGrid,
   setPastedText,
-  showTableMessage,
   undoTableEdit,
   useTableEditor,
   importOrShowError,
@@ -35,6 +34,7 @@ import type { TableFinding } from '../../../core/table/table-solver.ts';
 import type { ClusterChoices } from '../../diagrams/model/index.ts';
 import { DialogMenu } from '../../../ui/kit/DialogMenu.tsx';
 import { ClusterControls } from './ClusterControls.tsx';
+import { SolverConsent } from './SolverConsent.tsx';
 import { Stepper } from './Stepper.tsx';
 import { GridEditor } from './GridEditor.tsx';
 import { RequestActions } from './RequestActions.tsx';
@@ -58,7 +58,7 @@ export function LogTableDialog() {
   const { request } = useTableRequest();
   const hintId = useId();
   // An assignment records or forbids the use of a solver, so the student must ask for the answers.
-  const [maySolve, setMaySolve] = useState(() => !isAssignmentOpen());
+  const maySolve = useSolverAccess('table-solver') === 'free';
   const parsed = useMemo(() => gridToTable(grid), [grid]);
   const table = parsed.ok && !isGridEmpty(grid) ? parsed.table : null;
   const errors = parsed.ok ? [] : parsed.errors;
@@ -87,7 +87,7 @@ export function LogTableDialog() {
       onClose={request === null ? closeDialog : () => request.onFinish(null)}
       actions={
         request !== null ? (
-          <RequestActions request={request} table={table} hasMessages={messageText !== null} disabled={!maySolve || hasUnreadText} />
+          <RequestActions request={request} table={table} hasMessages={messageText !== null} hasUnreadText={hasUnreadText} />
         ) : (
           <>
             <ExportMenu
@@ -128,7 +128,7 @@ export function LogTableDialog() {
           ) : subject === null ? (
             <NoAnswers isSequence={isSequence} invalidInput={read !== null ? 'text' : errors.length > 0 ? 'marked cells' : null} />
           ) : !maySolve ? (
-            <SolverConsent onAllowed={() => setMaySolve(true)} />
+            <SolverConsent />
           ) : solved === null ? (
             <EmptyState title="Solving…" />
           ) : solved.error !== '' ? (
@@ -166,20 +166,6 @@ const UnreadTextNote = () => (
     text="Choose “Replace the table” to read it, or “Paste a table or diagram” to close the form."
   />
 );
-
-function SolverConsent({ onAllowed }: { readonly onAllowed: () => void }) {
-  const askForAnswers = async (): Promise<void> => {
-    if (await requestSolver('table-solver')) onAllowed();
-    else showTableMessage('The table solver is not available in this assignment.', true);
-  };
-  return (
-    <EmptyState
-      title="An assignment is open"
-      text="Your submission will say that you used the table solver."
-      action={<Button onClick={() => void askForAnswers()}>Show the answers</Button>}
-    />
-  );
-}
 
 function NoAnswers({ isSequence, invalidInput }: { readonly isSequence: boolean; readonly invalidInput: 'text' | 'marked cells' | null }) {
   if (isSequence && invalidInput === null)

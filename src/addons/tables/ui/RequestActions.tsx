@@ -8,18 +8,19 @@ interface RequestActionsProps {
   readonly request: TableRequest;
   readonly table: LogTable | null;
   readonly hasMessages: boolean;
-  readonly disabled: boolean;
+  readonly hasUnreadText: boolean;
 }
 
-export function RequestActions({ request, table, hasMessages, disabled }: RequestActionsProps) {
+export function RequestActions({ request, table, hasMessages, hasUnreadText }: RequestActionsProps) {
   const problem = hasMessages ? 'These are rows of messages; expected a table of logs.' : table && request.findProblem(table);
+  const nextStep = hasUnreadText ? 'Choose “Replace the table” to read the text.' : table === null ? 'Complete the table first.' : null;
   return (
     <>
-      <Status className="kit-sentence log-table-request-problem" data-tone="bad">
-        {problem ?? ''}
+      <Status className="kit-sentence log-table-request-problem" data-tone={problem === null ? undefined : 'bad'}>
+        {problem ?? nextStep ?? ''}
       </Status>
       <Button onClick={() => request.onFinish(null)}>Cancel</Button>
-      <Button variant="primary" disabled={disabled || table === null || problem !== null} onClick={() => request.onFinish(table)}>
+      <Button variant="primary" disabled={problem !== null || nextStep !== null} onClick={() => request.onFinish(table)}>
         {request.submitLabel}
       </Button>
     </>

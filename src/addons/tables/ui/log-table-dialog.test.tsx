@@ -1,13 +1,16 @@
 // @vitest-environment happy-dom
 // @module-tag slow
-import { cleanup, fireEvent, render, screen } from '@testing-library/react';
+import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { setCurrentNotation } from '../../../base/index.ts';
 import { gridToTable } from '../model/table-grid.ts';
 import { tableFromText } from '../model/testing.ts';
 import { serveJobsInProcess } from '../../../runtime/jobs/testing.ts';
 import { openAndPlayScenario } from '../../../ui/state/runs/open-run.ts';
-import { isAssignmentOpen, requestSolver } from '../../../ui/state/controls/solver-access.ts';
+import { toBookmarkViewModel } from '../../../runtime/host/queries/bookmark-view-model.ts';
+import { engine } from '../../../ui/state/engine/engine-client.ts';
+import { useRunState } from '../../../ui/state/engine/run-state.ts';
+import { useTableRequest } from '../state/table-request.ts';
 import { exportTableFigure, solveTable } from '../job/table-jobs.ts';
 import { TABLE_EXAMPLES } from '../model/examples.ts';
 import { useTableEditor } from '../state/table-editor.ts';
@@ -15,12 +18,12 @@ import { LogTableDialog } from './LogTableDialog.tsx';
 import { setCourseNotation } from '../../../ui/state/page/notation.ts';
 import { readLocalJson } from '../../../ui/state/persistence/local-storage.ts';
 
-vi.mock('../../../ui/state/controls/solver-access.ts', () => ({ isAssignmentOpen: vi.fn(), requestSolver: vi.fn() }));
 vi.mock('../../../ui/state/runs/open-run.ts', () => ({ openAndPlayScenario: vi.fn(() => ({ ok: true })) }));
 serveJobsInProcess({ solveTable: () => Promise.resolve(solveTable) });
 beforeEach(() => {
   useTableEditor.setState(useTableEditor.getInitialState());
-  vi.mocked(isAssignmentOpen).mockReturnValue(false);
+  useRunState.setState({ run: null });
+  useTableRequest.setState({ request: null });
 });
 afterEach(cleanup);
 
@@ -109,15 +112,31 @@ it('spreads a typed Raft log over new columns, and starts the next log after Ent
   ).toEqual([',,1,1,4,4,12,12 x=1', ',,1,4,,,,']);
 });
 
-it('solves nothing during an assignment until the solver is allowed', async () => {
-  vi.mocked(isAssignmentOpen).mockReturnValue(true);
-  vi.mocked(requestSolver).mockResolvedValueOnce(false).mockResolvedValueOnce(true);
+const openAssignment = (text: string): void =>
+  useRunState.setState({ run: { bookmarks: [toBookmarkViewModel({ branch: 1, event: 9, title: 'Task', at: 0, text })] } as never });
+
+it('solves nothing during an assignment until the use of the solver is recorded', async () => {
+  const request = vi.spyOn(engine, 'request').mockResolvedValue({} as never);
+  onTestFinished(() => request.mockRestore());
+  openAssignment('goal leader');
   render(<LogTableDialog />);
   paste(cell('n1, promised'), '1\n1\n1');
   fireEvent.click(screen.getByText('Show the answers'));
-  await findText('The table solver is not available in this assignment.');
-  fireEvent.click(screen.getByText('Show the answers'));
+  expect(request.mock.lastCall).toMatchObject(['put-bookmark', { bookmark: { text: expect.stringContaining('used table-solver') } }]);
+  act(() => openAssignment('goal leader\nused table-solver'));
   expect(await findText('Who can be elected?')).toBeDefined();
+});
+
+it('submits a table, without its answers, while an assignment turns the solver off', () => {
+  const onFinish = vi.fn();
+  openAssignment('goal leader\nsolvers off');
+  useTableRequest.setState({ request: { submitLabel: 'Add', findProblem: () => null, onFinish } });
+  render(<LogTableDialog />);
+  expect(screen.getByText('Complete the table first.')).toBeDefined();
+  paste(cell('n1, promised'), '1\n1\n1');
+  expect(screen.getByRole('region', { name: 'Answers' }).textContent).toMatch(/Open another run to see the answers\.$/);
+  fireEvent.click(screen.getByText('Add'));
+  expect(onFinish.mock.calls).toMatchObject([[{ protocol: 'raft' }]]);
 });
 
 it('keeps the typed names, ballots and values in the cells, the figure and the run', async () => {

@@ -10,7 +10,15 @@ import { useRunState, type RunState } from '../engine/run-state.ts';
 import { currentMode } from '../engine/run-mode.ts';
 import { assignedBookmark } from '../lecture/bookmark-queries.ts';
 
-export const isAssignmentOpen = (): boolean => assignedBookmark(useRunState.getState().run) !== undefined;
+/** `recorded`: the assignment allows the solver, but `requestSolver` has to record its use first. */
+type SolverAccess = 'free' | 'recorded' | 'off';
+
+export const useSolverAccess = (solver: SolverId): SolverAccess =>
+  useRunState(({ run }) => {
+    const assignment = assignedBookmark(run)?.assignment;
+    if (assignment?.solversOff === true) return 'off';
+    return assignment === undefined || assignment.solversUsed?.includes(solver) === true ? 'free' : 'recorded';
+  });
 
 /** Call before a solver starts. Resolves to false, and tells the user why, if the solver must not start. */
 export async function requestSolver(solver: SolverId): Promise<boolean> {

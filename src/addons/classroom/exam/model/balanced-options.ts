@@ -1,4 +1,4 @@
-// Chooses a state and its options in such a way that the options do not reveal the answer (docs/reference/exams.md#options).
+// Chooses a state and its options in such a way that the options do not reveal the answer (docs/development/exams.md#options).
 import { assert, pickRandom, randomBelow, shuffled, type RandomStream } from '../../../../base/index.ts';
 import { fitsForm, type ItemSet, type QuestionDraft } from './question-template.ts';
 import { formatQuestionKind, type ExamQuestion } from './question.ts';

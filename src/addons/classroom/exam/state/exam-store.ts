@@ -83,7 +83,7 @@ export function changeExamRequest(change: Partial<ExamRequest>): void {
   cancelSaveExam();
   const previous = useExamStore.getState().request;
   const request = completeQuestions({ ...previous, ...change });
-  useExamStore.setState({ request, savedName: '' });
+  useExamStore.setState({ request, savedName: '', error: '' });
   if (!sameJson(previewContentOf(request), previewContentOf(previous))) refreshExamPreview();
 }
 

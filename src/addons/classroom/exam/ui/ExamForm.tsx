@@ -7,6 +7,7 @@ import { Segmented, Select, ToggleSwitch, type ChoiceOption } from '../../../../
 import { DialogMenu } from '../../../../ui/kit/DialogMenu.tsx';
 import { NumberField, TextField } from '../../../../ui/kit/Field.tsx';
 import { ErrorMessage, Status } from '../../../../ui/kit/Status.tsx';
+import { useSolverAccess } from '../../../../ui/state/controls/solver-access.ts';
 import type { ExamProgress } from '../job/exam-jobs.ts';
 import {
   findMoodlePointsWarning,
@@ -59,10 +60,27 @@ function describeProgress({ stage, variantsDone }: ExamProgress, total: number):
   return stage === 'sheets' ? 'Writing the sheets.' : 'Writing the answer key.';
 }
 
+/** A field with invalid text has not changed the request, so the saved exam would differ from the form. */
+function saveValidExam(): void {
+  const invalid = document.querySelector<HTMLElement>('.exam-form [aria-invalid="true"]');
+  if (invalid === null) return void saveExam();
+  invalid.closest('details')?.setAttribute('open', '');
+  invalid.focus();
+  useExamStore.setState({ savedName: '', error: 'The exam is not saved. Correct the marked field.' });
+}
+
+const SOLVER_REASONS = {
+  off: 'The open assignment turns off the solver that a custom table needs. Open another run to save the exam.',
+  recorded: 'A custom table needs the solver. Choose “Show the answers” below it, or open another run, to save the exam.',
+  free: '',
+};
+
 export function ExamActions() {
   const { request, progress, savedName, error } = useExamStore();
+  const solverAccess = useSolverAccess('table-solver');
+  const lockReason = request.questions.every(isGenerated) ? '' : SOLVER_REASONS[solverAccess];
   const isSaving = progress !== null;
-  const idleText = savedName === '' ? '' : `Saved ${pluralize(request.variants, 'variant')} as ${savedName}.`;
+  const idleText = savedName === '' ? lockReason : `Saved ${pluralize(request.variants, 'variant')} as ${savedName}.`;
   return (
     <>
       <div className="kit-note exam-status">
@@ -78,7 +96,8 @@ export function ExamActions() {
       <Button
         variant={isSaving ? 'plain' : 'primary'}
         icon={isSaving ? undefined : Download}
-        onClick={isSaving ? cancelSaveExam : () => void saveExam()}
+        disabled={lockReason !== ''}
+        onClick={isSaving ? cancelSaveExam : saveValidExam}
       >
         {isSaving ? 'Cancel' : 'Save the exam'}
       </Button>
@@ -288,6 +307,7 @@ function QuestionList({
           Draw new questions
         </Button>
       </div>
+      {questions.length === MAX_EXAM_QUESTIONS && <p className="kit-sentence">An exam has at most {MAX_EXAM_QUESTIONS} questions.</p>}
     </div>
   );
 }

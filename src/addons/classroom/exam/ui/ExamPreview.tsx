@@ -6,6 +6,8 @@ import { Button, IconButton } from '../../../../ui/kit/Button.tsx';
 import { Segmented, Select, ToggleSwitch } from '../../../../ui/kit/ChoiceControls.tsx';
 import { ErrorMessage } from '../../../../ui/kit/Status.tsx';
 import { TranslatableText } from '../../../../ui/kit/TranslatableText.tsx';
+import { useSolverAccess } from '../../../../ui/state/controls/solver-access.ts';
+import { SolverConsent } from '../../../tables/ui/SolverConsent.tsx';
 import { PointsField } from '../../homework/ui/PointsField.tsx';
 import { MAX_QUESTION_DRAW, showsAnswerOptions, type QuestionSettings } from '../model/exam-request.ts';
 import type { ExamQuestion } from '../model/question.ts';
@@ -25,6 +27,7 @@ export function ExamPreview() {
   const returnIndex = useExamStore((state) => state.returnIndex);
   const [showAnswers, setShowAnswers] = useState(returnIndex !== null && returnIndex < request.questions.length);
   const shown = Math.min(selected, variants.length - 1);
+  const maySolve = useSolverAccess('table-solver') === 'free';
   const section = useRef<HTMLElement>(null);
   useEffect(() => {
     if (returnIndex === null) return;
@@ -47,10 +50,18 @@ export function ExamPreview() {
         <ToggleSwitch label="Answers" checked={showAnswers} onChange={setShowAnswers} />
       </div>
       {request.questions.map((settings, index) => {
-        const question = variants[shown]?.[index];
+        // Even the reason why a custom table has no key is an answer of the solver.
+        const lockedTable = maySolve ? undefined : settings.table;
+        const question = lockedTable === undefined ? variants[shown]?.[index] : null;
         return (
           <article key={index} className="kit-form" aria-label={`Question ${index + 1}`}>
             <QuestionControls index={index} settings={settings} />
+            {lockedTable !== undefined && (
+              <div className="kit-form exam-previewed-question" data-custom="">
+                <QuestionStem question={{ setup: 'The table solver provides the key of this question.', table: lockedTable }} mayOverflow />
+                <SolverConsent />
+              </div>
+            )}
             {question === undefined && isStale && <p className="kit-note">Generating the question…</p>}
             {question?.ok === false && !isStale && <ErrorMessage text={`This question has no key. ${question.error}`} />}
             {question?.ok === true && <PreviewedQuestion question={question.value} settings={settings} showAnswer={showAnswers} />}

@@ -5,7 +5,13 @@ import { toTableGrid } from '../model/table-grid.ts';
 import './exam.css';
 
 /** A table that `mayOverflow` takes the focus, so that the keyboard can scroll it. */
-export function QuestionStem({ question, mayOverflow = false }: { readonly question: ExamQuestion; readonly mayOverflow?: boolean }) {
+export function QuestionStem({
+  question,
+  mayOverflow = false,
+}: {
+  readonly question: Pick<ExamQuestion, 'setup' | 'table'>;
+  readonly mayOverflow?: boolean;
+}) {
   const { stateHeadings, slotHeading, slots, rows } = toTableGrid(question.table);
   return (
     <div className="kit-form question-stem">

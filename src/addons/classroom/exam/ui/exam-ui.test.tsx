@@ -8,6 +8,7 @@ import { tableFromText } from '../../../tables/model/testing.ts';
 import { FakeJobWorker, serveJobsInProcess } from '../../../../runtime/jobs/testing.ts';
 import { downloadFile } from '../../../../ui/state/sharing/download.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
+import { toBookmarkViewModel } from '../../../../runtime/host/queries/bookmark-view-model.ts';
 import { createExamFile, createPracticeQuestion, previewExam } from '../job/exam-jobs.ts';
 import { DEFAULT_EXAM } from '../model/exam-request.ts';
 import { changeExamQuestion, changeExamRequest, useExamStore } from '../state/exam-store.ts';
@@ -177,6 +178,36 @@ describe('exam form', () => {
     fireEvent.change(screen.getByLabelText('Seed'), { target: { value: '7' } });
     fireEvent.blur(screen.getByLabelText('Seed'));
     expect(useExamStore.getState().request.seed).toBe(7);
+  });
+
+  it.each([
+    ['Seed', '15697936599999'],
+    ['Variants', '0'],
+    ['Points', 'many'],
+  ])('saves nothing while the field %s has the text %j', async (label, value) => {
+    await renderForm();
+    fireEvent.click(screen.getByRole('radio', { name: '3' }));
+    fireEvent.change(screen.getByLabelText(label), { target: { value } });
+    click('Save the exam');
+    expect([useExamStore.getState().progress, useExamStore.getState().error]).toEqual([null, expect.stringContaining('not saved')]);
+    expect(document.activeElement).toBe(screen.getByLabelText(label));
+  });
+
+  it('withholds the key of a custom table while an assignment turns the solver off', async () => {
+    await renderForm();
+    const bookmarks = [toBookmarkViewModel({ branch: 1, event: 9, title: 'Task', at: 0, text: 'goal leader\nsolvers off' })];
+    act(() => useRunState.setState({ run: { bookmarks } as never }));
+    const table = tableFromText('promised 1\n1 1:a\n1 1:b\n1 -');
+    act(() => changeExamRequest({ questions: [{ protocol: 'multi-paxos', topic: 'chosen', difficulty: 'easy', isOpen: true, table }] }));
+    await waitFor(() => expect(useExamStore.getState().isPreviewStale).toBe(false));
+    const readForm = (): unknown[] => [
+      screen.getByRole('article').textContent.includes('impossible'),
+      screen.getByRole<HTMLButtonElement>('button', { name: 'Save the exam' }).disabled,
+      screen.queryByText(/Open another run to save/) !== null,
+    ];
+    expect(readForm()).toEqual([false, true, true]);
+    act(() => useRunState.setState({ run: null }));
+    expect(readForm()).toEqual([true, false, false]);
   });
 
   it('restores a stored draft without an edition, with a notice', async () => {
