@@ -1,11 +1,11 @@
-// The table of misconceptions in the reference of exam questions lists what the generator offers.
+// The table of misconceptions in the reference lists what the generator offers.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { formatMisconceptionId } from '../../../src/addons/classroom/exam/model/exam-request.ts';
 import { listQuestionKinds } from '../../../src/addons/classroom/exam/model/question.ts';
 import { beliefOf, listRecipes } from '../../../src/addons/classroom/exam/model/recipes.ts';
 
-const FILE = 'docs/reference/exams.md';
+const FILE = 'docs/reference/misconceptions.md';
 const ROWS = /(?<=\| Misconception \| Difficulties \|\n.*\n)(.+\n)+/;
 
 it('lists each misconception with its difficulties', () => {
