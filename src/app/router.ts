@@ -1,6 +1,6 @@
 // Opens the content that a URL fragment names: at page load, when the address changes, and for a pasted link. The router itself opens the
-// run: `trace` contains a whole run, `world` names a stored or built-in run, and `event` is the position. Every other parameter belongs to
-// a feature's route. The router also restores a history entry for Back and Forward.
+// run: `trace` contains a whole run, `run` identifies a stored run, `world` is the title of a stored or built-in run, and `event` is the
+// position. Every other parameter belongs to a feature's route. The router also restores a history entry for Back and Forward.
 import { titleToUrlSlug, formatInteger, parseEventNumber, parseFragment, verbatim, type FragmentParams } from '../base/index.ts';
 import { closeCoursePage } from '../addons/classroom/learn/state/course-page.ts';
 import { hasStartedFreshRun } from '../features/runs/state/recovery.ts';
@@ -22,6 +22,8 @@ import './features.ts';
 import { isSameRunOrLesson, type HistoryEntry } from './history-entry.ts';
 import { hideRunDuring } from './opening-link.ts';
 import { currentPlace, startPageHistory, wasWrittenByThisPage } from './page-history.ts';
+import { runAddressKeyOf } from './url-sync.ts';
+import { assignedBookmark } from '../ui/state/lecture/bookmark-queries.ts';
 import { findDrawer, listFeatureHooks, featureRegistry } from '../ui/state/feature-registry.ts';
 import type { BuiltInScenario } from '../core/scenario/built-in-scenarios.ts';
 import { runTransition } from '../ui/state/playback/transitions.ts';
@@ -106,9 +108,14 @@ const opensOwnRun = (params: FragmentParams): boolean =>
   listFeatureHooks('routesWithOwnRun').some((names) => names.some((n) => params.has(n)));
 
 /** Whether a link names a run other than the open one. Before the engine has started, no run is open. */
-function namesOtherRun(params: FragmentParams): boolean {
+const namesOtherRun = (params: FragmentParams): boolean => params.has('trace') || opensOwnRun(params) || namesOtherStoredRun(params);
+
+function namesOtherStoredRun(params: FragmentParams): boolean {
+  const { run } = useRunState.getState();
   const slug = titleToUrlSlug(params.get('world') ?? '');
-  return params.has('trace') || opensOwnRun(params) || (slug !== '' && slug !== titleToUrlSlug(useRunState.getState().run?.title ?? ''));
+  if (params.has('run')) return run === null || params.get('run') !== runAddressKeyOf(run.id);
+  // A built-in assignment may have the title of a built-in scenario.
+  return slug !== '' && (slug !== titleToUrlSlug(run?.title ?? '') || (params.has('assignment') && assignedBookmark(run) === undefined));
 }
 
 /** Runs `open`, and hides the run meanwhile if the link names another one. */
@@ -118,7 +125,7 @@ export const whileOpeningLink = <T>(params: FragmentParams, open: () => Promise<
 /**
  * Opens the run, then calls each parameter's route. Returns true if the fragment selected a different run or event.
  *
- * With `keepsOpenRun`, a `world` parameter that names another run is ignored. After a reload, that parameter may be stale, because the URL
+ * With `keepsOpenRun`, an address that names another run is ignored. After a reload, it may be stale, because the URL
  * is updated with a delay. After "Start a new run", it names the run that failed to open.
  */
 export const navigate = (params: FragmentParams, keepsOpenRun = false): Promise<boolean> =>
@@ -162,10 +169,10 @@ async function openPosition(params: FragmentParams, keepsOpenRun: boolean): Prom
   const { run } = useRunState.getState();
   if (run === null) return false;
   const slug = titleToUrlSlug(params.get('world') ?? '');
-  if (slug !== '' && slug !== titleToUrlSlug(run.title)) {
+  if (namesOtherStoredRun(params)) {
     if (keepsOpenRun) return false;
-    const opened = await openRunBySlug(slug, params.has('assignment'));
-    // An assignment opens paused at its start, because the linked event depends on the sender's actions.
+    const opened = await openNamedRun(slug, params);
+    // A built-in assignment ignores the position, because the linked event depends on the sender's actions.
     if (opened !== 'run') return opened === 'assignment';
   }
   const event = parseEventNumber(params.get('event'));
@@ -182,11 +189,21 @@ const tipEvent = (): number => useRunState.getState().run?.tipEvent ?? 0;
 const listStoredRuns = async (): Promise<readonly StoredRunSummary[]> =>
   standalonePageData === null ? engine.request('runs').catch(() => []) : [];
 
-/** Opens the most recently used stored run with this title slug, or else a built-in run. */
-async function openRunBySlug(slug: string, isAssignment: boolean): Promise<'run' | 'assignment' | 'failed'> {
-  const stored = (await listStoredRuns()).find((r) => titleToUrlSlug(r.title) === slug);
+/**
+ * Opens the stored run with the address's key. Only an address without a key opens the most recently used run with its title. If no run is
+ * stored, a built-in one opens.
+ */
+async function openNamedRun(slug: string, params: FragmentParams): Promise<'run' | 'assignment' | 'failed'> {
+  const key = params.get('run');
+  // The title alone could also lead to a preview, a submission or a scenario.
+  if (key === undefined && params.has('assignment') && !params.has('event')) {
+    const assignment = await openBuiltInRun(slug, true);
+    if (assignment === 'assignment' || assignment === 'failed') return assignment;
+  }
+  const runs = await listStoredRuns();
+  const stored = runs.find(({ id, title }) => (key === undefined ? titleToUrlSlug(title) === slug : runAddressKeyOf(id) === key));
   if (stored !== undefined) return (await openStoredRun(stored.id, stored.title)).ok ? 'run' : 'failed';
-  const opened = await openBuiltInRun(slug, isAssignment);
+  const opened = await openBuiltInRun(slug, params.has('assignment'));
   if (opened === 'unknown') notifyRunNotFound(slug);
   return opened === 'unknown' ? 'failed' : opened === 'scenario' ? 'run' : opened;
 }
@@ -197,8 +214,8 @@ function notifyRunNotFound(slug: string): void {
     : 'The run may have been created in another browser, or deleted with this site’s data.';
   showNotice({
     id: 'address',
-    title: `The run “${verbatim(slug.replaceAll('-', ' '))}” is not stored in this browser`,
-    text: `No built-in scenario or assignment has this name either. ${reason} If you saved the run as a file, open that file.`,
+    title: `${slug === '' ? 'The linked run' : `The run “${verbatim(slug.replaceAll('-', ' '))}”`} is not stored in this browser`,
+    text: `${reason} If you saved the run as a file, open that file.`,
   });
 }
 

@@ -12,8 +12,8 @@ describe('page URL', () => {
     ['A', true, true, null, '#world=a&event=1204&now&embed'],
     ['合意', false, false, null, '#event=1204'],
     ['A', true, false, 'protocol=raft; from 3', '#world=a&event=1204&now&what-if=protocol%3Draft%3B%20from%203'],
-  ])('has the released format for the title %s', (title, live, embed, whatIf, hash) => {
-    useRunState.setState({ run: { title, bookmarks: [] } as never, frame: { event: 1204 } as Frame, live });
+  ])('has only the title %s for a run that is not stored', (title, live, embed, whatIf, hash) => {
+    useRunState.setState({ run: { title, bookmarks: [], storage: { kind: 'memory' } } as never, frame: { event: 1204 } as Frame, live });
     setEmbedMode(embed);
     setUrlParam('what-if', whatIf);
     expect(formatPageHash()).toBe(hash);

@@ -1,6 +1,6 @@
-// Formats the page's title and URL fragment, such as `#world=the-leader-dies&event=1204`. At the latest event the fragment includes `&now`,
-// so a reload resumes instead of seeking. page-history.ts writes the fragment, and router.ts reads it.
-import { titleToUrlSlug, formatInteger, formatTime, formatFragment } from '../base/index.ts';
+// Formats the page's title and URL fragment, such as `#world=the-leader-dies&event=1204&run=3f9a61c07b`. At the latest event the fragment
+// includes `&now`, so a reload resumes instead of seeking. page-history.ts writes the fragment, and router.ts reads it.
+import { titleToUrlSlug, formatInteger, formatTime, formatFragment, jsonChecksum } from '../base/index.ts';
 import { announcedCourse } from '../addons/classroom/learn/state/announced-course.ts';
 import { assignedBookmark } from '../ui/state/lecture/bookmark-queries.ts';
 import { useRunState, type RunState } from '../ui/state/engine/run-state.ts';
@@ -25,6 +25,9 @@ export function formatPageTitle({ frame, run, playing }: Pick<RunState, 'frame' 
   return `${run.title} · ${formatTime(frame.at)} ms, event ${formatInteger(frame.event)} · ${PRODUCT_TITLE}`;
 }
 
+/** The `run` parameter of a stored run. Unlike the title, it never changes, and no other run has it. */
+export const runAddressKeyOf = (id: string): string => jsonChecksum(id).slice(-10);
+
 /** Returns the fragment that names the open run and the playhead, or null if no run is open. */
 export function formatPageHash(): string | null {
   const { run, frame, live } = useRunState.getState();
@@ -33,7 +36,8 @@ export function formatPageHash(): string | null {
   // A built-in assignment may have the title of a built-in scenario.
   const assignment = assignedBookmark(run) !== undefined;
   const position = { event: frame.event, 'step-index': displayedStepIndex(frame) || null, now: live };
-  return `#${formatFragment({ world, assignment, ...position, embed: useUiState.getState().embed, ...useUrlParams.getState() })}`;
+  const key = run.storage.kind === 'indexeddb' ? runAddressKeyOf(run.id) : null;
+  return `#${formatFragment({ world, assignment, ...position, run: key, embed: useUiState.getState().embed, ...useUrlParams.getState() })}`;
 }
 
 /** Returns the fragment of the open exercise, editor, course item or built-in lesson, or null. It replaces the run's fragment in the address bar. */

@@ -12,8 +12,19 @@ export const titleToUrlSlug = (title: string): string => hyphenate(stripAccents(
 /** Derives an ID from the title of a lesson or lesson step that has no explicit ID. Letters of all alphabets are kept. */
 export const titleToLessonId = (title: string): string => hyphenate(stripAccents(title.toLowerCase()), /[^\p{L}\p{N}]+/gu, 50);
 
-/** Returns a portable file name without an extension. Accented letters are dropped. */
-export const titleToFileName = (title: string, fallback = 'run'): string => hyphenate(title.toLowerCase(), /[^a-z0-9]+/g, 60) || fallback;
+/** Returns a file name without an extension. `Übung 2` becomes `übung-2`. Letters of all alphabets are kept. */
+export function titleToFileName(title: string, fallback = 'run'): string {
+  // An emoji can end in a combining mark, which belongs to no letter.
+  const words = title
+    .toLowerCase()
+    .normalize('NFC')
+    .match(/[\p{L}\p{N}][\p{L}\p{M}\p{N}]*/gu) ?? [fallback];
+  // The limit can split a surrogate pair.
+  return words
+    .join('-')
+    .slice(0, 60)
+    .replace(/\p{Cs}$/u, '');
+}
 
 /** Replaces the characters that some file systems reject with spaces, and keeps the spelling of a person's name. */
 export const replaceUnsafeFileNameCharacters = (text: string): string => text.replace(/[^\p{L}\p{M}\p{N} .-]+/gu, ' ');

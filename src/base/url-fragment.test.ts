@@ -87,9 +87,12 @@ it('finds packed traces in HTML and in wrapped links', () => {
 
 it.each([
   ['The leader dies with 3 slots open', ...Array<string>(3).fill('the-leader-dies-with-3-slots-open')],
-  ['  Élan — “quoted”  ', 'elan-quoted', 'elan-quoted', 'lan-quoted'],
+  ['  Élan — “quoted”  ', 'elan-quoted', 'elan-quoted', 'élan-quoted'],
   ['<script>', 'script', 'script', 'script'],
-  ['合意', '', '合意', 'run'],
+  ['合意', '', '合意', '合意'],
+  ['Отказ лидера', '', 'отказ-лидера', 'отказ-лидера'],
+  ['U\u0308bung/2', 'ubung-2', 'ubung-2', 'übung-2'],
+  ['❤️ ?', '', '', 'run'],
   ['a'.repeat(70), 'a'.repeat(60), 'a'.repeat(50), 'a'.repeat(60)],
 ])('derives the URL slug, lesson ID and file name of %s', (title, ...expected) => {
   expect([titleToUrlSlug(title), titleToLessonId(title), titleToFileName(title)]).toEqual(expected);

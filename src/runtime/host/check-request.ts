@@ -1,6 +1,7 @@
 // Declares the page's requests to the engine worker. The schema defines their types, and validates each request before its handler runs.
 // The page imports only types from this file. The replies are in protocol.ts.
 import * as v from 'valibot';
+import { lastViewedPositionSchema } from './position-schema.ts';
 import { USER_CLIENT_ID, type Result, type Slot } from '../../base/index.ts';
 import {
   boundedStringSchema as text,
@@ -88,7 +89,7 @@ const requestSchema = v.variant('type', [
     // Open read-only without checking that the owning tab is alive, because it has just taken over the run and may not respond yet.
     look: v.optional(v.boolean()),
     // The position displayed when the page was closed. The run resumes there.
-    shown: v.optional(v.nullable(v.object({ session: text(100), branch, at: microsSchema }))),
+    shown: v.optional(v.nullable(lastViewedPositionSchema)),
   }),
   // Repeats the inputs of the open old run on the current engine, as a new run.
   withoutFields('move-run'),
@@ -96,7 +97,8 @@ const requestSchema = v.variant('type', [
   withoutFields('stop-opening'),
   // Lists the stored runs, most recently used first.
   withoutFields('runs'),
-  withFields('open-run', { run: shortText }),
+  // The run resumes at `shown`, or else at its end.
+  withFields('open-run', { run: shortText, shown: v.optional(v.nullable(lastViewedPositionSchema)) }),
   withFields('rename-run', { run: shortText, title: runTitle }),
   withFields('remove-run', { run: shortText }),
   // Stores the open run again, after a storage failure has moved it into memory.

@@ -314,6 +314,8 @@ export type EngineWorkerMessage =
       /** Set at the automatic speed. The playhead then advances at `rate`, which holds only for this frame. */
       readonly automatic?: { readonly tempo: number; readonly rate: number };
       readonly live: boolean;
+      /** Where the run should reopen. Absent if another tab owns the run. */
+      readonly resumeAt?: { readonly run: string; readonly position: LastViewedPosition };
     }
   /**  With `precedesFrame`, the run's frame follows at once. */
   | { readonly type: 'run'; readonly run: RunViewModel; readonly precedesFrame?: boolean }

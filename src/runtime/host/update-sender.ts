@@ -17,6 +17,7 @@ import type { Playhead } from './playback/playhead.ts';
 import { rewordViolation } from './queries/reword-violations.ts';
 import { describeDivergence, formatBranchName } from './queries/branch-names.ts';
 import { findOpeningCaption, loadIntroductionWording, needsIntroductionWording, wordIntroduction } from './runs/introduction.ts';
+import { describePosition } from './runs/position.ts';
 import { toBookmarkViewModel } from './queries/bookmark-view-model.ts';
 
 /** Summarizes a timeline branch for the page: its fork point, its last event and the input that made it diverge. */
@@ -180,6 +181,7 @@ export class PageUpdateSender {
     const motion = run.steps.takeMotion(frame.board);
     const live = run.timeline.atTip;
     const { playing, speed, tempo, rate } = this.playhead;
+    const position = describePosition(run, Math.floor(clampToFrame(frame, this.playhead.at())), playing);
     messages.push(() => {
       this.wasPlayingInLastFrame = playing;
       return {
@@ -191,6 +193,7 @@ export class PageUpdateSender {
         speed,
         ...(tempo !== null && { automatic: { tempo, rate } }),
         live,
+        ...(!run.recorder.readOnly && { resumeAt: { run: run.recorder.id, position } }),
       };
     });
     return messages;

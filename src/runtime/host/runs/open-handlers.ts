@@ -75,15 +75,16 @@ export const openHandlers = {
     return libraryOf(context).reviewed();
   },
 
-  'open-run': (context, { run: runId }) =>
+  'open-run': (context, { run: runId, shown = null }) =>
     context.queue.run(async () => {
       const before = context.run;
       if (before?.recorder.id === runId) return;
       await context.playbackLoop.pause();
       const { opened, executed } = await openStoredRun(context, runId);
       await updateRunListEntry(context);
-      resumeStoredRun(context, executed, opened, false, null);
+      await resumeStoredRun(context, executed, opened, false, shown);
       await before?.recorder.store.close();
+      await updateRunListEntry(context);
       for (const notice of opened.found.notices) context.sender.sendNotice(notice);
     }),
 

@@ -3,7 +3,6 @@
 import { isOldEngine } from '../../../core/sim/engines.ts';
 import { loadOldRuns } from '../../engines/load-old-runs.ts';
 import { ok, printNotation, verbatim, type Result } from '../../../base/index.ts';
-import { KEYFRAME_SAVE_INTERVAL } from '../../../core/history/keyframes.ts';
 import { restoreTimeline } from '../../../core/history/restore.ts';
 import { makeRunAnnotations, type RunAnnotations } from '../../../core/history/run-annotations.ts';
 import type { Run } from '../../../core/history/run.ts';
@@ -25,6 +24,7 @@ import { unwrapOrReject, UserFacingError } from '../rejected-error.ts';
 import { applyInputs, resumeScript } from '../actions/apply-action.ts';
 import { setUpStory } from '../../../core/scripts/plan-script.ts';
 import { loadSecondStage } from '../load-second-stage.ts';
+import { returnToPosition } from './position.ts';
 import { makeIntroduction } from './introduction.ts';
 import { withoutStory } from '../../../core/sim/story-id.ts';
 
@@ -172,7 +172,7 @@ export const handleEngineStart: RequestHandler<'start'> = (context, request) =>
     const { opened, executed } = await openAndReplay(context, (options) =>
       fresh ? library.create(options) : library.open(wanted, { ...options, left, take, look }),
     );
-    if (opened.found.kind === 'run' && executed !== null) resumeStoredRun(context, executed, opened, powerFailure, shown);
+    if (opened.found.kind === 'run' && executed !== null) await resumeStoredRun(context, executed, opened, powerFailure, shown);
     else await storeAndActivateRun(context, await openFallback(context, fallback), opened);
     for (const notice of opened.found.notices) context.sender.sendNotice(notice);
   });
@@ -244,31 +244,25 @@ async function restoreRun(context: HandlerContext, run: Run, past: KeyframeStore
   return restored.ok ? ok({ timeline: restored.value, observer }) : restored;
 }
 
-/** Continues a stored run. `shown` is the position that the page displayed when it was closed. */
-export function resumeStoredRun(
+/** Continues a stored run. `shown` is the position that the page displayed when the user left the run. */
+export async function resumeStoredRun(
   context: HandlerContext,
   { timeline, observer }: TimelineWithObserver,
   opened: OpenedStore & { readonly id: string },
   powerFailure: boolean,
   shown: LastViewedPosition | null,
-): void {
+): Promise<void> {
   const recorder = makeRecorder(context, opened.store, opened.id);
   const run = new LiveRun(timeline, observer, recorder);
   recorder.resume(timeline, opened.found.kind === 'run' ? opened.found.run.session : '');
   // Apply any input that was persisted but not yet executed. A script's inputs wait for playback.
   const isPlanned = timeline.current.journal.at(-1)?.script !== undefined;
   while (!recorder.readOnly && !isPlanned && timeline.live.isInputNext(timeline.current.journal)) if (run.forward() === null) break;
-  if (shown !== null && shown.session === recorder.session && shown.branch === timeline.current.id) advanceToTime(run, shown.at);
+  const at = await returnToPosition(run, shown);
   const failure = [{ kind: 'power-failure' } as const];
   const mayFail = run.readOnlyReason === null && timeline.stopped() === null && run.forbiddenReason(failure) === null;
-  if (powerFailure && mayFail) applyInputs(run, failure, { at: timeline.live.at });
-  setActiveRun(context, run, timeline.live.at);
+  if (powerFailure && mayFail) applyInputs(run, failure, { at });
+  setActiveRun(context, run, at);
   // Queue the loading of older keyframes now, so that later requests that need them wait.
   void context.queue.run(() => opened.store.past.recall(timeline));
-}
-
-// Replays the events that the page had already displayed, beyond the last stored position, when it was closed.
-function advanceToTime(run: LiveRun, at: number): void {
-  const { timeline } = run;
-  for (let n = 0; n < KEYFRAME_SAVE_INTERVAL && run.blockedReason() === null && timeline.nextAt()! <= at; n++) run.forward();
 }

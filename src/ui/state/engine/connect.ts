@@ -11,7 +11,7 @@ import { listFeatureHooks } from '../feature-registry.ts';
 import { frameSource, type ViewUpdateMessage } from './frame-source.ts';
 import { showNotice } from '../page/notices.ts';
 import { handleRunTakenOver } from '../runs/other-tabs.ts';
-import { currentPlaybackPosition } from './page-lifecycle.ts';
+import { findLastPosition, trackPosition } from '../runs/last-position.ts';
 import { makeBrowserPaintDeps, makePaintScheduler } from './paint-scheduler.ts';
 import { togglePlay } from '../playback/playback.ts';
 import { PlaybackSpeedMeter } from '../playback/playback-speed-meter.ts';
@@ -51,11 +51,10 @@ export function connectEngine(makeWorker: () => WorkerLike, fallback: FallbackRu
   });
   // A failed engine start is reported to `listener`, so the rejection can be ignored.
   engine
-    .begin(makeWorker, listener, () => ({
-      fallback,
-      powerFailure: false,
-      ...getEngineStartOptions(useRunState.getState().run, currentPlaybackPosition()),
-    }))
+    .begin(makeWorker, listener, () => {
+      const options = getEngineStartOptions(useRunState.getState().run);
+      return { fallback, powerFailure: false, ...options, shown: findLastPosition(options.wanted ?? '') };
+    })
     .catch(() => undefined);
   sendNotationToWorker();
   // The first frame then includes the board, so the page does not render a frame without its step.
@@ -79,6 +78,7 @@ function updateOpeningProgress(progress: RunLoadProgress | null): void {
 const trueSpeed = new PlaybackSpeedMeter();
 
 function handleFrame(message: ViewUpdateMessage): void {
+  trackPosition(message);
   const speed = trueSpeed.record({ ...message, playing: message.playing && message.automatic === undefined }, performance.now());
   if (speed !== useRunState.getState().trueSpeed) useRunState.setState({ trueSpeed: speed });
   const { motion } = message;

@@ -1,24 +1,11 @@
 // Stops the engine on `pagehide` so that other tabs do not wait for its locks. After a back/forward cache restore, the engine restarts from
 // storage and advances to the last displayed position.
-import type { LastViewedPosition } from '../../../runtime/host/protocol.ts';
 import { engine } from './engine-client.ts';
-import { virtualNow } from './frame-source.ts';
 import { useRunState } from './run-state.ts';
 import { standalonePageData } from '../sharing/standalone.ts';
-import { rememberPlaybackPosition } from '../runs/tab-state.ts';
+import { savePlayingPosition } from '../runs/last-position.ts';
+import { rememberLeftRun } from '../runs/tab-state.ts';
 import { useUiState } from '../ui-state.ts';
-
-/**
- * Returns the displayed position of a live, playing run, or null. A paused run is already stored up to the displayed event, and a past
- * position is restored from the URL.
- */
-export function currentPlaybackPosition(): LastViewedPosition | null {
-  const { run, live, playing } = useRunState.getState();
-  const branch = run?.branches.find((b) => b.current);
-  return run === null || branch === undefined || !live || !playing
-    ? null
-    : { session: run.session, branch: branch.id, at: Math.floor(virtualNow()) };
-}
 
 /**
  * Stops the engine on `pagehide`, so that other tabs do not wait for its locks. After a back/forward cache restore, the engine restarts
@@ -28,7 +15,8 @@ export function watchPageLifecycle(): void {
   if (standalonePageData !== null) return;
   const savePosition = (isUnloading: boolean): void => {
     const { run } = useRunState.getState();
-    if (run !== null && !run.readOnly) rememberPlaybackPosition(run, currentPlaybackPosition(), isUnloading);
+    savePlayingPosition();
+    if (run !== null && !run.readOnly) rememberLeftRun(run, isUnloading);
   };
   window.addEventListener('pagehide', () => {
     savePosition(true);

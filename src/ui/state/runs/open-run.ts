@@ -4,6 +4,7 @@ import { toCurrentEngine } from '../../../core/sim/config/switches.ts';
 import type { WorldConfig } from '../../../core/sim/types.ts';
 import { engine, EngineLostError } from '../engine/engine-client.ts';
 import { showNotice } from '../page/notices.ts';
+import { findLastPosition } from './last-position.ts';
 import { endRunScope } from './run-scope.ts';
 import { useRunState, type PageNotice } from '../engine/run-state.ts';
 import { saveRunAsFile } from './save-run.ts';
@@ -133,7 +134,7 @@ export const openScenarioPaused = (title: string, text: string, options?: OpenRu
 
 /** Opens a stored run, paused where it was left. */
 export const openStoredRun = (run: string, title: string, options?: OpenRunOptions): Promise<OpenRunResult> =>
-  replaceRun(`“${verbatim(title)}”`, () => engine.request('open-run', { run }), options);
+  replaceRun(`“${verbatim(title)}”`, () => engine.request('open-run', { run, shown: findLastPosition(run) }), options);
 
 interface NewClusterOptions extends PlayOptions {
   readonly at?: Micros;

@@ -1,7 +1,7 @@
-// Records which run this tab shows, at which position, and which tabs have closed. The record is written synchronously as the page
+// Records which run this tab shows, and which tabs have closed. The record is written synchronously as the page
 // unloads, because the worker is about to be stopped.
 import * as v from 'valibot';
-import type { LastViewedPosition, RunStartOptions, RunViewModel } from '../../../runtime/host/protocol.ts';
+import type { RunStartOptions, RunViewModel } from '../../../runtime/host/protocol.ts';
 import { listLocalKeys, readLocalJson, STORAGE_AREAS, writeLocalJson, type StorageArea } from '../persistence/local-storage.ts';
 
 /** Path of the folder that serves this page. */
@@ -27,7 +27,6 @@ const TabRecord = v.object({
   run: v.string(),
   /** Time of the last write, in ms since the Unix epoch. Earlier releases did not record it. */
   savedAt: v.optional(v.number()),
-  shown: v.nullable(v.object({ session: v.string(), branch: v.number(), at: v.number() })),
 });
 type TabRecord = v.InferOutput<typeof TabRecord>;
 
@@ -35,7 +34,7 @@ const storageKey = (): string => `synod ${currentSite()} left`;
 
 function read(area: StorageArea): TabRecord {
   const stored = readLocalJson(storageKey(), area);
-  return v.is(TabRecord, stored) ? stored : { tokens: [], run: '', shown: null };
+  return v.is(TabRecord, stored) ? stored : { tokens: [], run: '' };
 }
 
 /** If this fails, the engine queries the other tabs on the next start, and resumes from the stored position. */
@@ -54,32 +53,32 @@ function parse(text: string | null): TabRecord | null {
 /** True if this tab was reloaded after showing a run. */
 export const wasTabReloaded = read('sessionStorage').run !== '';
 
-/** Builds the engine's start options. `run` and `shown` describe what the page displayed before its engine stopped. */
-export function getEngineStartOptions(run: RunViewModel | null, shown: LastViewedPosition | null): RunStartOptions {
+/** Builds the engine's start options. `run` is the run that the page displayed before its engine stopped. */
+export function getEngineStartOptions(run: RunViewModel | null): RunStartOptions {
   const tabRecord = read('sessionStorage');
   const sharedRecord = read('localStorage');
   const left = [...new Set([...sharedRecord.tokens, ...tabRecord.tokens, ...(run === null ? [] : [run.token])])];
-  if (run !== null) return { home: currentSite(), wanted: run.id, left, shown };
-  // A new tab resumes the most recently used run at its last position.
+  if (run !== null) return { home: currentSite(), wanted: run.id, left };
+  // A new tab resumes the most recently used run.
   const isNewTab = tabRecord.run === '';
-  const { run: runId, shown: at, savedAt } = isNewTab ? sharedRecord : tabRecord;
+  const { run: runId, savedAt } = isNewTab ? sharedRecord : tabRecord;
   const wantedAt = isNewTab && savedAt !== undefined ? { wantedAt: savedAt } : {};
-  return { home: currentSite(), wanted: runId === '' ? null : runId, ...wantedAt, left, shown: at };
+  return { home: currentSite(), wanted: runId === '' ? null : runId, ...wantedAt, left };
 }
 
 /** Records the open run, so that a reload or a new tab reopens it. */
 export function rememberOpenRun({ id }: RunViewModel): void {
   for (const area of STORAGE_AREAS) {
     const known = read(area);
-    if (known.run !== id) write(area, { ...known, run: id, shown: null });
+    if (known.run !== id) write(area, { ...known, run: id });
   }
 }
 
-/** Records the playback position. If `released`, this tab's engine has stopped and any tab may take over the run. */
-export function rememberPlaybackPosition({ id, token }: RunViewModel, shown: LastViewedPosition | null, released: boolean): void {
+/** Records the run of a tab that the user leaves. If `released`, this tab's engine has stopped and any tab may take over the run. */
+export function rememberLeftRun({ id, token }: RunViewModel, released: boolean): void {
   for (const area of STORAGE_AREAS) {
     const { tokens } = read(area);
-    write(area, { tokens: released ? [...tokens.filter((t) => t !== token), token].slice(-MAX_CLOSED_TABS) : tokens, run: id, shown });
+    write(area, { tokens: released ? [...tokens.filter((t) => t !== token), token].slice(-MAX_CLOSED_TABS) : tokens, run: id });
   }
 }
 

@@ -1,6 +1,6 @@
 // Jobs that generate a practice question, the preview of an exam, and an exam's file.
 import { zipSync } from 'fflate';
-import { titleToUrlSlug } from '../../../../base/index.ts';
+import { titleToFileName } from '../../../../base/index.ts';
 import type { PrintDocument } from '../../../../core/print/document.ts';
 import { toLatex } from '../../../../core/print/to-latex.ts';
 import { UserFacingError } from '../../../../runtime/host/rejected-error.ts';
@@ -37,7 +37,7 @@ export async function createExamFile(request: ExamRequest, context: JobContext<E
     variants.push(variant);
     context.report(() => ({ stage: 'questions', variantsDone: variants.length }));
   });
-  const name = titleToUrlSlug(examTitleOf(request)) || 'exam';
+  const name = titleToFileName(examTitleOf(request), 'exam');
   if (request.format === 'moodle')
     return { name: `${name}-moodle.xml`, blob: toOutputBlob(renderExamMoodleXml(request, variants), 'application/xml') };
   const [extension, render] = request.format === 'pdf' ? (['pdf', renderPdf] as const) : (['tex', renderLatex] as const);

@@ -1,0 +1,60 @@
+// Remembers where the user left each stored run. It uses localStorage, because a closing page cannot wait for IndexedDB or the worker.
+import * as v from 'valibot';
+import { sameJson } from '../../../base/index.ts';
+import type { LastViewedPosition } from '../../../runtime/host/protocol.ts';
+import { lastViewedPositionSchema } from '../../../runtime/host/position-schema.ts';
+import { engine } from '../engine/engine-client.ts';
+import { virtualNow, type ViewUpdateMessage } from '../engine/frame-source.ts';
+import { listLocalKeys, readLocalJson, removeLocalItem, writeLocalJson } from '../persistence/local-storage.ts';
+import { currentSite } from './tab-state.ts';
+
+/** Above this number, the positions of deleted runs are removed. Until then, undoing a deletion also restores the position. */
+const MAX_UNCHECKED_POSITIONS = 200;
+
+const storageKeyOf = (run: string): string => `synod ${currentSite()} position ${run}`;
+
+/** The position in the latest frame, while the run plays. It is written when the user leaves, and not for each frame. */
+let unwritten: NonNullable<ViewUpdateMessage['resumeAt']> | null = null;
+
+/** The first position that the engine has reported for the open run. */
+let opened: NonNullable<ViewUpdateMessage['resumeAt']> | null = null;
+
+/** Returns null if the user has not moved in the run since it opened at its end. */
+export function findLastPosition(run: string): LastViewedPosition | null {
+  savePlayingPosition();
+  const stored = readLocalJson(storageKeyOf(run));
+  return v.is(lastViewedPositionSchema, stored) ? stored : null;
+}
+
+/** Call with each frame of the engine. */
+export function trackPosition({ resumeAt, playing }: Pick<ViewUpdateMessage, 'resumeAt' | 'playing'>): void {
+  if (resumeAt !== undefined && resumeAt.run !== opened?.run) {
+    savePlayingPosition();
+    opened = resumeAt;
+  }
+  unwritten = playing ? (resumeAt ?? null) : null;
+  if (!playing && resumeAt !== undefined) write(resumeAt.run, resumeAt.position);
+}
+
+export function savePlayingPosition(): void {
+  if (unwritten === null) return;
+  const { run, position } = unwritten;
+  unwritten = null;
+  write(run, position.place === undefined ? { ...position, at: Math.floor(virtualNow()) } : position);
+}
+
+function write(run: string, position: LastViewedPosition): void {
+  const isNew = readLocalJson(storageKeyOf(run)) === null;
+  const { place } = position;
+  // A lecture that was stored without a position must still open at its start from its link.
+  if (isNew && place?.event === place?.tip && place?.step === null && sameJson(opened, { run, position })) return;
+  if (writeLocalJson(storageKeyOf(run), position) && isNew) void forgetDeletedRuns();
+}
+
+async function forgetDeletedRuns(): Promise<void> {
+  const keys = listLocalKeys(storageKeyOf(''));
+  if (keys.length <= MAX_UNCHECKED_POSITIONS) return;
+  const runs = await engine.request('runs').catch(() => null);
+  const kept = new Set(runs?.map(({ id }) => storageKeyOf(id)) ?? keys);
+  for (const key of keys) if (!kept.has(key)) removeLocalItem(key);
+}
