@@ -49,7 +49,9 @@ test('in another profile, a link opens the same run and branches at the same eve
   await expect(recipient.notice(/not opened|partly opened/)).toHaveCount(0);
 
   await test.step('the trace is removed from the URL, so that a reload resumes the run', async () => {
-    await expect.poll(() => new URL(recipient.page.url()).hash).toBe(`#world=a-calm-cluster&event=${shown.event}`);
+    await expect
+      .poll(() => new URL(recipient.page.url()).hash)
+      .toMatch(new RegExp(`^#world=a-calm-cluster&run=\\w+&event=${shown.event}$`));
     await recipient.page.reload();
     await recipient.ready();
     expect(await recipient.digest()).toMatchObject({ digest: shown.digest, event: shown.event });

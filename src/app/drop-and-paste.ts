@@ -42,7 +42,8 @@ export async function importPastedContent(pasted: DropOrPasteContent): Promise<v
   const classified = classifyImportedText(pasted.text);
   if (isConfirmationOpen()) return;
   if (classified.kind === 'link') await navigate(classified.params);
-  else if (classified.kind === 'trace') await openTraceFile({ name: 'The pasted text', text: classified.text }, { offersPlayback: true });
+  else if (classified.kind === 'trace')
+    await openTraceFile({ name: 'The pasted text', text: classified.text }, { offersPlayback: true, continues: true });
   // As a file, the text keeps its case and its line numbers, which the cleaning of a scenario would change.
   else if (classified.kind === 'table') await openTraceFile(new File([pasted.text], 'The pasted text'));
   else if (classified.kind === 'refused') showImportError(classified.why);

@@ -162,7 +162,8 @@ async function openFeatureRoutes(params: FragmentParams): Promise<boolean> {
 
 async function openPackedRun(packed: string, params: FragmentParams): Promise<boolean> {
   const { openRunLink } = await import('../ui/state/sharing/share-link.ts');
-  return (await openRunLink(packed, parseEventNumber(params.get('event')))).ok;
+  const opensAnalysis = [...featureRegistry.routes.keys()].some((name) => name !== 'notation' && params.has(name));
+  return (await openRunLink(packed, parseEventNumber(params.get('event')), opensAnalysis)).ok;
 }
 
 async function openPosition(params: FragmentParams, keepsOpenRun: boolean): Promise<boolean> {
@@ -240,5 +241,6 @@ async function openBuiltInRun(slug: string, isAssignment: boolean): Promise<'sce
   const { BUILT_IN_ASSIGNMENTS } = await import('../addons/classroom/homework/model/assignments.ts');
   const assignment = BUILT_IN_ASSIGNMENTS.find((candidate) => isNamedBy(slug, candidate));
   if (assignment === undefined) return 'unknown';
-  return (await openTraceFile({ name: assignment.title, text: assignment.text })).ok ? 'assignment' : 'failed';
+  const opened = await openTraceFile({ name: assignment.title, text: assignment.text }, { continues: true, isBuiltIn: true });
+  return opened.ok ? 'assignment' : 'failed';
 }

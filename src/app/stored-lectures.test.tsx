@@ -39,7 +39,7 @@ async function perform(action: () => unknown): Promise<void> {
 
 async function openFile(text: string, name = 'lecture.synod'): Promise<void> {
   markRunSaved();
-  await perform(() => openTraceFile(new File([text], name), { offersPlayback: true }));
+  await perform(() => openTraceFile(new File([text], name), { continues: false }));
 }
 
 const caption = (): string => (document.querySelector('.hall-caption') ?? screen.getByRole('region', { name: 'Explanation' })).textContent;

@@ -1,4 +1,4 @@
-// Formats the page's title and URL fragment, such as `#world=the-leader-dies&event=1204&run=3f9a61c07b`. At the latest event the fragment
+// Formats the page's title and URL fragment, such as `#world=the-leader-dies&run=3f9a61c07b&event=1204`. At the latest event the fragment
 // includes `&now`, so a reload resumes instead of seeking. page-history.ts writes the fragment, and router.ts reads it.
 import { titleToUrlSlug, formatInteger, formatTime, formatFragment, jsonChecksum } from '../base/index.ts';
 import { announcedCourse } from '../addons/classroom/learn/state/announced-course.ts';
@@ -37,7 +37,7 @@ export function formatPageHash(): string | null {
   const assignment = assignedBookmark(run) !== undefined;
   const position = { event: frame.event, 'step-index': displayedStepIndex(frame) || null, now: live };
   const key = run.storage.kind === 'indexeddb' ? runAddressKeyOf(run.id) : null;
-  return `#${formatFragment({ world, assignment, ...position, run: key, embed: useUiState.getState().embed, ...useUrlParams.getState() })}`;
+  return `#${formatFragment({ world, run: key, assignment, ...position, embed: useUiState.getState().embed, ...useUrlParams.getState() })}`;
 }
 
 /** Returns the fragment of the open exercise, editor, course item or built-in lesson, or null. It replaces the run's fragment in the address bar. */

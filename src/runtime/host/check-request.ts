@@ -122,6 +122,10 @@ const requestSchema = v.variant('type', [
     storyId: v.optional(v.picklist(STORY_IDS)),
   }),
   withFields('open-trace', { name: shortText, text: text(REQUEST_LIMITS.trace) }),
+  // Describes a file without opening it.
+  withFields('identify-file', { name: shortText, text: text(REQUEST_LIMITS.trace) }),
+  // Returns a checksum of what users have added to a stored run.
+  withFields('identify-work', { run: shortText }),
   // Exports the run as trace text.
   withoutFields('save'),
   // Exports a minimal trace and the number of the displayed event, for a share link.

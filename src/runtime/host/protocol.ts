@@ -21,6 +21,7 @@ import type { ClientOperation } from '../../core/checks/linearizability/client-h
 import type { BookmarkWithTime } from '../../core/history/annotation-store.ts';
 import type { RestoreProgress } from '../../core/history/restore.ts';
 import type { RuleFailure } from '../../consensus/rule-code.ts';
+import type { FileIdentity } from './runs/file-identity.ts';
 import type { StoryId } from '../../core/sim/story-id.ts';
 import type { HomeworkAssignment } from '../../core/scenario/assignment.ts';
 
@@ -43,6 +44,9 @@ interface ReplyValues {
   /** `says` is a message describing how the run differs on the current engine. */
   'move-run': { readonly says: string };
   runs: readonly StoredRunSummary[];
+  'identify-file': FileIdentity;
+  /** Null if the run cannot be read. */
+  'identify-work': string | null;
   'save-run': ReplyValues['save'];
   save: { readonly name: string; readonly text: string };
   link: { readonly text: string; readonly event: EventNumber };

@@ -5,9 +5,17 @@ import { addSecondStageHandlers } from './host.ts';
 import { storageHandlers } from './persistence/storage-handlers.ts';
 import { advanceHandlers } from './playback/advance-handlers.ts';
 import { queryHandlers } from './queries/query-handlers.ts';
+import { identifyHandlers } from './runs/identify-run.ts';
 import { openHandlers } from './runs/open-handlers.ts';
 
 export { readScenarioJson } from '../../core/scenario/scenario-json.ts';
 export { timelineFromTrace } from './runs/replay-trace.ts';
 
-addSecondStageHandlers({ ...actionHandlers, ...advanceHandlers, ...openHandlers, ...queryHandlers, ...storageHandlers });
+addSecondStageHandlers({
+  ...actionHandlers,
+  ...advanceHandlers,
+  ...openHandlers,
+  ...identifyHandlers,
+  ...queryHandlers,
+  ...storageHandlers,
+});

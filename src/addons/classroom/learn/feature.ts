@@ -5,6 +5,7 @@ import { lazyComponent } from '../../../ui/state/page/lazy-component.ts';
 import { announcedCourse, applyCourseNotation } from './state/announced-course.ts';
 import { showCoursePageAtStart } from './state/course-page.ts';
 import { LazyCoursePage } from './ui/LazyCoursePage.tsx';
+import { UpdateRunPrompt } from './ui/UpdateRunPrompt.tsx';
 import { GettingStartedHint } from './ui/GettingStartedHint.tsx';
 import { runTransition } from '../../../ui/state/playback/transitions.ts';
 
@@ -48,6 +49,8 @@ export const learnManifest: Feature<{
     if (announcedCourse !== null) await (await import('./state/course.ts')).attachBackupToCourse(backup);
   },
   routesWithOwnRun: ['course'],
+  continueFile: async (file) => (await import('./state/continue-file.ts')).continueFile(file),
+  Overlay: UpdateRunPrompt,
   BoardHint: GettingStartedHint,
   PathItemEnd: lazyComponent(async () => (await import('./ui/PathItemEnd.tsx')).PathItemEnd),
 };

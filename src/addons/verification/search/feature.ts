@@ -1,6 +1,7 @@
 // Searches for an invariant violation, in random seeds or in the open run with a broken rule.
 import type { Feature } from '../../../ui/state/feature-registry.ts';
 import { openDrawerAndFocus } from '../../../ui/kit/focus.ts';
+import { toRecordOrEmpty } from '../../../ui/state/persistence/local-storage.ts';
 import { lazyComponent } from '../../../ui/state/page/lazy-component.ts';
 
 export const randomSearchManifest: Feature<{ drawers: 'search'; commands: 'search' }> = {
@@ -21,5 +22,16 @@ export const randomSearchManifest: Feature<{ drawers: 'search'; commands: 'searc
       run: () => openDrawerAndFocus('search'),
     },
   },
+  start: watchBrokenRuns,
   BrokenLineResult: lazyComponent(async () => (await import('./ui/BrokenLineResult.tsx')).BrokenLineResult),
 };
+
+/** The code for the way back from a broken run loads only in a browser that has stored such a run. */
+async function watchBrokenRuns(): Promise<void> {
+  const { useContentItems } = await import('../../../ui/state/content/content.ts');
+  const stop = useContentItems.subscribe(({ items }) => {
+    if (![...items].some(([key, item]) => key.startsWith('source/') && toRecordOrEmpty(item)['original'] !== undefined)) return;
+    stop();
+    void import('./state/original-run.ts').then(({ watchOriginalRun }) => watchOriginalRun());
+  });
+}

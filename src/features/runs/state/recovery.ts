@@ -9,7 +9,7 @@ import { currentSite, getEngineStartOptions } from '../../../ui/state/runs/tab-s
 import { verbatim } from '../../../base/index.ts';
 
 export async function downloadStoredRun(): Promise<void> {
-  const run = getEngineStartOptions(useRunState.getState().run, null).wanted ?? null;
+  const run = getEngineStartOptions(useRunState.getState().run).wanted ?? null;
   try {
     const file = await runJob('rescueRun', { home: currentSite(), run });
     downloadText(file.name, file.text);

@@ -258,7 +258,8 @@ export async function resumeStoredRun(
   // Apply any input that was persisted but not yet executed. A script's inputs wait for playback.
   const isPlanned = timeline.current.journal.at(-1)?.script !== undefined;
   while (!recorder.readOnly && !isPlanned && timeline.live.isInputNext(timeline.current.journal)) if (run.forward() === null) break;
-  const at = await returnToPosition(run, shown);
+  // The power fails at the end of the branch, whichever event was displayed.
+  const at = await returnToPosition(run, powerFailure && shown?.place !== undefined ? null : shown);
   const failure = [{ kind: 'power-failure' } as const];
   const mayFail = run.readOnlyReason === null && timeline.stopped() === null && run.forbiddenReason(failure) === null;
   if (powerFailure && mayFail) applyInputs(run, failure, { at });

@@ -34,6 +34,24 @@ const SCHEMAS = {
   }),
   /** Keyed by run. `trace` is the published text, which tells the student's work from the teacher's. */
   origin: v.object({ ...CourseOriginSchema.entries, trace: v.string() }),
+  /** Keyed by run: where it came from. A preview or a graded submission has only a site, so no file continues it. */
+  source: v.object({
+    site: v.string(),
+    /** Fields of the `FileIdentity`. A file of another version with the same `subject` may update the run, unless that is ''. */
+    file: v.optional(
+      v.object({
+        kind: v.picklist(['run', 'assignment', 'submission']),
+        version: v.string(),
+        work: v.string(),
+        subject: v.string(),
+        base: v.string(),
+      }),
+    ),
+    /** Set on a new attempt at an assignment whose file is unknown. The file recognizes the run by its content. */
+    isAttempt: v.optional(v.boolean()),
+    /** The run from which “Break this line” derived this one. */
+    original: v.optional(v.string()),
+  }),
   /** Keyed by draft: the source of rule code. See `codeVersionKey` for a draft's other versions. */
   code: v.string(),
   /** Keyed by lesson: the furthest lesson stop reached, and the answer chosen at each stop. */

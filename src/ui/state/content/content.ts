@@ -85,8 +85,8 @@ function showItems(items: ContentItemMap): void {
 
 function reportEdit(key: string, value: unknown): void {
   const editedKind = contentKindFromKey(key);
-  // Merely opening a lesson stores its text and a position, and opening a published run stores its origin.
-  const isOwnWork = value !== null && !['position', 'origin'].includes(editedKind) && toRecordOrEmpty(value)['imported'] !== true;
+  // Merely opening a lesson stores its text and a position, and opening a run stores its origin or source.
+  const isOwnWork = value !== null && !['position', 'origin', 'source'].includes(editedKind) && toRecordOrEmpty(value)['imported'] !== true;
   if (isOwnWork) useStoragePersistence.setState({ editedKind });
 }
 

@@ -54,7 +54,7 @@ export interface RunState {
   /** What the assignment at the playhead does not allow, with the reasons. */
   readonly locks?: Readonly<Partial<Record<Permission, string>>>;
   /** The way back to the run from which “Break this line” derived the run with the ID `of`. */
-  readonly original?: { readonly of: string; readonly open: () => void };
+  readonly original?: { readonly of: string; readonly open: () => void } | undefined;
 }
 
 /** Slow enough that the user can follow a message across the cluster diagram. */

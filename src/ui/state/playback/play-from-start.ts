@@ -5,7 +5,7 @@ import { seekToEvent } from '../controls/actions.ts';
 import { runCommand } from '../controls/commands.ts';
 import { rememberRecordedEnd } from '../runs/detour.ts';
 import { dismissNotice, showNotice } from '../page/notices.ts';
-import { useRunState, isOldRun } from '../engine/run-state.ts';
+import { useRunState, isOldRun, type PageNotice } from '../engine/run-state.ts';
 import { useUiState } from '../ui-state.ts';
 import { findLectureStart, assignedBookmark, lectureOf } from '../lecture/bookmark-queries.ts';
 import { goToBookmark } from './step-playback.ts';
@@ -44,17 +44,22 @@ function offerPlayFromStart(): void {
   if (run === null || frame === null || frame.event === 0 || embed || lecture !== 'off') return;
   // An assignment opens where the student's task begins.
   if (assignedBookmark(run) !== undefined) return;
-  showNotice({
+  showNoticeUntilMove({
     id: 'play-from-start',
     title: 'This run is already under way',
     text: `${isOldRun({ run }) ? 'Watch' : 'Continue from here, or watch'} how the run got to this point.`,
     action: { label: 'Play from the start', run: () => void playFromStart() },
   });
-  // The offer ends when the user moves on.
+}
+
+/** Shows a notice about the position at which a run has opened. It ends when the user moves on. */
+export function showNoticeUntilMove(notice: PageNotice): void {
+  const { run, frame } = useRunState.getState();
+  showNotice(notice);
   const unsubscribe = useRunState.subscribe((now) => {
-    if (now.frame?.event === frame.event && now.run?.session === run.session) return;
+    if (now.frame?.event === frame?.event && now.run?.session === run?.session) return;
     unsubscribe();
-    dismissNotice('play-from-start');
+    dismissNotice(notice.id);
   });
 }
 

@@ -17,9 +17,9 @@ import { useUiState } from '../ui-state.ts';
 let recordedEnd: BranchPoint | null = null;
 scopeToRun(() => (recordedEnd = null));
 
-export function rememberRecordedEnd(): void {
+export function rememberRecordedEnd(end?: BranchPoint): void {
   const { run } = useRunState.getState();
-  recordedEnd = run && { branch: currentBranchOf(run), event: run.tipEvent };
+  recordedEnd = end ?? (run && { branch: currentBranchOf(run), event: run.tipEvent });
 }
 
 export function useDetour(): Detour | undefined {

@@ -1,26 +1,48 @@
 // Opens a file that the user has chosen, dropped, pasted or linked to.
-import { errorMessageOf, errorResult, MAX_TEXT_FILE_BYTES, verbatim, type Result } from '../../../base/index.ts';
+import { errorMessageOf, errorResult, MAX_TEXT_FILE_BYTES, verbatim, type EventNumber, type Result } from '../../../base/index.ts';
 import { engine } from '../engine/engine-client.ts';
 import { listFeatureHooks } from '../feature-registry.ts';
 import { showNotice } from '../page/notices.ts';
 import { replaceRun, type OpenRunResult } from './open-run.ts';
-import type { PageNotice } from '../engine/run-state.ts';
+import { useRunState, type PageNotice } from '../engine/run-state.ts';
+import { assignedBookmark } from '../lecture/bookmark-queries.ts';
+import { standalonePageData } from '../sharing/standalone.ts';
+import { useUiState } from '../ui-state.ts';
+import type { RunSource } from './run-sources.ts';
 import { markRunSaved } from './unsaved-changes.ts';
 import { runTransition } from '../playback/transitions.ts';
 
 type ImportedFile = File | { readonly name: string; readonly text: string };
 
+interface OpenFileOptions {
+  /** A notice offers to play the run from its start. This option or `startsLecture` opens a lecture at its first step. */
+  readonly offersPlayback?: boolean;
+  readonly startsLecture?: boolean;
+  /** Continues the stored copy of the same content. Otherwise the file opens as a new run, which no file or link continues. */
+  readonly continues?: boolean;
+  /** The event that a link names. It needs `offersPlayback`. */
+  readonly event?: EventNumber | null;
+  /** Set for a link that opens an analysis of the run, which a changed copy would falsify. */
+  readonly isExact?: boolean;
+  /** A built-in assignment neither updates a stored run nor is updated by a file. */
+  readonly isBuiltIn?: boolean;
+}
+
+/** A file or a link that may have a stored copy. */
+export interface ReceivedFile extends Required<Pick<OpenFileOptions, 'event' | 'isExact' | 'isBuiltIn'>> {
+  readonly name: string;
+  readonly text: string;
+  readonly openNewCopy: (source?: RunSource) => Promise<OpenRunResult>;
+}
+
 /**
  * Opens a trace, a scenario, or a file that a feature imports. A trace is replayed and verified against its digests; a notice reports
- * a partial match. With `offersPlayback`, a notice offers to play the run from its start. That option or `startsLecture` opens a
- * lecture at its first step.
+ * a partial match.
  */
-export const openTraceFile = (
-  file: ImportedFile,
-  { offersPlayback = file instanceof Blob, startsLecture = false } = {},
-): Promise<OpenRunResult> => runTransition(() => readAndOpenFile(file, offersPlayback, startsLecture || offersPlayback));
+export const openTraceFile = (file: ImportedFile, options: OpenFileOptions = {}): Promise<OpenRunResult> =>
+  runTransition(() => readAndOpenFile(file, { offersPlayback: file instanceof Blob, continues: file instanceof Blob, ...options }));
 
-async function readAndOpenFile(file: ImportedFile, offersPlayback: boolean, startsLecture: boolean): Promise<OpenRunResult> {
+async function readAndOpenFile(file: ImportedFile, options: OpenFileOptions): Promise<OpenRunResult> {
   // Only a local file may restore a user data backup: following a link must not change stored answers or preferences.
   if (file instanceof Blob) {
     for (const importFile of listFeatureHooks('importFile')) {
@@ -40,22 +62,40 @@ async function readAndOpenFile(file: ImportedFile, offersPlayback: boolean, star
       if (result !== null) return result;
     }
   }
-  const opened = await replaceRun(verbatim(file.name), async () => {
+  const { continues, event = null, isExact = false, isBuiltIn = false } = options;
+  const openNewCopy = (source?: RunSource): Promise<OpenRunResult> => openAsNewRun(file.name, read, options, source);
+  const [continueFile] = listFeatureHooks('continueFile');
+  // Each embedded frame shows its own copy, and a saved web page stores nothing.
+  if (!continues || !read.ok || continueFile === undefined || useUiState.getState().embed || standalonePageData !== null)
+    return openNewCopy();
+  return continueFile({ name: file.name, text: read.value, event, isExact, isBuiltIn, openNewCopy });
+}
+
+async function openAsNewRun(name: string, read: Result<string>, options: OpenFileOptions, source?: RunSource): Promise<OpenRunResult> {
+  const { offersPlayback, startsLecture, event } = options;
+  const opened = await replaceRun(verbatim(name), async () => {
     if (!read.ok) throw new Error(read.error);
-    const wrongKind = (await import('../../../runtime/files/file-kinds.ts')).describeWrongKind(read.value, verbatim(file.name), [
-      'trace',
-      'scenario',
-      'challenge',
-    ]);
+    const { describeWrongKind } = await import('../../../runtime/files/file-kinds.ts');
+    const wrongKind = describeWrongKind(read.value, verbatim(name), ['trace', 'scenario', 'challenge']);
     if (wrongKind !== null) throw new Error(wrongKind);
-    const { note } = startsLecture
-      ? await (await import('../playback/play-from-start.ts')).openTraceAtLectureStart(file.name, read.value)
-      : await engine.request('open-trace', { name: file.name, text: read.value });
+    const { note } =
+      startsLecture || offersPlayback
+        ? await (await import('../playback/play-from-start.ts')).openTraceAtLectureStart(name, read.value)
+        : await engine.request('open-trace', { name, text: read.value });
     markRunSaved();
-    if (note !== null) showNotice({ id: 'opened', tone: 'warning', title: `${verbatim(file.name)} was only partly opened`, text: note });
+    // A part of a file is no copy of it, and the warning must appear each time.
+    await recordSource(note === null ? source : undefined);
+    if (note !== null) showNotice({ id: 'opened', tone: 'warning', title: `${verbatim(name)} was only partly opened`, text: note });
   });
-  if (opened.ok && offersPlayback) await (await import('../playback/play-from-start.ts')).showOpenedRun();
+  if (opened.ok && offersPlayback) await (await import('../playback/play-from-start.ts')).showOpenedRun(event);
   return opened;
+}
+
+/** An assignment always gets a record, because one without a record could be recognized as an attempt by its content. */
+async function recordSource(source: RunSource | undefined): Promise<void> {
+  const { run } = useRunState.getState();
+  if (run?.storage.kind !== 'indexeddb' || (source === undefined && assignedBookmark(run) === undefined)) return;
+  (await import('./run-sources.ts')).setRunSource(run.id, source ?? {});
 }
 
 async function readText(file: ImportedFile): Promise<Result<string>> {

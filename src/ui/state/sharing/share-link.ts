@@ -74,13 +74,11 @@ export async function buildTraceLink(title: string, trace: string, event: number
 
 export const compressLinkPayload = async (text: string): Promise<string> => toBase64url(await runInTimeSlices(deflateText(text)));
 
-/** Opens the linked run, after the usual confirmation, and seeks to `event`. Errors are shown in a notice. */
-export async function openRunLink(packed: string, event: number | null): Promise<OpenRunResult> {
+/** Opens the linked run or its stored copy at `event`. With `isExact`, the copy must be unchanged. Errors are shown in a notice. */
+export async function openRunLink(packed: string, event: number | null, isExact = false): Promise<OpenRunResult> {
   const text = await decompressLinkPayload(packed, LINKED_RUN_NAME);
   if (!text.ok) return text;
-  const opened = await openTraceFile({ name: LINKED_RUN_NAME, text: text.value }, { startsLecture: true });
-  if (opened.ok) await (await import('../playback/play-from-start.ts')).showOpenedRun(event);
-  return opened;
+  return openTraceFile({ name: LINKED_RUN_NAME, text: text.value }, { offersPlayback: true, continues: true, event, isExact });
 }
 
 /** Decompresses a link's payload. On failure, also shows a notice that names `subject`. */

@@ -1,5 +1,7 @@
-// Recognizes the runs that release 0.2.0 opened from a course. That release did not record their origin.
+// Recognizes copies that have no record of their origin: those that release 0.2.0 opened from a course, and attempts at an assignment that
+// releases up to 0.5.0 opened from a file or a link.
 import type { Run } from '../../../../core/history/run.ts';
+import { printAssignment } from '../../../../core/scenario/assignment.ts';
 import { openBrowserRunLibrary } from '../../../../runtime/storage/browser.ts';
 import { nullIfRejected } from '../../homework/job/load-assignment.ts';
 import { containsHistory, containsPoint, hasOwnWork, isAtSamePosition } from '../model/merge-run.ts';
@@ -21,7 +23,9 @@ export interface FoundCopy {
 function matchCopy(run: Run, published: Run): FoundCopy['matchedBy'] | null {
   const [own, task] = [findTask(run), findTask(published)];
   if (own !== null && task !== null) {
-    const hasSameTask = own.bookmark.text === task.bookmark.text && containsPoint(published, run, own.bookmark);
+    // The use of a solver is recorded in the student's bookmark.
+    const [ownText, text] = [own, task].map(({ solversUsed: _solversUsed, ...assignment }) => printAssignment(assignment));
+    const hasSameTask = ownText === text && containsPoint(published, run, own.bookmark);
     if (hasSameTask) return 'content';
     return own.bookmark.title === task.bookmark.title ? 'title' : null;
   }

@@ -1,103 +1,95 @@
-// Opens and corrects a student's copy of a published run or assignment. A correction creates a new run, and deletes the old one only after
-// the new one is stored with all of its work.
-import { errorMessageOf, formatWordList, pluralize } from '../../../../base/index.ts';
+// Opens and corrects a student's copy of a published run or assignment.
+import { errorMessageOf } from '../../../../base/index.ts';
 import type { RunViewModel } from '../../../../runtime/host/protocol.ts';
-import { runJob } from '../../../../runtime/jobs/run-job.ts';
-import { seekToEvent } from '../../../../ui/state/controls/actions.ts';
+import type { FileIdentity } from '../../../../runtime/host/runs/file-identity.ts';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
+import { frameSource } from '../../../../ui/state/engine/frame-source.ts';
+import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { showNotice } from '../../../../ui/state/page/notices.ts';
+import { goToLectureStart } from '../../../../ui/state/playback/play-from-start.ts';
+import { findLastPosition } from '../../../../ui/state/runs/last-position.ts';
 import { openTraceFile } from '../../../../ui/state/runs/open-file.ts';
-import { openStoredRun, replaceRun } from '../../../../ui/state/runs/open-run.ts';
-import { useRunState, type NoticeAction } from '../../../../ui/state/engine/run-state.ts';
+import { openStoredRun } from '../../../../ui/state/runs/open-run.ts';
+import { setRunSource } from '../../../../ui/state/runs/run-sources.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { findRunOrigin, setRunOrigin } from '../../lessons/state/run-origins.ts';
-import type { RunChange, RunCorrection } from '../job/correct-run.ts';
-import { kindLabelOf, type CourseItem } from '../model/course.ts';
+import type { CourseItem } from '../model/course.ts';
+import { correctOpenCopy, earlierWorkAction } from './correct-copy.ts';
 import { originOf, progressIdOf, useEmbeddedItems } from './course-origin.ts';
-import { ANNOTATION_LIMITS } from '../../../../core/history/run-annotations.ts';
-import { openTraceAtLectureStart, goToLectureStart } from '../../../../ui/state/playback/play-from-start.ts';
-import { frameSource } from '../../../../ui/state/engine/frame-source.ts';
+import { findFileCopy, sourceOf, type FileCopy } from './find-file-copy.ts';
 
 const currentRun = (): RunViewModel => useRunState.getState().run!;
 
-const recordOrigin = (item: CourseItem): void => setRunOrigin(currentRun().id, { ...originOf(item), trace: item.text });
+const identifyItem = ({ title, text }: CourseItem): Promise<FileIdentity | null> =>
+  engine.request('identify-file', { name: title, text }).catch(() => null);
 
-const earlierWorkAction = ({ id, title }: Pick<RunViewModel, 'id' | 'title'>): NoticeAction => ({
-  label: 'Open my earlier work',
-  run: () => void openStoredRun(id, title),
-});
+/** The item's file and link then continue the run too, but only the course updates it. */
+async function recordOrigin(run: string, item: CourseItem): Promise<void> {
+  setRunOrigin(run, { ...originOf(item), trace: item.text });
+  const file = await identifyItem(item);
+  setRunSource(run, file === null ? {} : sourceOf(file, false));
+}
 
-/** Opens the copy that the student used last, in the published version, or else a new copy. */
-export async function openCourseRun(item: CourseItem): Promise<boolean> {
+/** Finds a copy that came from a file or a link. A copy of another item does not count, even if it has the same content. */
+async function findCopyOfFile(item: CourseItem): Promise<FileCopy | null> {
+  const file = await identifyItem(item);
+  const copy = file && (await findFileCopy(file, item.text).catch(() => null));
+  return copy !== null && findRunOrigin(copy.id) === null ? copy : null;
+}
+
+/**
+ * Opens the copy that the student used last, in the published version, or else a new copy. With `resumes`, the copy opens where it was
+ * left, if that is known.
+ */
+export async function openCourseRun(item: CourseItem, resumes: boolean): Promise<'resumed' | 'opened' | 'failed'> {
   const isEmbedded = useUiState.getState().embed && item.kind === 'Run';
   const runs = isEmbedded ? [] : await engine.request('runs').catch(() => []);
-  const copy = runs.find(({ id }) => findRunOrigin(id)?.item === item.id);
+  const ownCopy = runs.find(({ id }) => findRunOrigin(id)?.item === item.id);
+  const fileCopy = isEmbedded || ownCopy !== undefined ? null : await findCopyOfFile(item);
+  const copy = ownCopy ?? (fileCopy?.content === 'same' ? fileCopy : undefined);
   if (copy !== undefined) {
+    const isResumed = resumes && findLastPosition(copy.id) !== null;
     const isOpen = await frameSource.holdDuring(async () => {
       const { ok } = await openStoredRun(copy.id, copy.title);
-      if (ok) await goToLectureStart();
+      if (ok && !isResumed) await goToLectureStart();
       return ok;
     });
-    if (!isOpen) return false;
-    await correctOpenRun(item);
-    return true;
+    if (!isOpen) return 'failed';
+    await (copy === ownCopy ? correctOpenRun(item) : recordOrigin(copy.id, item));
+    return isResumed ? 'resumed' : 'opened';
   }
-  if (!(await openTraceFile({ name: item.title, text: item.text }, { startsLecture: item.kind === 'Run' })).ok) return false;
+  if (!(await openTraceFile({ name: item.title, text: item.text }, { startsLecture: item.kind === 'Run' })).ok) return 'failed';
   if (isEmbedded) useEmbeddedItems.setState({ [currentRun().id]: item.id });
-  else recordOrigin(item);
+  else await recordOrigin(currentRun().id, item);
   // Such a run came from a file, a link or a backup, so it may be another assignment.
-  const namesake = runs.find(({ id, title }) => title === currentRun().title && findRunOrigin(id) === null);
+  const namesake = fileCopy ?? runs.find(({ id, title }) => title === currentRun().title && findRunOrigin(id) === null);
   if (namesake !== undefined && item.kind === 'Assignment') {
     const text = 'This is a new copy. My runs has another run with the same title.';
     showNotice({ id: 'earlier-work', title: 'You may have worked on this assignment before', text, action: earlierWorkAction(namesake) });
   }
-  return true;
-}
-
-/** Null stands for the start of the lecture or the run. */
-export async function showCourseRunAt(event: number | null): Promise<void> {
-  if (!(await goToLectureStart(event))) await seekToEvent(Math.min(event ?? 0, currentRun().tipEvent));
+  return 'opened';
 }
 
 /** Does nothing if the open run is a copy of the published version. */
 export async function correctOpenRun(item: CourseItem): Promise<void> {
-  const { id } = currentRun();
-  const origin = findRunOrigin(id);
+  const origin = findRunOrigin(currentRun().id);
   if (origin?.item !== item.id || origin.version === originOf(item).version) return;
   try {
-    await engine.request('pause');
-    const { text: copy } = await engine.request('save');
-    const correction = await runJob('correctRun', { copy, base: origin.trace, published: item.text });
-    // The student may have continued to work, or opened another run.
-    if ((await engine.request('save')).text !== copy || currentRun().id !== id) return await correctOpenRun(item);
-    if (correction.outcome === 'unchanged') recordOrigin(item);
-    else await applyCorrection(item, correction, origin.trace !== '');
+    const outcome = await correctOpenCopy({
+      ...item,
+      publisher: 'teacher',
+      base: origin.trace,
+      isBaseKnown: origin.trace !== '',
+      record: (run) => recordOrigin(run, item),
+      // The assignment's panel marks it as done again if the new goals are reached.
+      onGoalsChanged: () => useUiState.setState((state) => void delete state.lessons[progressIdOf(item)]),
+    });
+    if (outcome === 'abandoned') await correctOpenRun(item);
+    else if (outcome !== 'unchanged') await offerOtherCopy(item);
   } catch (error) {
     const text = `Your teacher’s correction could not be applied. ${errorMessageOf(error)} Reload the page to try again.`;
     showNotice({ id: 'correction', tone: 'error', title: 'This copy is out of date', text });
   }
-}
-
-async function applyCorrection(item: CourseItem, correction: RunCorrection, isBaseKnown: boolean): Promise<void> {
-  const { outcome, trace, changes } = correction;
-  const [earlier, { frame, live }] = [currentRun(), useRunState.getState()];
-  let isComplete = outcome === 'merged';
-  const open = async (): Promise<void> => {
-    const { note } = await openTraceAtLectureStart(item.title, trace);
-    isComplete &&= note === null;
-  };
-  const opened = await replaceRun('The corrected version', open, { confirm: !isComplete });
-  if (!opened.ok) throw new Error(opened.error);
-  // The assignment's panel marks it as done again if the new goals are reached.
-  if (!isComplete || changes.includes('goals') || changes.includes('deadline'))
-    useUiState.setState((state) => void delete state.lessons[progressIdOf(item)]);
-  recordOrigin(item);
-  if (!isComplete && item.kind === 'Run') await showCourseRunAt(null);
-  else if (isComplete && (item.kind === 'Run' || !live)) await showCourseRunAt(frame!.event);
-  // A copy that another tab has open stays, and is corrected when that tab reloads.
-  if (currentRun().storage.kind === 'indexeddb' && !earlier.readOnly) await retireCopy(earlier.id, isComplete && isBaseKnown);
-  announceCorrection(item, correction, isComplete ? undefined : earlierWorkAction(earlier));
-  await offerOtherCopy(item);
 }
 
 /** Another tab may have corrected the same copy first, and the student may have continued there. */
@@ -111,42 +103,5 @@ async function offerOtherCopy(item: CourseItem): Promise<void> {
     title: 'You have another corrected copy',
     text: 'It may have work that this copy lacks. Both are in My runs.',
     action: earlierWorkAction(other),
-  });
-}
-
-const EARLIER_SUFFIX = ' (earlier version)';
-
-async function retireCopy(run: string, isRedundant: boolean): Promise<void> {
-  setRunOrigin(run, null);
-  const title = currentRun().title.slice(0, ANNOTATION_LIMITS.title - EARLIER_SUFFIX.length) + EARLIER_SUFFIX;
-  await (isRedundant ? engine.request('remove-run', { run }) : engine.request('rename-run', { run, title })).catch(() => null);
-}
-
-const CHANGE_NAMES: Readonly<Record<RunChange, string>> = {
-  question: 'the question',
-  questions: 'a question',
-  goals: 'the goals',
-  deadline: 'the time limit',
-  points: 'the points',
-  allowed: 'the allowed actions',
-};
-
-/** `action` opens the work that did not carry over. */
-function announceCorrection({ kind }: CourseItem, { changes, movedBookmarks = 0 }: RunCorrection, action: NoticeAction | undefined): void {
-  const names = [...(action === undefined ? [] : ['the starting run']), ...changes.map((change) => CHANGE_NAMES[change])];
-  const sentences = [
-    action === undefined ? 'Your work is kept.' : 'Your work on the earlier run cannot carry over. It is in My runs.',
-    action !== undefined && kind === 'Assignment' && currentRun().notes !== '' && 'Your written answer was copied.',
-    movedBookmarks > 0 && `The run’s private notes now have the text of ${pluralize(movedBookmarks, 'replaced lecture step')}.`,
-  ];
-  showNotice({
-    id: 'correction',
-    tone: names.length + movedBookmarks > 0 ? 'warning' : 'info',
-    title:
-      names.length > 0
-        ? `Your teacher changed ${formatWordList(names)}`
-        : `Your teacher updated this ${kindLabelOf({ kind }).toLowerCase()}`,
-    text: sentences.filter(Boolean).join(' '),
-    action,
   });
 }

@@ -12,7 +12,8 @@ import { showAssignment } from './path-progress.ts';
 import { afterTransitions, runTransition } from '../../../../ui/state/playback/transitions.ts';
 import { useOpenCourseItem } from './open-item.ts';
 import { openCourseLesson } from './course-lessons.ts';
-import { showCourseRunAt, correctOpenRun, openCourseRun } from './course-runs.ts';
+import { showCopyAt } from './correct-copy.ts';
+import { correctOpenRun, openCourseRun } from './course-runs.ts';
 import { isCourseMigrated, migrateCourseWork } from './migrate-course.ts';
 import { findLinkedStop } from '../../lessons/state/lesson-links.ts';
 import { findRunOrigin } from '../../lessons/state/run-origins.ts';
@@ -61,7 +62,7 @@ async function loadAndMigrateCourse(): Promise<Course | null> {
   return course;
 }
 
-/** Opens `#course=ID`. The front page shows any ID that is not an item's. A run opens at `event`, or else at its start. */
+/** Opens `#course=ID`. The front page shows any ID that is not an item's. A run opens at `event`, or else where it was left. */
 export async function openCourseLink(id: string, params: FragmentParams = new Map()): Promise<boolean> {
   const course = await runTransition(loadAndMigrateCourse);
   const item = findByCourseId(course?.items ?? [], id);
@@ -78,12 +79,15 @@ export async function openCourseLink(id: string, params: FragmentParams = new Ma
 async function openCourseItem(item: CourseItem, params: FragmentParams): Promise<boolean> {
   if (item.kind === 'Lesson') return openCourseLesson(item, findLinkedStop(params));
   if (item.kind === 'Assignment') requestLessonFocus();
-  if (!(await openCourseRun(item))) return false;
+  const event = parseEventNumber(params.get('event'));
+  const opened = await openCourseRun(item, event === null);
+  if (opened === 'failed') return false;
   if (item.kind === 'Assignment') showAssignment();
   else {
     closeDrawer();
+    if (opened === 'resumed') return true;
     await showPublishedBranch(item);
-    await showCourseRunAt(parseEventNumber(params.get('event')));
+    await showCopyAt(event);
   }
   return true;
 }

@@ -23,7 +23,7 @@ export async function openPathItem(item: PathItem): Promise<void> {
   if (item.kind === 'Ladder') return (await import('../../../build-paxos/state/open-editor.ts')).openLadder();
   if (item.kind === 'Lesson') return resumeLesson(item.lesson);
   requestLessonFocus();
-  if ((await openTraceFile({ name: item.title, text: item.assignment.text })).ok) showAssignment();
+  if ((await openTraceFile({ name: item.title, text: item.assignment.text }, { continues: true, isBuiltIn: true })).ok) showAssignment();
 }
 
 /** Opens the assignment panel and closes the drawer, which would take room from the cluster. */

@@ -36,7 +36,10 @@ it.each([
   CORE_ITEMS.forEach(markPathItemDone);
   vi.mocked(openTraceFile).mockResolvedValue(result);
   await continuePath();
-  expect(openTraceFile).toHaveBeenLastCalledWith(expect.objectContaining({ name: 'Elect a new leader' }));
+  expect(openTraceFile).toHaveBeenLastCalledWith(expect.objectContaining({ name: 'Elect a new leader' }), {
+    continues: true,
+    isBuiltIn: true,
+  });
   expect(useUiState.getState().drawer).toBe(drawer);
 });
 

@@ -2,6 +2,7 @@
 import { isValidContentItem, type ContentItem } from '../../../../ui/state/content/content-items.ts';
 import { contentStore } from '../../../../ui/state/content/content.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
+import { findRunSource, setRunSource } from '../../../../ui/state/runs/run-sources.ts';
 import { openTraceFile } from '../../../../ui/state/runs/open-file.ts';
 
 export function findRunOrigin(run: string | undefined): ContentItem<'origin'> | null {
@@ -12,8 +13,13 @@ export function findRunOrigin(run: string | undefined): ContentItem<'origin'> | 
 export const setRunOrigin = (run: string, origin: ContentItem<'origin'> | null): void =>
   contentStore.edit(`origin/${run}`, findRunOrigin(run), origin);
 
-/** Makes another run the student's copy of the item, if the first run was one. */
+/** Makes another run the student's copy of the item or the file, if the first run was one. */
 export function moveRunOrigin(from: string, to: string): void {
+  const source = findRunSource(from);
+  if (source !== null) {
+    setRunSource(to, source);
+    setRunSource(from, {});
+  }
   const origin = findRunOrigin(from);
   if (origin === null) return;
   setRunOrigin(to, origin);
@@ -25,8 +31,12 @@ export function moveRunOrigin(from: string, to: string): void {
  * whichever attempt was used last. Resolves to whether the trace opened.
  */
 export async function openNewAttempt(file: { readonly name: string; readonly text: string }): Promise<boolean> {
-  const origin = findRunOrigin(useRunState.getState().run?.id);
+  const earlier = useRunState.getState().run?.id;
+  const [origin, source] = [findRunOrigin(earlier), findRunSource(earlier)];
   if (!(await openTraceFile(file)).ok) return false;
-  if (origin !== null) setRunOrigin(useRunState.getState().run!.id, origin);
+  const { id, storage } = useRunState.getState().run!;
+  if (origin !== null) setRunOrigin(id, origin);
+  const isFileUnknown = source === null || source.file?.kind === 'submission';
+  if (storage.kind === 'indexeddb') setRunSource(id, isFileUnknown ? { isAttempt: true } : source);
   return true;
 }

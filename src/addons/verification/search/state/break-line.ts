@@ -6,11 +6,11 @@ import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import { seekToEvent } from '../../../../ui/state/controls/actions.ts';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
 import { openTraceFile } from '../../../../ui/state/runs/open-file.ts';
-import { openStoredRun } from '../../../../ui/state/runs/open-run.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { requestSolver } from '../../../../ui/state/controls/solver-access.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
 import type { BrokenRun } from '../job/break-line.ts';
+import { rememberOriginalRun } from './original-run.ts';
 import ONE_VALUE_EXAMPLES from './one-value-examples.txt?raw';
 import EXAMPLES from './rule-examples.txt?raw';
 import { DEFAULT_PROTOCOL, type AnyRuleSwitch, type HasProtocolName } from '../../../../core/sim/protocol/protocol-registry.ts';
@@ -69,17 +69,18 @@ export async function openBrokenRun({ trace, start }: BrokenRun): Promise<void> 
   // Without browser storage, the original lives on only as this copy.
   const copy = storage.kind === 'indexeddb' ? null : (await engine.request('save')).text;
   if (!(await openTraceFile({ name: 'The broken run', text: trace })).ok) return;
+  const broken = useRunState.getState().run!.id;
+  useUiState.setState({ view: 'guided', drawer: null });
+  await seekToEvent(start);
+  if (copy === null) return rememberOriginalRun(broken, id);
   const reopen = async (): Promise<void> => {
-    const { ok } = await (copy === null ? openStoredRun(id, title) : openTraceFile({ name: title, text: copy }));
     const step = frame!.board?.step;
-    if (ok)
+    if ((await openTraceFile({ name: title, text: copy })).ok)
       await (step?.event === frame!.event
         ? engine.request('show-step', { to: { event: step.event, index: step.index } })
         : seekToEvent(frame!.event));
   };
-  useUiState.setState({ view: 'guided', drawer: null });
-  await seekToEvent(start);
-  useRunState.setState((s) => ({ original: { of: s.run!.id, open: () => void reopen() } }));
+  useRunState.setState({ original: { of: broken, open: () => void reopen() } });
 }
 
 const EXAMPLES_BY_MODE: Readonly<Record<ModeId, string>> = { log: EXAMPLES, 'one-value': ONE_VALUE_EXAMPLES };

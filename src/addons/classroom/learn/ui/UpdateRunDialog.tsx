@@ -1,0 +1,23 @@
+// Asks whether a file or a link is a new version of a stored run, or another run with the same title.
+import { verbatim } from '../../../../base/index.ts';
+import { Button } from '../../../../ui/kit/Button.tsx';
+import { Dialog } from '../../../../ui/kit/Dialog.tsx';
+import type { UpdateQuestion } from '../state/update-prompt.ts';
+
+export function UpdateRunDialog({ title, noun, answer }: UpdateQuestion) {
+  return (
+    <Dialog
+      onClose={() => answer('cancel')}
+      title={`Update “${verbatim(title)}”?`}
+      text={`You have worked on a different ${noun} with this title. Update it to bring your work into this version, or keep both to open this one separately. Your work is kept either way.`}
+      actions={
+        <>
+          <Button onClick={() => answer('keep-both')}>Keep both</Button>
+          <Button variant="primary" onClick={() => answer('update')}>
+            Update
+          </Button>
+        </>
+      }
+    />
+  );
+}

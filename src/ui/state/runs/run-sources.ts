@@ -1,0 +1,26 @@
+// Records the file, link or run from which each stored run came. The record is not part of the run, so files and links never contain it.
+import { contentItemsOfKind, isValidContentItem, type ContentItem } from '../content/content-items.ts';
+import { contentStore } from '../content/content.ts';
+import { engine } from '../engine/engine-client.ts';
+import type { StoredRunSummary } from '../../../runtime/host/protocol.ts';
+import { currentSite } from './tab-state.ts';
+
+export type RunSource = Omit<ContentItem<'source'>, 'site'>;
+
+/** Returns null for a run that the user has made, and for any run of a release up to 0.5.0. */
+export function findRunSource(run: string | undefined): RunSource | null {
+  const source = contentStore.items.get(`source/${run}`);
+  return isValidContentItem(`source/${run}`, source) ? (source as RunSource) : null;
+}
+
+export const setRunSource = (run: string, source: RunSource | null): void =>
+  contentStore.edit(`source/${run}`, findRunSource(run), source && { ...source, site: currentSite() });
+
+/** Lists the stored runs, most recently used first, and removes the records of deleted runs. */
+export async function listRunsAndPruneSources(): Promise<readonly StoredRunSummary[]> {
+  // Another tab may store a run and its record meanwhile, so the records are read first.
+  const sources = contentItemsOfKind(contentStore.items, 'source').filter(([, { site }]) => site === currentSite());
+  const runs = await engine.request('runs');
+  for (const [run] of sources) if (!runs.some(({ id }) => id === run)) setRunSource(run, null);
+  return runs;
+}
