@@ -2,14 +2,15 @@
 // deletes the old one only after the new one is stored with all of its work.
 import { formatWordList, pluralize } from '../../../../base/index.ts';
 import { ANNOTATION_LIMITS } from '../../../../core/history/run-annotations.ts';
-import { displayedStepIndex } from '../../../../core/view/board/sequence.ts';
+import type { Frame } from '../../../../core/view/frame.ts';
 import type { RunViewModel } from '../../../../runtime/host/protocol.ts';
 import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import { seekToEvent } from '../../../../ui/state/controls/actions.ts';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
+import { frameSource } from '../../../../ui/state/engine/frame-source.ts';
 import { useRunState, type NoticeAction } from '../../../../ui/state/engine/run-state.ts';
 import { showNotice } from '../../../../ui/state/page/notices.ts';
-import { openTraceAtLectureStart, goToLectureStart } from '../../../../ui/state/playback/play-from-start.ts';
+import { goToLectureStart } from '../../../../ui/state/playback/play-from-start.ts';
 import { openStoredRun, replaceRun } from '../../../../ui/state/runs/open-run.ts';
 import { setRunOrigin } from '../../lessons/state/run-origins.ts';
 import type { RunChange, RunCorrection } from '../job/correct-run.ts';
@@ -56,23 +57,28 @@ async function applyCorrection(version: NewVersion, correction: RunCorrection): 
   const { outcome, trace, changes } = correction;
   const [earlier, { frame, live }] = [currentRun(), useRunState.getState()];
   let isComplete = outcome === 'merged';
-  const open = async (): Promise<void> => {
-    const { note } = await openTraceAtLectureStart(version.title, trace);
-    isComplete &&= note === null;
-  };
+  // The end of a lecture can answer its questions, so it must not appear on the way.
+  const open = (): Promise<void> =>
+    frameSource.holdDuring(async () => {
+      const { note } = await engine.request('open-trace', { name: version.title, text: trace });
+      isComplete &&= note === null;
+      if (isComplete && (version.kind === 'Run' || !live)) await returnToFrame(frame!);
+      else if (version.kind === 'Run') await showCopyAt(null);
+    });
   const opened = await replaceRun('The corrected version', open, { confirm: !isComplete });
   if (!opened.ok) throw new Error(opened.error);
   if (!isComplete || changes.includes('goals') || changes.includes('deadline')) version.onGoalsChanged?.();
   await version.record(currentRun().id);
-  if (!isComplete && version.kind === 'Run') await showCopyAt(null);
-  else if (isComplete && (version.kind === 'Run' || !live)) {
-    const step = { event: frame!.event, index: displayedStepIndex(frame) };
-    await showCopyAt(step.event);
-    if (step.index > 0 && step.event <= currentRun().tipEvent) await engine.request('show-step', { to: step }).catch(() => null);
-  }
   // A copy that another tab has open stays. A course corrects it when that tab reloads.
   if (currentRun().storage.kind === 'indexeddb' && !earlier.readOnly) await retireCopy(earlier.id, isComplete && version.isBaseKnown);
   announceCorrection(version, correction, isComplete ? undefined : earlierWorkAction(earlier));
+}
+
+/** The merged run's current branch is the one that the user had open. */
+async function returnToFrame({ event, board }: Frame): Promise<void> {
+  const step = board?.step;
+  if (step?.event === event && event <= currentRun().tipEvent) await engine.request('show-step', { to: { event, index: step.index } });
+  else await seekToEvent(event);
 }
 
 const EARLIER_SUFFIX = ' (earlier version)';
