@@ -17,7 +17,7 @@ export interface FileIdentity {
   readonly end: BranchPoint;
   /** The file as a trace, or null if it is one. */
   readonly trace: string | null;
-  /** The trace against which a later update finds the user's work. It is '' for an assignment, and for a large or private run. */
+  /** The trace against which a later update finds the user's work. It is '' for an assignment, and for a run that is large or has private notes. */
   readonly base: string;
   /** Whether the file may be merged into a copy of another version. */
   readonly canUpdate: boolean;

@@ -16,7 +16,7 @@ import { prepareTraceExport, toTraceFile } from './export-trace.ts';
 import { timelineFromFile } from './open-file.ts';
 import type { FileIdentity } from './file-identity.ts';
 
-/** The page stores the base beside the user's lessons, whose second copy has little room. */
+/** The page stores the base beside the user's lessons, whose second copy has little room. Private notes stay out of it. */
 const MAX_BASE_CHARACTERS = 50_000;
 
 export const identifyHandlers = {
@@ -51,7 +51,7 @@ function identifyRun(run: Run): Omit<FileIdentity, 'trace'> {
   const task = findTaskBookmark(run);
   if (task === undefined) {
     const base = writeTrace(run, new Map());
-    const canBeBase = base.length <= MAX_BASE_CHARACTERS && listPrivateContent(base).length === 0;
+    const canBeBase = base.length <= MAX_BASE_CHARACTERS && !listPrivateContent(base).includes('notes');
     return { ...common, kind: 'run', version: versionOf(run), start: '', base: canBeBase ? base : '', canUpdate: true };
   }
   if (work !== '' || header.student !== undefined)
