@@ -96,7 +96,7 @@ it('keeps the order and the key of every untouched question, in all outputs', ()
     };
     for (const [name, text] of Object.entries(outputs)) expect(optionsIn(text), name).toEqual(shown);
   });
-  fc.assert(property, { seed: 1, numRuns: 10 });
+  fc.assert(property, { numRuns: 10 });
 });
 
 const STEP: StepDraft = { id: 1, title: 'Who', optionCount: 5, right: 0, field: '' };
