@@ -44,7 +44,7 @@ for (const [release, items] of Object.entries(ITEMS_BY_RELEASE))
       await expect(lab.lessonHeading(lesson[1]!.title)).toBeVisible();
       // Going back runs the lesson's text again.
       await lab.button('Back').click();
-      await expect(lab.button('The old members')).toHaveAttribute('aria-pressed', 'true');
+      await expect(page.locator('.answer', { hasText: 'The old members' })).toHaveAttribute('aria-pressed', 'true');
       await expect.poll(() => lab.digest()).toMatchObject({ digest: lesson[0]!.digest });
       await lab.button('Next').click();
       await expect.poll(() => lab.digest()).toMatchObject({ digest: lesson[1]!.digest });

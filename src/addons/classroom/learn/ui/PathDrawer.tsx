@@ -146,10 +146,12 @@ function MissedQuestions() {
 interface PathCardProps {
   readonly item: PathItem;
   readonly isNext?: boolean;
+  /** Replaces the item's progress. */
+  readonly note?: string | undefined;
   readonly children?: ReactNode;
 }
 
-function PathCard({ item, isNext = false, children }: PathCardProps) {
+function PathCard({ item, isNext = false, note, children }: PathCardProps) {
   const progress = useUiState((c) => c.lessons[item.id]);
   const position = useUiState((c) => c.lessonRuns[item.id]);
   const isOpen = useUiState((c) => c.lesson === item.id);
@@ -169,7 +171,7 @@ function PathCard({ item, isNext = false, children }: PathCardProps) {
       title={title}
       label={`${resumes ? 'Continue' : isDone ? 'Open' : 'Start'} ${title}`}
       description={children === undefined ? inOwnWording(item, item.description) : ''}
-      status={isDone ? <CircleCheck className="kit-icon path-done" role="img" aria-label="Done" /> : status}
+      status={note ?? (isDone ? <CircleCheck className="kit-icon path-done" role="img" aria-label="Done" /> : status)}
       isCompact={!isNext && !isBegun && children === undefined}
       isCurrent={isNext || isOpen}
       onOpen={() => void openPathItem(item)}
@@ -214,7 +216,7 @@ const COPY_LABELS = {
   conflict: 'Second version, from editing in two tabs',
   backup: 'Second version, from a backup',
   file: 'Another lesson with this title, from a file or link',
-  correction: 'Earlier version, from before an update',
+  correction: 'Your work from before the lesson was updated',
 } as const;
 
 function UserLessonCard({ stored: { id, copy } }: { readonly stored: UserLesson }) {
@@ -233,7 +235,14 @@ function UserLessonCard({ stored: { id, copy } }: { readonly stored: UserLesson 
       </p>
     </div>
   );
-  if (lesson !== null) return <PathCard item={lessonToPathItem(lesson)}>{details}</PathCard>;
+  // A Done mark on an earlier version would look like the mark of the updated lesson.
+  const note = copy === 'correction' ? 'Earlier version' : undefined;
+  if (lesson !== null)
+    return (
+      <PathCard item={lessonToPathItem(lesson)} note={note}>
+        {details}
+      </PathCard>
+    );
   return (
     <ListCard title={title} description="" onOpen={() => openLessonEditor(id)}>
       {details}
