@@ -16,6 +16,8 @@ test('the teacher’s solution gives the variants of a table different nodes', a
   await page.getByRole('button', { name: 'Back to the start of the assignment' }).click();
   await lab.choose('Teach', 'Make an assignment');
   const dialog = page.getByRole('dialog', { name: 'Make an assignment' });
+  await dialog.getByRole('button', { name: 'Make new variants' }).click();
+  await expect(dialog.getByText('Earlier submissions stop counting, because each student gets a new variant.')).toBeVisible();
   // The candidate uses round 1, so it wins only in the arrangements in which its ID is higher than that of the crashed node.
   await expect(dialog.getByText('The variants have 3 arrangements of the nodes')).toBeVisible();
   const file = (await lab.download(() => dialog.getByRole('button', { name: 'Save as a file' }).click())).text;

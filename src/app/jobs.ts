@@ -40,9 +40,9 @@ export const WORKER_JOB_LOADERS = {
   makeLevelAssignment: async () => (await import('../addons/classroom/homework/job/level-grading.ts')).makeLevelAssignment,
   judgeLevelGoals: async () => (await import('../addons/classroom/homework/job/level-grading.ts')).judgeLevelGoals,
   checkVariants: async () =>
-    withRunCode((await import('../addons/classroom/homework/job/variant-check.ts')).checkVariants, ({ assignment, run }) => [
+    withRunCode((await import('../addons/classroom/homework/job/variant-check.ts')).checkVariants, ({ assignment, runs }) => [
       assignment,
-      run,
+      ...runs,
     ]),
   exportFile: async () => withRunCode((await import('../features/export/job/export.ts')).exportFile, ({ trace }) => [trace]),
   replayDiagram: async () => withRunCode((await import('../features/export/job/export.ts')).replayDiagram, ({ text }) => [text]),

@@ -272,11 +272,8 @@ describe('the work on an assignment', () => {
     expect(await markersOf(await takeOutput())).toEqual(WORK_MARKERS);
   });
 
-  it('is not in the embed code or the web page of its link', async () => {
+  it('is not in the web page of its link', async () => {
     await share(() => runCommand('link'));
-    await click('Embed…');
-    await click('Copy: Embed code');
-    expect(await markersOf(await takeOutput())).toEqual([]);
     fireEvent.click(screen.getAllByRole('button', { name: 'Save as a web page' }).at(-1)!);
     expect(await markersOf(await takeOutput())).toEqual([]);
   });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { samplesByTier } from '../base/tier-testing.ts';
 import fc from 'fast-check';
 import { Moment } from '../core/history/moment.ts';
-import { isInputAllowed } from '../core/scenario/allowed-actions.ts';
+import { isInputAllowed, listAllowedWords } from '../core/scenario/allowed-actions.ts';
 import { parseScenario } from '../core/scenario/parse-scenario.ts';
 import { findScenarioWarnings } from '../core/scenario/warnings.ts';
 import { DEFAULT_CONFIG, type InputJournalEntry, type SimulationInput, type WorldConfig } from '../core/sim/index.ts';
@@ -93,7 +93,7 @@ it('lets only the leader start a coordinated checkpoint, which all nodes then ta
 
 it('is allowed only by an assignment that names it', () => {
   const lists = [undefined, ['disks', 'checkpoint'], ['checkpoints']];
-  expect(lists.map((allowed) => isInputAllowed(allowed, checkpoint(1)))).toEqual([false, false, true]);
+  expect(lists.map((allowed) => isInputAllowed(listAllowedWords(allowed, false), checkpoint(1)))).toEqual([false, false, true]);
 });
 
 it('lets a scenario without an interval wait for a checkpoint', () => {

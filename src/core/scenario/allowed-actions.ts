@@ -1,8 +1,8 @@
 // The actions and settings that an assignment allows. Each has a word for the assignment's `allow` line: the name of a group of actions,
 // or a setting's scenario option.
-import { formatWordList } from '../../base/index.ts';
+import { formatWordList, type EventNumber } from '../../base/index.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS, type ConfigFieldName } from '../sim/config/fields.ts';
-import type { SimulationInput } from '../sim/types.ts';
+import type { InputJournalEntry, RunHeader, SimulationInput } from '../sim/types.ts';
 import { type Mode, type Capability, modeSupports } from '../sim/protocol/mode.ts';
 
 export const ACTION_GROUPS = {
@@ -34,8 +34,16 @@ export const LIVE_SETTINGS: ReadonlyMap<string, ConfigFieldName> = new Map(
 
 export const ALLOW_WORDS: readonly string[] = [...Object.keys(ACTION_GROUPS), ...LIVE_SETTINGS.keys()];
 
-/** The default without an `allow` line. It excludes `checkpoints`, so that the assignments of earlier releases do not become easier. */
-export const IMPLICITLY_ALLOWED: readonly string[] = ALLOW_WORDS.filter((word) => word !== 'checkpoints');
+/**
+ * Returns the words of an assignment's `allow` line, or their default. Turning off a rule reaches almost any goal, so the default allows it
+ * only if the start already has a rule off. It excludes `checkpoints`, so that the assignments of earlier releases do not become easier.
+ */
+export const listAllowedWords = (allowed: readonly string[] | undefined, hasRuleOff: boolean): readonly string[] =>
+  allowed ?? ALLOW_WORDS.filter((word) => word !== 'checkpoints' && (word !== 'rules' || hasRuleOff));
+
+/** Whether a rule is off after `event` events. No input turns a rule back on. */
+export const hasRuleOffAt = ({ config }: RunHeader, journal: readonly InputJournalEntry[], event: EventNumber): boolean =>
+  config.switches.length > 0 || journal.some((entry) => entry.event < event && entry.input.kind === 'break-rule');
 
 /** What a new assignment allows until the teacher changes it. */
 export const DEFAULT_ALLOWED: readonly ActionGroup[] = ['commands', 'elections', 'crashes', 'partitions', 'messages'];
@@ -85,9 +93,9 @@ export function allowWordOf(input: SimulationInput): string | null {
   return input.kind === 'go-on' ? null : WORD_BY_INPUT[input.kind];
 }
 
-export function isInputAllowed(allowed: readonly string[] | undefined, input: SimulationInput): boolean {
+export function isInputAllowed(allowed: readonly string[], input: SimulationInput): boolean {
   const word = allowWordOf(input);
-  return word === null || (allowed ?? IMPLICITLY_ALLOWED).includes(word);
+  return word === null || allowed.includes(word);
 }
 
 export const quoteSetting = (field: ConfigFieldName, mode: Mode): string =>

@@ -27,7 +27,7 @@ export interface AssignmentOptions {
   /** The maximum mark for the written answer. */
   readonly answerPoints?: number;
   readonly hints?: readonly string[];
-  /** The actions and settings that a student may use, in the order of `ALLOW_WORDS`. Defaults to `IMPLICITLY_ALLOWED`. */
+  /** The actions and settings that a student may use, in the order of `ALLOW_WORDS`. `listAllowedWords` supplies the default. */
   readonly allowed?: readonly string[];
   readonly solversOff?: true;
   /** If absent, a student may enter any ID. */

@@ -5,7 +5,14 @@ import { findForkParent, type Branch, storedEndOf } from '../../core/history/bra
 import type { Moment } from '../../core/history/moment.ts';
 import type { DeletedBranches } from '../../core/history/run.ts';
 import type { Timeline, JournaledAction, TimelineObserver, TimelineOptions } from '../../core/history/timeline.ts';
-import { allowWordOf, describeAllowed, describeAllowWord, isInputAllowed } from '../../core/scenario/allowed-actions.ts';
+import {
+  allowWordOf,
+  describeAllowed,
+  describeAllowWord,
+  hasRuleOffAt,
+  isInputAllowed,
+  listAllowedWords,
+} from '../../core/scenario/allowed-actions.ts';
 import type { AnyEventRecord, InputJournalEntry, SimulationInput } from '../../core/sim/types.ts';
 import type { KeyframeStore } from '../storage/keyframe-store.ts';
 import { describeInput } from '../../core/narration/describe-input.ts';
@@ -187,7 +194,8 @@ export class LiveRun {
       const { assignment } = toBookmarkViewModel(bookmark);
       if (assignment === undefined) continue;
       const { allowed } = assignment;
-      const forbidden = inputs.find((input) => !isInputAllowed(allowed, input));
+      const words = listAllowedWords(allowed, hasRuleOffAt(this.timeline.header, branch.journal, bookmark.event));
+      const forbidden = inputs.find((input) => !isInputAllowed(words, input));
       if (forbidden !== undefined)
         return `This assignment does not allow you to ${describeAllowWord(allowWordOf(forbidden)!, modeOf(this.timeline.header.config))}.${allowed === undefined ? '' : ` ${describeAllowed(allowed, modeOf(this.timeline.header.config))}`}`;
     }

@@ -56,7 +56,7 @@ export function checkChallengeStartState({ header, journal, events }: FlattenedR
     return 'The run starts with different settings from the assignment.';
   const before = journal.filter((e) => e.event < from.startEvent);
   if (events < from.startEvent || !sameJson(before, from.journal))
-    return `The first ${from.startEvent} events differ from those of the assignment. The run may be on a branch that forks before its start.`;
+    return `The first ${from.startEvent} events differ from those of the assignment.`;
   return null;
 }
 

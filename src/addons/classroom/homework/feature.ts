@@ -27,7 +27,7 @@ export const homeworkManifest: Feature<{
     },
   },
   importDrop: async (dropped) => (await import('./state/import-drop.ts')).importDroppedSubmissions(dropped),
-  unstartVariant: async (trace) => (await import('../../../runtime/jobs/run-job.ts')).runJob('unstartVariant', trace),
+  unstartVariant: async (trace) => (await import('./state/attempts.ts')).unstartVariant(trace),
   guide: {
     tabLabel: 'Assignment',
     Panel: lazyComponent(async () => (await import('./ui/AssignmentPanel.tsx')).AssignmentPanel),

@@ -1,7 +1,7 @@
 // Decides which controls and solvers an assignment allows. The use of a solver is recorded in the run, so that the grade can mention it.
 import { capitalize } from '../../../base/index.ts';
 import { pickBookmarkFields } from '../../../core/history/run-annotations.ts';
-import { ALLOW_WORDS, describeAllowWord, IMPLICITLY_ALLOWED, LIVE_SETTINGS } from '../../../core/scenario/allowed-actions.ts';
+import { ALLOW_WORDS, describeAllowWord, listAllowedWords, LIVE_SETTINGS } from '../../../core/scenario/allowed-actions.ts';
 import { printAssignment, SOLVER_NAMES, type SolverId, type HomeworkAssignment } from '../../../core/scenario/assignment.ts';
 import { requestOrShowError } from './actions.ts';
 import { engine } from '../engine/engine-client.ts';
@@ -43,8 +43,8 @@ export async function requestSolver(solver: SolverId): Promise<boolean> {
 }
 
 /** Returns what these assignments do not allow, with the reasons. */
-export function listLocks(assignments: readonly HomeworkAssignment[]): NonNullable<RunState['locks']> {
-  const allowLists = assignments.map(({ allowed }) => allowed ?? IMPLICITLY_ALLOWED);
+export function listLocks(assignments: readonly HomeworkAssignment[], hasRuleOff: boolean): NonNullable<RunState['locks']> {
+  const allowLists = assignments.map(({ allowed }) => listAllowedWords(allowed, hasRuleOff));
   const locked = ALLOW_WORDS.filter((word) => allowLists.some((allowed) => !allowed.includes(word)));
   return Object.fromEntries(
     locked.map((word) => [

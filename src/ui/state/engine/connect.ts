@@ -118,12 +118,13 @@ const listener: EngineListener = {
 
 /** An assignment's limits apply from its bookmark on, as in the engine. Their descriptions load only for a run that has an assignment. */
 function watchAssignmentLocks(): void {
-  let current: readonly HomeworkAssignment[] = [];
+  let current: readonly [assignments: readonly HomeworkAssignment[], hasRuleOff: boolean] = [[], false];
   useRunState.subscribe(({ run, frame }) => {
     const passed = run === null ? [] : bookmarksOnBranchPath(run).filter(({ event }) => event <= (frame?.event ?? 0));
     const assignments = passed.flatMap(({ assignment }) => assignment ?? []);
-    if (sameJson(assignments, current)) return;
-    current = assignments;
-    void import('../controls/solver-access.ts').then(({ listLocks }) => useRunState.setState({ locks: listLocks(current) }));
+    const limits = [assignments, assignments.length > 0 && (frame?.config.switches.length ?? 0) > 0] as const;
+    if (sameJson(limits, current)) return;
+    current = limits;
+    void import('../controls/solver-access.ts').then(({ listLocks }) => useRunState.setState({ locks: listLocks(...current) }));
   });
 }

@@ -85,6 +85,7 @@ async function editTableAssignment(t: PageDriver, isSolved: boolean): Promise<Lo
     await t.page.getByRole('button', { name: 'Back to the start of the assignment' }).click();
   }
   await t.lab.choose('Teach', 'Make an assignment');
+  await t.page.getByRole('button', { name: 'Make new variants' }).click();
   return t.page.getByRole('dialog');
 }
 
@@ -98,14 +99,14 @@ export const HOMEWORK_SCREENSHOTS: ScreenshotSetups = {
     await expect(dialog.getByText('Trying blind strategies')).toHaveCount(0);
   },
   'dialog-assign-unsolved': async (t) => {
-    await expect((await editTableAssignment(t, false)).getByText('Your draft is kept.')).toBeVisible();
+    await expect((await editTableAssignment(t, false)).getByText('come back to the draft')).toBeVisible();
   },
   'dialog-assign-solved': async (t) => {
     await expect((await editTableAssignment(t, true)).getByText('arrangements of the nodes')).toBeVisible();
   },
   'dialog-assign-options': async (t) => {
     const dialog = await editTableAssignment(t, false);
-    await expect(dialog.getByText('Your draft is kept.')).toBeVisible();
+    await expect(dialog.getByText('come back to the draft')).toBeVisible();
     await dialog.getByText('More options', { exact: true }).click();
     await dialog.getByRole('switch', { name: 'Warm-up' }).scrollIntoViewIfNeeded();
   },

@@ -15,6 +15,8 @@ const START = 'cluster 3 exact election=lazy\ntimeout n1\nrun until leader n1\ns
 const challenge = (options: string): string => `title Task\ngoal crashed n1\ngoal leader n3\npoints 2\n${options}\nfrom below\n${START}`;
 const read = (options: string): ReturnType<typeof readGradingAssignment> => readGradingAssignment('task', challenge(options), () => '');
 const LOSS: SimulationInput = { kind: 'set', field: 'lossPpm', value: 400_000 };
+const SKIP_PHASE_1: SimulationInput = { kind: 'break-rule', name: 'skip-phase-1' };
+const STARTS_WITH_RULE_OFF = ['cluster 3 exact break=amnesia\n', 'cluster 3 exact\nset break=amnesia\n'];
 
 describe('the allow line', () => {
   it('has different words for actions and settings', () => {
@@ -75,8 +77,17 @@ describe('the engine', () => {
     for (let i = 0; i < 3; i++) await page.request('input', { input: LOSS });
   });
 
-  it('allows everything without an allow line', async () => {
-    await (await open('')).request('input', { input: LOSS });
+  it('locks the rules without an allow line, and allows the settings', async () => {
+    const page = await open('');
+    await expect(page.request('input', { input: SKIP_PHASE_1 })).rejects.toThrow('does not allow you to turn off protocol rules');
+    await page.request('input', { input: LOSS });
+  });
+
+  it.each(STARTS_WITH_RULE_OFF)('allows turning off a rule if the start has one off: %s', async (start) => {
+    const page = await HostTestPage.open();
+    await page.request('open-trace', { name: 'task', text: `goal leader n2\nfrom below\n${start}` });
+    await page.request('input', { input: SKIP_PHASE_1 });
+    expect(page.run.acts).toBe(1);
   });
 });
 
@@ -92,6 +103,28 @@ describe('grading', () => {
       expect(graded).toMatchObject({ verdict: 'failed', goals: [{ event: expect.any(Number) }, { event: null, at: null }] });
       expect(graded.why).toMatch(/^Students may not start elections, so only the run before [\d.]+ ms counts\. Not reached: leader n3\.$/);
     }
+  });
+
+  it('gives no points for turning off a rule without an allow line, unless the start has one off', async () => {
+    const verdicts: string[] = [];
+    for (const start of ['cluster 3 exact\n', ...STARTS_WITH_RULE_OFF]) {
+      const assignment = readGradingAssignment('task', `goal leader n2\nfrom below\n${start}`, () => '');
+      const text = makeTestSubmission(assignment, 'set break=skip-phase-1\nisolate n2\ntimeout n2\nrun until leader n2');
+      const graded = await new SubmissionGrader(assignment).grade({ name: 'run', text }, (work) => Promise.resolve(drainGenerator(work)));
+      verdicts.push(graded.verdict);
+    }
+    expect(verdicts).toEqual(['failed', 'passed', 'passed']);
+  });
+
+  it.each([
+    ['another start', challenge('').replace('run 50ms', 'run 200ms'), {}],
+    ['other variants', challenge('variants nodes:231'), { student: 'ada' }],
+    ['no variants', challenge('variants on'), {}],
+  ])('does not blame a student who received %s', async (_name, corrected, options) => {
+    const text = makeTestSubmission(read('student' in options ? 'variants on' : ''), SOLUTION, options);
+    const grader = new SubmissionGrader(readGradingAssignment('task', corrected, () => ''));
+    const graded = await grader.grade({ name: 'run', text }, (work) => Promise.resolve(drainGenerator(work)));
+    expect(graded).toMatchObject({ verdict: 'refused', why: expect.stringContaining('belongs to an assignment with another start') });
   });
 
   it('does not trust the file’s count of scripted inputs', async () => {

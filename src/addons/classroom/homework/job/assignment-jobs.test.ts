@@ -5,6 +5,8 @@ import { eachByTier } from '../../../../base/tier-testing.ts';
 import { parseAssignment } from '../../../../core/scenario/assignment.ts';
 import { printRunHeader } from '../../../../core/scenario/print-directive.ts';
 import { HostTestPage } from '../../../../runtime/host/testing.ts';
+import type { JobContext } from '../../../../runtime/jobs/job.ts';
+import { BUILT_IN_ASSIGNMENTS } from '../model/assignments.ts';
 import { makeTestJobContext } from '../../../../runtime/jobs/testing.ts';
 import { readTraceOrThrow } from '../../../../runtime/traces/open-source.ts';
 import { makeVariantFile, readAssignmentTrace } from './assignment-jobs.ts';
@@ -31,7 +33,10 @@ async function share(scenario: string, goal: string, solution = ''): Promise<{ r
   const text = `Why must n1 stay down?\n\ngoal ${goal}\nvariants on`;
   const { text: assignment } = await page.request('assignment', { title: 'Table', text });
   await perform(page, solution);
-  const check = await checkVariants({ assignment, run: (await page.request('save')).text }, makeTestJobContext<never>().context);
+  const check = await checkVariants(
+    { assignment, runs: [(await page.request('save')).text], plan: { kind: 'choose' } },
+    makeTestJobContext<never>().context,
+  );
   return { check, handout: assignment.replace('variants on', `variants ${check.variants}`) };
 }
 
@@ -163,4 +168,37 @@ it('varies a command on a key that the simulated clients do not write', async ()
 it('rejects a node order that does not fit the cluster', async () => {
   const trace = (await share(PAXOS, PAXOS_GOAL)).handout.replace('variants on', 'variants nodes:123');
   expect(() => makeVariantFile({ trace, student: 'ada' })).toThrow('expected each of the digits 12345 once');
+});
+
+describe('kept arrangements', () => {
+  const context = (): JobContext => makeTestJobContext<never>().context;
+  const recheck = (assignment: string, runs: readonly string[]): Promise<VariantCheck> =>
+    checkVariants({ assignment, runs, plan: { kind: 'recheck' } }, context());
+  const TIE = 'cluster 3 exact election=lazy\nholds n1 promised 1.n1\nholds n2 promised 1.n1\n';
+  const LIMITS = '\nallow crashes elections\nby 300ms';
+
+  it('are checked with a solution from a variant, and stay as they are', async () => {
+    const { handout } = await share(TIE, `leader n3 and crashed n1${LIMITS}`);
+    const kept = handout.replace('variants on', 'variants nodes:123,213,321');
+    expect(await recheck(kept, [kept])).toMatchObject({ needsSolution: true, unsolved: 0 });
+    const student = studentsByArrangement(kept, 3).find((id) => translate(kept, id, 'n1 n2') === 'n2 n1')!;
+    const preview = await submit(kept, student, translate(kept, student, 'crash n1; campaign n3; until leader n3'));
+    // The candidate uses round 1, so it loses if its ID is lower than that of the crashed node.
+    expect(await recheck(kept, [kept, preview])).toMatchObject({ variants: 'nodes:123,213,321', needsSolution: false, unsolved: 1 });
+  });
+
+  it('of a built-in assignment are checked for a new goal', async () => {
+    const page = await HostTestPage.open();
+    await page.request('open-trace', { name: 'task', text: BUILT_IN_ASSIGNMENTS.find(({ id }) => id === 'bare-majority')!.text });
+    const text = 'goal crashed n2 and crashed n1\nallow crashes\nvariants built-in:bare-majority';
+    const { text: adapted } = await page.request('assignment', { title: 'Task', text });
+    const preview = await submit(adapted, 'ada', translate(adapted, 'ada', 'crash n1; crash n2'));
+    expect(await recheck(adapted, [preview])).toMatchObject({ arrangements: 10, needsSolution: false, unsolved: 0 });
+  });
+
+  it('are replaced by other variants on request, even if the check finds the same', async () => {
+    const { handout } = await share(TIE, `leader n3${LIMITS}`);
+    const { variants } = await checkVariants({ assignment: handout, runs: [], plan: { kind: 'replace', replaced: 'on' } }, context());
+    expect(variants).toBe('nodes:123');
+  });
 });

@@ -14,7 +14,8 @@ import { readGradingAssignment, type GradableAssignment } from './load-assignmen
 import { SAMPLE_SOLUTIONS } from './solutions-testing.ts';
 import { SubmissionGrader } from './submission-grader.ts';
 import { makeTestSubmission, translateForStudent } from './submission-testing.ts';
-import { createVariant, hasSameTask, toBaseAssignment } from './variants.ts';
+import { createVariant, toBaseAssignment } from './variants.ts';
+import { startKeyOf } from '../model/start-key.ts';
 
 const readAssignment = (text: string): GradableAssignment => readGradingAssignment('The assignment', text, () => '');
 
@@ -59,7 +60,8 @@ describe.each(BUILT_IN_ASSIGNMENTS.map((a) => [a.id, a] as const))('%s', (id, { 
 describe.each(CREDIT_ASSIGNMENTS.map((a) => [a.id, readAssignment(a.text)] as const))('the variants of %s', (id, assignment) => {
   it('lead back to the base assignment', () => {
     const base = toBaseAssignment(createVariant(assignment, 'ada'));
-    expect([assignmentContentKey(base), hasSameTask(base, assignment)]).toEqual([assignmentContentKey(assignment), true]);
+    const [recovered, original] = [base, assignment].map((a) => [assignmentContentKey(a), startKeyOf(readChallengeStartState(a.scenario))]);
+    expect(recovered).toEqual(original);
   });
 
   it('can all be solved', { tags: id === CREDIT_ASSIGNMENTS[0]!.id ? [] : ['soak'] }, async () => {

@@ -128,6 +128,9 @@ export function recordActions(world: AnyWorld, journal: readonly InputJournalEnt
   return [...actions, { at: world.now, simultaneousEvents, input: null, message: null }];
 }
 
+export const shiftActions = (actions: readonly RecordedAction[], shiftMicros: Micros): readonly RecordedAction[] =>
+  actions.map((action) => ({ ...action, at: action.at + shiftMicros }));
+
 /** Performs the actions on renamed nodes, and yields every event. Skips an action whose message is not in flight. */
 export function* repeatActions(world: AnyWorld, actions: readonly RecordedAction[], order: NodeOrder): Generator<AnyEventRecord> {
   const lastEvent = world.events + 2 * MAX_RENAMED_EVENTS;

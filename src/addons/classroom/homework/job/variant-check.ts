@@ -2,52 +2,61 @@
 // events, so renaming the nodes can make an assignment unsolvable. An arrangement of the nodes is therefore used only if the teacher's own
 // solution, with the nodes renamed, reaches every goal in it.
 import type { ScenarioCondition } from '../../../../core/scenario/condition.ts';
+import { UserFacingError } from '../../../../runtime/host/rejected-error.ts';
 import type { JobContext } from '../../../../runtime/jobs/job.ts';
-import { readChallengeStartState, checkChallengeStartState, type ChallengeStart } from '../../../../runtime/traces/grade.ts';
-import { readTraceOrThrow } from '../../../../runtime/traces/open-source.ts';
+import { readChallengeStartState, type ChallengeStart } from '../../../../runtime/traces/grade.ts';
 import { tryBlindStrategies, beginAttempt, type StartState } from '../model/blind-strategies.ts';
 import { readAssignmentTrace, replayToStart, parseGoals } from './assignment-jobs.ts';
 import type { GradableAssignment } from './load-assignment.ts';
-import { classifyGoalCommands, listNodeOrders, type GoalCommands } from './variants.ts';
+import { arrangeStart, classifyGoalCommands, listNodeOrders, type GoalCommands } from './variants.ts';
 import { makeRandomStream, randomBelow, sameJson } from '../../../../base/index.ts';
-import { replayJournal } from '../../../../core/history/replay-journal.ts';
-import type { Run } from '../../../../core/history/run.ts';
-import { isInputAllowed } from '../../../../core/scenario/allowed-actions.ts';
 import { initialMembers, type WorldConfig } from '../../../../core/sim/config/config.ts';
 import { nodeStateReaderOf } from '../../../../core/sim/protocol/reader.ts';
 import { hasRegions } from '../../../../core/sim/cluster/regions.ts';
 import type { AnyEventRecord, AnyWorld } from '../../../../core/sim/types.ts';
-import { toFlattenedRun } from '../../../../core/trace/exports/replay-events.ts';
+import { findSolution } from './find-solution.ts';
 import { formatBallot, formatEntry } from '../../../../consensus/index.ts';
 import {
   hasRenamableDisks,
   MAX_RENAMED_EVENTS,
-  recordActions,
   renameStartNodes,
   repeatActions,
+  shiftActions,
   type RecordedAction,
 } from './rename-start.ts';
-import { invertOrder, renameNodesInText, type NodeOrder, listRotationsAndMirrors } from '../model/renaming.ts';
+import { invertOrder, renameNodesInText, type NodeOrder, listRotationsAndMirrors, parseNodeOrders } from '../model/renaming.ts';
 
 export interface VariantCheck extends GoalCommands {
   /** The value of the assignment's `variants` option. */
   readonly variants: string;
   /** The number of arrangements of the nodes among the variants. */
   readonly arrangements: number;
-  /** True if the nodes keep their roles only because the teacher's run does not reach the goals. */
+  /** True if the arrangements could not be chosen or checked, only because none of the teacher's runs reaches the goals. */
   readonly needsSolution: boolean;
+  /** The number of kept arrangements in which the teacher's solution misses a goal. */
+  readonly unsolved: number;
+  /** The number of kept arrangements in which a blind strategy reaches a goal that it misses in the teacher's arrangement. */
+  readonly easier: number;
 }
+
+/**
+ * `choose` finds arrangements for a new assignment, and `replace` those for an assignment that needs other variants than `replaced`. The
+ * others leave the `variants` option as it is, and `recheck` tries the changed task in each of its arrangements.
+ */
+export type VariantPlan = { readonly kind: 'choose' | 'keep' | 'recheck' } | { readonly kind: 'replace'; readonly replaced: string };
 
 interface VariantCheckRequest {
   /** The trace of the assignment, with variants turned on. */
   readonly assignment: string;
-  /** The trace of the teacher's whole run, in which any branch may solve the assignment. */
-  readonly run: string;
+  /** The traces of the teacher's run and previews, in which any branch may solve the assignment. */
+  readonly runs: readonly string[];
+  readonly plan: VariantPlan;
 }
 
 const MAX_ARRANGEMENTS = 10;
 const RANDOM_CANDIDATES = 30;
-const MAX_SEARCHED_BRANCHES = 20;
+/** The `variants` option names each node by one digit. */
+const MAX_ARRANGED_NODES = 9;
 /** The number of events that run after the last action, because a renamed run can reach a goal later than the original run. */
 const TRAILING_EVENTS = 500;
 /** Node IDs decide ties within the first events after an action, so short plays suffice to compare the arrangements. */
@@ -59,7 +68,7 @@ const BLIND_EVENTS_PER_PLAY = 200;
  */
 export const checkVariants = (request: VariantCheckRequest, context: JobContext): Promise<VariantCheck> => context.drive(check(request));
 
-function* check(request: VariantCheckRequest): Generator<void, VariantCheck> {
+function* check({ plan, runs, ...request }: VariantCheckRequest): Generator<void, VariantCheck> {
   const assignment = readAssignmentTrace(request.assignment);
   const { variants = 'on' } = assignment;
   const start = readChallengeStartState(assignment.scenario);
@@ -68,16 +77,58 @@ function* check(request: VariantCheckRequest): Generator<void, VariantCheck> {
     variants,
     arrangements: listNodeOrders(assignment, start).length,
     needsSolution: false,
+    unsolved: 0,
+    easier: 0,
   };
-  if (variants !== 'on' || !hasRenamableDisks(start) || start.startEvent > MAX_RENAMED_EVENTS) return unchanged;
-  const base = yield* makeArrangement(assignment, start, initialMembers(start.header.config.nodes));
-  if (![start.header.config, base.state.world.config].every(treatsNodesAlike)) return unchanged;
+  if (plan.kind === 'keep') return unchanged;
+  if (plan.kind === 'recheck')
+    return { ...unchanged, ...(unchanged.arrangements > 1 && (yield* recheckArrangements(assignment, start, runs))) };
+  const chosen = { ...unchanged, ...(yield* chooseArrangements(assignment, start, runs)) };
+  const isRepeated = plan.kind === 'replace' && plan.replaced === chosen.variants;
+  return isRepeated ? { ...chosen, variants: respellVariants(chosen.variants, start.header.config.nodes) } : chosen;
+}
+
+/** The text of the option is hashed into each variant, so another spelling of the same arrangements gives each student a new variant. */
+function respellVariants(variants: string, nodes: number): string {
+  if (nodes > MAX_ARRANGED_NODES) throw new UserFacingError(`New variants need a cluster of at most ${MAX_ARRANGED_NODES} nodes.`);
+  return `nodes:${parseNodeOrders(variants, nodes)
+    .toReversed()
+    .map((order) => order.join(''))
+    .join(',')}`;
+}
+
+function* chooseArrangements(
+  assignment: GradableAssignment,
+  start: ChallengeStart,
+  runs: readonly string[],
+): Generator<void, Partial<VariantCheck>> {
+  const { config } = start.header;
+  if (!hasRenamableDisks(start) || start.startEvent > MAX_RENAMED_EVENTS || config.nodes > MAX_ARRANGED_NODES) return {};
+  const base = yield* makeArrangement(assignment, start, initialMembers(config.nodes));
+  if (![config, base.state.world.config].every(treatsNodesAlike)) return {};
   const candidates = yield* listEquivalentArrangements(assignment, start, base);
-  if (candidates.length === 0) return unchanged;
-  const solution = yield* findSolution(readTraceOrThrow({ name: 'The run', text: request.run }).run, start, base, assignment);
-  if (solution === null) return { ...unchanged, needsSolution: true };
+  if (candidates.length === 0) return {};
+  const solution = yield* findSolution(runs, { ...base, assignment, start });
+  if (solution === null) return { needsSolution: true };
   const orders = (yield* selectArrangements(base, candidates, solution, assignment)).map(({ order }) => order.join(''));
-  return orders.length === 1 ? unchanged : { ...unchanged, variants: `nodes:${orders.join(',')}`, arrangements: orders.length };
+  return orders.length === 1 ? {} : { variants: `nodes:${orders.join(',')}`, arrangements: orders.length };
+}
+
+function* recheckArrangements(
+  assignment: GradableAssignment,
+  start: ChallengeStart,
+  runs: readonly string[],
+): Generator<void, Partial<VariantCheck>> {
+  const base = yield* makeArrangement(assignment, start, initialMembers(start.header.config.nodes));
+  const solution = yield* findSolution(runs, { ...base, assignment, start });
+  const blindInBase = yield* listBlindGoals(base, assignment);
+  const counts = { unsolved: 0, easier: 0 };
+  for (const order of listNodeOrders(assignment, start)) {
+    const arrangement = yield* makeArrangement(assignment, arrangeStart(assignment, start, order), order);
+    if (solution !== null && !isSolvedWith(arrangement, order, solution, assignment)) counts.unsolved++;
+    if ((yield* listBlindGoals(arrangement, assignment)).some((goal) => !blindInBase.includes(goal))) counts.easier++;
+  }
+  return { ...counts, needsSolution: solution === null };
 }
 
 const treatsNodesAlike = (config: WorldConfig): boolean => config.preferredLeader === 0 && config.witnesses === 0 && !hasRegions(config);
@@ -144,27 +195,6 @@ function describeState(world: AnyWorld): readonly string[] {
 /** Returns the ballots in the lines, sorted so that ballots of the same round are in ascending order. */
 const listBallots = (lines: readonly string[]): readonly string[] => [...new Set(lines.join(' ').match(/\b\d+\.n\d\b/g))].sort();
 
-/** Returns the actions of a branch that continues from the start and reaches every goal with allowed actions, or null if there is no such branch. */
-function* findSolution(
-  run: Run,
-  start: ChallengeStart,
-  { state, goals }: Arrangement,
-  { by, allowed }: GradableAssignment,
-): Generator<void, readonly RecordedAction[] | null> {
-  const branches = new Set([run.current, ...run.branches.map(({ id }) => id).reverse()]);
-  for (const branch of [...branches].slice(0, MAX_SEARCHED_BRANCHES)) {
-    const flattened = toFlattenedRun(run, branch);
-    if (checkChallengeStartState(flattened, start) !== null) continue;
-    const journal = flattened.journal.slice(start.journal.length);
-    const attempt = beginAttempt(state, goals, by);
-    attempt.follow(replayJournal(attempt.world, journal, Math.min(flattened.events, start.startEvent + MAX_RENAMED_EVENTS)));
-    const isAllowed = journal.every(({ event, input }) => event >= attempt.world.events || isInputAllowed(allowed, input));
-    if (isAllowed && attempt.listReached().every(Boolean)) return recordActions(state.world.clone(), journal, attempt.world.events);
-    yield;
-  }
-  return null;
-}
-
 /** Keeps an arrangement if the solution carries over, differs from that of every kept arrangement, and no blind strategy does better. */
 function* selectArrangements(
   base: Arrangement,
@@ -172,23 +202,36 @@ function* selectArrangements(
   solution: readonly RecordedAction[],
   assignment: GradableAssignment,
 ): Generator<void, readonly Arrangement[]> {
-  const isSolvedWith = ({ state, goals }: Arrangement, order: NodeOrder): boolean => {
-    const attempt = beginAttempt(state, goals, assignment.by);
-    attempt.follow(repeatActions(attempt.world, solution, order));
-    attempt.follow(playOn(attempt.world));
-    return attempt.listReached().every(Boolean);
-  };
-  const blindInBase = yield* tryBlindStrategies(base.state, base.goals, assignment, BLIND_EVENTS_PER_PLAY);
+  const isSolved = (arrangement: Arrangement, order: NodeOrder): boolean => isSolvedWith(arrangement, order, solution, assignment);
+  const blindInBase = yield* listBlindGoals(base, assignment);
   const kept = [base];
   for (const candidate of candidates) {
     if (kept.length === MAX_ARRANGEMENTS) break;
     yield;
-    if (!isSolvedWith(candidate, candidate.order)) continue;
-    if (kept.some((other) => isSolvedWith(candidate, other.order) || isSolvedWith(other, candidate.order))) continue;
-    const { reachedBy } = yield* tryBlindStrategies(candidate.state, candidate.goals, assignment, BLIND_EVENTS_PER_PLAY);
-    if (reachedBy.every((strategy, i) => strategy === null || blindInBase.reachedBy[i] !== null)) kept.push(candidate);
+    if (!isSolved(candidate, candidate.order)) continue;
+    if (kept.some((other) => isSolved(candidate, other.order) || isSolved(other, candidate.order))) continue;
+    if ((yield* listBlindGoals(candidate, assignment)).every((goal) => blindInBase.includes(goal))) kept.push(candidate);
   }
   return kept;
+}
+
+/** Whether the solution, with its nodes renamed by `order`, reaches every goal of the arrangement. */
+function isSolvedWith(
+  { state, goals }: Arrangement,
+  order: NodeOrder,
+  solution: readonly RecordedAction[],
+  { by }: GradableAssignment,
+): boolean {
+  const attempt = beginAttempt(state, goals, by);
+  attempt.follow(repeatActions(attempt.world, shiftActions(solution, attempt.world.now), order));
+  attempt.follow(playOn(attempt.world));
+  return attempt.listReached().every(Boolean);
+}
+
+/** Returns the indexes of the goals that a blind strategy reaches. */
+function* listBlindGoals({ state, goals }: Arrangement, assignment: GradableAssignment): Generator<void, readonly number[]> {
+  const { reachedBy } = yield* tryBlindStrategies(state, goals, assignment, BLIND_EVENTS_PER_PLAY);
+  return reachedBy.flatMap((strategy, i) => (strategy === null ? [] : i));
 }
 
 function* playOn(world: AnyWorld): Generator<AnyEventRecord> {

@@ -5,11 +5,10 @@
 //   solution of the base assignment carries over.
 // - The nodes may be renamed. Node IDs break ties, so each arrangement must have been solved: by a test for a built-in assignment, and by
 //   `checkVariants` for a teacher's assignment.
-import { sameJson } from '../../../../base/index.ts';
 import { ANNOTATION_LIMITS, makeRunAnnotations } from '../../../../core/history/run-annotations.ts';
 import { printAssignment } from '../../../../core/scenario/assignment.ts';
 import { listClientKeys } from '../../../../core/sim/cluster/clients.ts';
-import { initialMembers, toStoredConfig } from '../../../../core/sim/config/config.ts';
+import { initialMembers } from '../../../../core/sim/config/config.ts';
 import { writeTrace, type TraceFile } from '../../../../core/trace/trace-file.ts';
 import { digestAfterReplay, truncatedRunDigests } from '../../../../core/trace/truncate-run.ts';
 import { spellOperation, BARE_VALUE_KEY } from '../../../../consensus/index.ts';
@@ -28,6 +27,7 @@ import {
   selectRenaming,
   renameGoal,
 } from '../model/renaming.ts';
+import { startKeyOf } from '../model/start-key.ts';
 import { modeOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import { withoutStory } from '../../../../core/sim/story-id.ts';
 
@@ -107,7 +107,7 @@ function renameTexts(assignment: GradableAssignment, renaming: VariantRenaming):
   };
 }
 
-const renameValues = (start: ChallengeStart, { command }: VariantRenaming): ChallengeStart =>
+export const renameValues = (start: ChallengeStart, { command }: VariantRenaming): ChallengeStart =>
   renameStartOperations(start, (operation) =>
     'value' in operation
       ? { ...operation, value: command(`${operation.key}=${operation.value}`).slice(operation.key.length + 1) }
@@ -140,27 +140,29 @@ function withStart(
 export function createVariant(base: GradableAssignment, student: string): GradableAssignment {
   const baseStart = readChallengeStartState(base.scenario);
   const renaming = makeRenaming(base, baseStart, student, 1);
-  const source = findBuiltInSource(base);
-  if (source !== null && !hasSameTask(base, source))
-    throw new UserFacingError(
-      `The assignment differs from “${source.title}”; expected “variants on” instead of “variants ${base.variants}”.`,
-    );
-  const arranged =
-    source === null
-      ? renameStartNodes(baseStart, renaming.order)
-      : readChallengeStartState(renameNodesInText(renaming.order, source.scenario));
-  const { journal, startEvent, ...renamed } = renameValues(arranged, renaming);
+  const { journal, startEvent, ...renamed } = renameValues(arrangeStart(base, baseStart, renaming.order), renaming);
   const header = { ...renamed.header, student };
   return withStart(renameTexts(base, renaming), { header, journal, startEvent }, digestAfterReplay(header, journal, startEvent));
 }
 
-/** Whether two assignments have the same start, goals and deadline, and therefore the same solutions. */
-export function hasSameTask(a: GradableAssignment, b: GradableAssignment): boolean {
-  const taskOf = ({ scenario, goals, by }: GradableAssignment): unknown => {
-    const { header, journal, startEvent } = readChallengeStartState(scenario);
-    return [toStoredConfig(header.config), header.disks, journal, startEvent, goals, by];
-  };
-  return sameJson(taskOf(a), taskOf(b));
+/**
+ * Returns the goals of a base assignment for the student who `received` a variant of it. A correction can add a goal on a key whose values
+ * that variant did not rename, so the student's own goals decide which keys are renamed.
+ */
+export function renameGoalsAsReceived(base: GradableAssignment, received: GradableAssignment, start: ChallengeStart): readonly string[] {
+  const renaming = makeRenaming({ ...base, goals: received.goals }, start, start.header.student!, 1);
+  return base.goals.map((goal) => renameGoal(renaming, goal));
+}
+
+/** Returns the start of a base assignment in one of the arrangements of its `variants` option. */
+export function arrangeStart(base: GradableAssignment, start: ChallengeStart, order: NodeOrder): ChallengeStart {
+  const source = findBuiltInSource(base);
+  if (source === null) return renameStartNodes(start, order);
+  if (startKeyOf(start) !== startKeyOf(readChallengeStartState(source.scenario)))
+    throw new UserFacingError(
+      `The start differs from that of “${source.title}”; expected “variants on” instead of “variants ${base.variants}”.`,
+    );
+  return readChallengeStartState(renameNodesInText(order, source.scenario));
 }
 
 /** Returns the assignment from which a variant was derived. Returns any other assignment unchanged. */

@@ -2,7 +2,7 @@
 // combinations. They run in copies of the assignment's start.
 import type { Micros, NodeId } from '../../../../base/index.ts';
 import { describeInput, lowercaseFirst } from '../../../../core/narration/describe-input.ts';
-import { isInputAllowed, LIVE_SETTINGS } from '../../../../core/scenario/allowed-actions.ts';
+import { isInputAllowed, listAllowedWords, LIVE_SETTINGS } from '../../../../core/scenario/allowed-actions.ts';
 import type { HomeworkAssignment } from '../../../../core/scenario/assignment.ts';
 import { printCondition, type ScenarioCondition } from '../../../../core/scenario/condition.ts';
 import { CONFIG_FIELDS, type ConfigFieldName } from '../../../../core/sim/config/fields.ts';
@@ -157,13 +157,14 @@ function listStrategies(
   const recoveries = listRecoveries(world, Math.ceil(electionTimeoutMicros / 4));
   const play: BlindStrategy = { phrases: ['press Play'], steps: [5 * electionTimeoutMicros] };
   const sends = hasClients ? listSends(goals) : [NO_ACTION];
+  const words = listAllowedWords(allowed, world.config.switches.length > 0);
   const fullRecovery = recoveries.at(-2)!;
   return [
     ...recoveries.flatMap((recovery) => elections.map((election) => chain(recovery, election))),
     ...elections.map((election) => chain(election, play, fullRecovery)),
     ...listSettingChanges(world).flatMap((change) => elections.flatMap((election) => sends.map((send) => chain(change, election, send)))),
   ]
-    .filter(({ steps }) => steps.every((step) => typeof step === 'number' || isInputAllowed(allowed, step)))
+    .filter(({ steps }) => steps.every((step) => typeof step === 'number' || isInputAllowed(words, step)))
     .map(({ phrases, steps }) => ({ phrases, steps: [...steps, (phrases.length === 0 ? 100 : 10) * electionTimeoutMicros] }))
     .sort((a, b) => a.phrases.length - b.phrases.length);
 }

@@ -9,12 +9,19 @@ import { showNotice } from '../../../../ui/state/page/notices.ts';
 import { openTraceFile } from '../../../../ui/state/runs/open-file.ts';
 import { buildTraceLink } from '../../../../ui/state/sharing/share-link.ts';
 import type { SharedItem } from '../../../../ui/state/sharing/share.ts';
-import { printDraft, restartAssignmentDraft, useAssignmentDraft, type AssignmentDraft } from './assignment-draft.ts';
+import {
+  discardAssignmentDraft,
+  markDraftShared,
+  moveDraftHere,
+  printDraft,
+  recordPreview,
+  useAssignmentDraft,
+  type AssignmentDraft,
+} from './assignment-draft.ts';
 import { pausePlayback } from '../../../../ui/state/playback/playback.ts';
-import { openNewAttempt } from '../../lessons/state/run-origins.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { goToBookmark } from '../../../../ui/state/playback/step-playback.ts';
-import { openDialog } from '../../../../ui/state/ui-state.ts';
+import { openDialog, useUiState } from '../../../../ui/state/ui-state.ts';
 
 export function requestAssignment(draft: AssignmentDraft): Promise<EngineReplies['assignment']> {
   const bookmark = { title: draft.title.trim() || 'An assignment', text: printDraft(draft) };
@@ -29,7 +36,7 @@ export async function downloadAssignment(draft: AssignmentDraft): Promise<boolea
   const file = await tryCreateAssignment(draft);
   if (file === null) return false;
   downloadText(file.name, file.text);
-  useAssignmentDraft.setState({ shared: true });
+  markDraftShared(printDraft(draft), draft.startKey);
   showNotice({
     id: 'assignment',
     title: `Saved as ${verbatim(file.name)}`,
@@ -44,43 +51,41 @@ export const toSharedAssignment = (draft: AssignmentDraft): SharedItem => ({
   description: 'The link contains the whole assignment, and opens a copy of it for each student.',
   build: async () => {
     const { text, event } = await requestAssignment(draft);
-    useAssignmentDraft.setState({ shared: true });
+    markDraftShared(printDraft(draft), draft.startKey);
     return buildTraceLink(draft.title.trim() || 'An assignment', text, event);
   },
   saveFile: { label: 'Save the assignment as a file', run: () => void downloadAssignment(draft) },
 });
 
-/** Opens the assignment as a student would, as a separate run. */
+/** Opens the assignment as a student would, as a separate run. Opening the editor from that run leads back to the draft. */
 export async function previewAssignment(draft: AssignmentDraft): Promise<boolean> {
   const file = await tryCreateAssignment(draft);
-  return file !== null && (await openTraceFile({ name: file.name, text: file.text })).ok;
+  if (file === null || !(await openTraceFile({ name: file.name, text: file.text })).ok) return false;
+  recordPreview(useRunState.getState().run!.id);
+  return true;
 }
 
-/** Opens the editor at the start of the open assignment. An unshared draft of another assignment is replaced, with undo. */
+/** Opens the editor at the start of the open assignment. An unshared draft of another run is replaced, with undo. */
 export async function editOpenAssignment(bookmark: BookmarkViewModel): Promise<void> {
   await goToBookmark(bookmark);
   const draft = useAssignmentDraft.getState();
-  const isThisAssignment = draft.session === useRunState.getState().run?.session && draft.event === bookmark.event;
-  // After Preview, the open run has all that the draft has.
-  const isPreview = draft.title.trim() === bookmark.title && printDraft(draft) === bookmark.text;
-  if (draft.edited && !draft.shared && !isThisAssignment && !isPreview) {
+  const isThisAssignment = draft.session === useRunState.getState().run?.session && draft.original !== null;
+  if (draft.edited && !draft.shared && !isThisAssignment) {
+    const restore = discardAssignmentDraft();
+    const undo = (): void => {
+      const { startKey } = useAssignmentDraft.getState();
+      restore();
+      if (useUiState.getState().dialog === 'assign') moveDraftHere(startKey);
+    };
     showNotice({
       id: 'replaced:assignment-draft',
       title: 'This assignment replaced your draft',
       text: `You had not saved “${verbatim(draft.title)}”.`,
-      action: { label: 'Undo', run: restartAssignmentDraft() },
+      action: { label: 'Undo', run: undo },
       showsInDialog: true,
     });
   }
   openDialog('assign');
-}
-
-/** Opens a student's variant of the open assignment as a new run. */
-export async function openVariant(title: string, student: string): Promise<void> {
-  const text = await requestOrShowError('Your variant could not be created', async () =>
-    runJob('makeVariant', { trace: (await engine.request('save')).text, student }),
-  );
-  if (text !== null) await openNewAttempt({ name: title, text });
 }
 
 /** Downloads the run as a submission file named after the student. An assignment of levels needs `submittedCode`. */

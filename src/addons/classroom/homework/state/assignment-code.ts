@@ -17,6 +17,8 @@ export function replaceAssignmentCode(goals: readonly string[], source: string):
   replaceDraft(draftKeyOf(goals), source, startingSource(levelIdsOf(goals)));
 }
 
+export const resetAssignmentCode = (goals: readonly string[]): void => replaceAssignmentCode(goals, startingSource(levelIdsOf(goals)));
+
 export async function editAssignmentCode({ submittedCode }: RunViewModel, title: string, goals: readonly string[]): Promise<void> {
   const { openAssignmentEditor } = await import('../../../build-paxos/state/open-editor.ts');
   const draftKey = draftKeyOf(goals);

@@ -9,7 +9,8 @@ import { Button } from '../../../../ui/kit/Button.tsx';
 import { Select, ToggleSwitch } from '../../../../ui/kit/ChoiceControls.tsx';
 import { TextArea, TextField } from '../../../../ui/kit/Field.tsx';
 import { useMode } from '../../../../ui/state/engine/run-mode.ts';
-import { editAssignmentDraft as change, listChangedOptions, type AssignmentDraft } from '../state/assignment-draft.ts';
+import { parseTimeLimit } from '../model/time-limit.ts';
+import { allowedWordsOf, editAssignmentDraft as change, listChangedOptions, type AssignmentDraft } from '../state/assignment-draft.ts';
 import { PointsField } from './PointsField.tsx';
 
 export function AssignmentOptions({ draft }: { readonly draft: AssignmentDraft }) {
@@ -20,7 +21,7 @@ export function AssignmentOptions({ draft }: { readonly draft: AssignmentDraft }
         <b>More options</b> <span>{summarizeOptions(draft)}</span>
       </summary>
       <div className="kit-stack-loose">
-        {!hasLevels && <AllowedActions allowed={draft.allowed} />}
+        {!hasLevels && <AllowedActions allowed={allowedWordsOf(draft.allowed)} />}
         <TextArea
           label="Hints (one on each line; students reveal them one at a time)"
           rows={2}
@@ -53,7 +54,7 @@ function summarizeOptions(draft: AssignmentDraft): string {
   return sentences.filter(Boolean).join(' ');
 }
 
-function AllowedActions({ allowed }: Pick<AssignmentDraft, 'allowed'>) {
+function AllowedActions({ allowed }: { readonly allowed: readonly string[] }) {
   const toggle = (word: string): void =>
     change({ allowed: allowed.includes(word) ? allowed.filter((w) => w !== word) : [...allowed, word] });
   const mode = useMode();
@@ -99,20 +100,29 @@ const STUDENT_ID_OPTIONS = Object.entries({ ...STUDENT_ID_NAMES, any: 'any of th
   label: capitalize(name),
 }));
 
+function TimeLimitField({ draft: { within, typedLimit } }: { readonly draft: AssignmentDraft }) {
+  const text = typedLimit ?? (within === null ? '' : String(within / 1000));
+  const limit = parseTimeLimit(typedLimit ?? '');
+  return (
+    <TextField
+      label="Time limit (simulated ms)"
+      inputMode="decimal"
+      className="assign-limit"
+      placeholder="none"
+      value={text}
+      error={limit.ok ? '' : limit.error}
+      onChange={({ target }) => {
+        const typed = parseTimeLimit(target.value);
+        change({ typedLimit: target.value, ...(typed.ok && { within: typed.value }) });
+      }}
+    />
+  );
+}
+
 function RunOptions({ draft }: { readonly draft: AssignmentDraft }) {
   return (
     <>
-      <TextField
-        label="Time limit (simulated ms)"
-        inputMode="numeric"
-        className="assign-limit"
-        placeholder="none"
-        value={draft.within === null ? '' : String(Math.round(draft.within / 1000))}
-        onChange={(e) => {
-          const millis = Number(e.target.value.replace(/\D/g, ''));
-          change({ within: millis > 0 ? millis * 1000 : null });
-        }}
-      />
+      <TimeLimitField draft={draft} />
       <ToggleSwitch
         label="A variant for each student"
         sentence="Students enter their student ID. A classmate’s file does not pass."

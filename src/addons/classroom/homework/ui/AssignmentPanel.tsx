@@ -5,7 +5,7 @@ import { ClipboardList, FileCheck, RotateCcw, X, ChevronLeft, ChevronRight, Tabl
 import { FeatureSlot } from '../../../../ui/kit/FeatureSlot.tsx';
 import { isOnCurrentBranchPath } from '../../../../ui/state/lecture/bookmark-queries.ts';
 import { setSequenceGuide } from '../../../../ui/state/playback/sequence-guide.ts';
-import { formatTime, formatWordList, pluralize, verbatim } from '../../../../base/index.ts';
+import { formatTime, formatWordList, pluralize } from '../../../../base/index.ts';
 import { describeAllowed } from '../../../../core/scenario/allowed-actions.ts';
 import { SOLVER_NAMES, pointsOfGoal, type HomeworkAssignment } from '../../../../core/scenario/assignment.ts';
 import { setAssignmentPanelOpen, useAssignmentBookmark } from '../state/active-assignment.ts';
@@ -34,7 +34,9 @@ import { LevelChecklist } from './LevelChecklist.tsx';
 import { countReachedGoals, OFF_BRANCH, usePassedLevels, useReachedGoals, type ReachedGoals } from './reached-goals.ts';
 import { currentMode, useTerms } from '../../../../ui/state/engine/run-mode.ts';
 import { assignmentProseInNotation } from '../model/assignment-prose.ts';
-import { offerToContinueOldRun } from '../../../../ui/state/runs/old-run.ts';
+import { useAssignmentDraft } from '../state/assignment-draft.ts';
+import { AttemptBar } from './AttemptBar.tsx';
+import { PreviewBar } from './PreviewBar.tsx';
 import './homework.css';
 
 function SubmissionNavBar() {
@@ -105,6 +107,8 @@ function OpenAssignment(props: OpenAssignmentProps) {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => focusLessonIfAllowed(heading.current), [run.session]);
   const goalError = findLevelGoalError(assignment.goals);
+  const isPreview = useAssignmentDraft(({ previews }) => previews.includes(run.id));
+  const isReviewing = useIsReviewing(run);
   const { event } = bookmark;
   useLayoutEffect(() => {
     // The steps ahead would show the outcome of an action, which the student is asked to work out.
@@ -127,7 +131,7 @@ function OpenAssignment(props: OpenAssignmentProps) {
         <span className="assignment-progress">
           {countReachedGoals(progress)} of {pluralize(assignment.goals.length, 'goal')} reached
         </span>
-        <EditAssignmentButton run={run} bookmark={bookmark} />
+        {!isPreview && !isReviewing && <EditAssignmentButton run={run} bookmark={bookmark} />}
         {code === undefined && (
           <IconButton
             icon={RotateCcw}
@@ -148,6 +152,7 @@ function OpenAssignment(props: OpenAssignmentProps) {
         />
       </header>
       <SubmissionNavBar />
+      {isPreview && <PreviewBar />}
       {goalError === null ? (
         <AssignmentForm {...props} />
       ) : (
@@ -188,18 +193,14 @@ function AssignmentForm(props: OpenAssignmentProps) {
   return (
     <form className="assignment-form" onSubmit={(e) => void submit(e)}>
       <div className="assignment-body" tabIndex={0} role="group" aria-label="The assignment">
-        {assignment.variants !== undefined && (
-          <p className="kit-row-wrap assignment-variant">
-            <span>
-              {run.student === undefined ? 'This practice run cannot be submitted.' : `Variant for student ID ${verbatim(run.student)}`}
-            </span>
-            {!isReviewing && (
-              <Button size="sm" onClick={() => offerToContinueOldRun() || setAsksForId(true)}>
-                {needsVariant ? 'Enter your student ID' : 'Change ID'}
-              </Button>
-            )}
-          </p>
-        )}
+        <AttemptBar
+          run={run}
+          bookmark={bookmark}
+          code={code}
+          isReviewing={isReviewing}
+          commit={commit}
+          onChangeId={() => setAsksForId(true)}
+        />
         {assignment.question !== '' && (
           <p className="assignment-question" dir="auto">
             {question}

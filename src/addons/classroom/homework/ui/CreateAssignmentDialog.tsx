@@ -1,18 +1,15 @@
 // Creates an assignment (question, goals, time limit) at the playhead, shared as a link or file. Later events are not included.
 import { Download, Eye, FileCode, Link, Trash2 } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { errorMessageOf, formatTime, formatWordList, notate, pluralize, verbatim } from '../../../../base/index.ts';
+import { formatTime, pluralize } from '../../../../base/index.ts';
 import { ANNOTATION_LIMITS } from '../../../../core/history/run-annotations.ts';
-import { withDefaultNodeNames } from '../../../../core/scenario/assignment.ts';
 import { findGoalWarnings } from '../../../../core/scenario/warnings.ts';
-import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import { Button, IconButton } from '../../../../ui/kit/Button.tsx';
 import { Select } from '../../../../ui/kit/ChoiceControls.tsx';
 import { TextArea, TextField } from '../../../../ui/kit/Field.tsx';
 import { Dialog } from '../../../../ui/kit/Dialog.tsx';
 import { Status } from '../../../../ui/kit/Status.tsx';
 import { OldRunPrompt } from '../../../../ui/panels/OldRunPrompt.tsx';
-import { engine } from '../../../../ui/state/engine/engine-client.ts';
 import { useRunState, isOldRun } from '../../../../ui/state/engine/run-state.ts';
 import { saveAsWebPage } from '../../../../ui/state/sharing/share-actions.ts';
 import { copyShareLink } from '../../../../ui/state/sharing/share.ts';
@@ -20,21 +17,24 @@ import { closeDialog } from '../../../../ui/state/ui-state.ts';
 import type { VariantCheck } from '../job/variant-check.ts';
 import type { BlindCheck } from '../model/blind-strategies.ts';
 import { describeGoal } from '../model/describe-goal.ts';
-import { downloadAssignment, previewAssignment, requestAssignment, toSharedAssignment } from '../state/assignment-actions.ts';
+import { downloadAssignment, previewAssignment, toSharedAssignment } from '../state/assignment-actions.ts';
 import {
   editAssignmentDraft as change,
   printDraft,
-  restartAssignmentDraft,
+  planVariants,
   setAssignmentKind,
-  startAssignmentDraft,
   useAssignmentDraft,
   type AssignmentDraft,
 } from '../state/assignment-draft.ts';
+import { parseTimeLimit } from '../model/time-limit.ts';
+import { prepareDraft, restartAssignmentDraft, restoreDraftStart, type DraftStart, type PreparedDraft } from '../state/draft-start.ts';
+import { useBlindCheck, useVariantCheck, type CheckResult } from './draft-checks.ts';
+import { BlindCheckStatus, CorrectionStatus, VariantCheckStatus } from './DraftStatus.tsx';
 import { AssignmentOptions } from './AssignmentOptions.tsx';
 import { GoalPicker } from './GoalPicker.tsx';
 import { PointsField } from './PointsField.tsx';
 import { LevelPicker } from './LevelPicker.tsx';
-import { currentMode, useTerms } from '../../../../ui/state/engine/run-mode.ts';
+import { useTerms } from '../../../../ui/state/engine/run-mode.ts';
 import './homework.css';
 
 const MAX_QUESTION_LENGTH = 1_500;
@@ -47,30 +47,38 @@ const KIND_OPTIONS = [
 ] as const;
 
 export function CreateAssignmentDialog() {
+  const [isOld] = useState(() => isOldRun(useRunState.getState()));
+  const [prepared, setPrepared] = useState<PreparedDraft | null>(null);
+  useEffect(() => void (isOld || prepareDraft().then((result) => (result === null ? closeDialog() : setPrepared(result)))), [isOld]);
+  if (!isOld) return prepared && <AssignmentEditor movedFrom={prepared.movedFrom} />;
+  return (
+    <Dialog title="Make an assignment">
+      <OldRunPrompt />
+    </Dialog>
+  );
+}
+
+function findProblem(draft: AssignmentDraft): string {
+  const hasLevels = draft.kind === 'levels';
+  if ((hasLevels ? draft.levels : draft.goals).length === 0) return `Add at least one ${hasLevels ? 'level' : 'goal'}.`;
+  if (!hasLevels && !parseTimeLimit(draft.typedLimit ?? '').ok) return 'Correct the time limit under More options.';
+  const excess = printDraft(draft).length - MAX_ASSIGNMENT_LENGTH;
+  return excess > 0 ? `Shorten the question or the hints by ${pluralize(excess, 'character')}.` : '';
+}
+
+function AssignmentEditor({ movedFrom }: PreparedDraft) {
   const edited = useAssignmentDraft();
   const event = useRunState((s) => s.frame?.event ?? 0);
   const at = useRunState((s) => s.frame?.at ?? 0);
-  const isOld = useRunState(isOldRun);
-  useEffect(() => void startAssignmentDraft(), []);
-  const check = useDraftCheck(taskKeyOf(edited, event), runBlindCheck);
-  const variantCheck = useDraftCheck(edited.hasVariants ? taskKeyOf(edited, event) : '', runVariantCheck);
+  const check = useBlindCheck(edited);
+  const variantCheck = useVariantCheck(edited);
   const draft = variantCheck === null || typeof variantCheck === 'string' ? edited : { ...edited, checkedVariants: variantCheck.variants };
-  const excess = printDraft(draft).length - MAX_ASSIGNMENT_LENGTH;
   const hasLevels = draft.kind === 'levels';
-  const problem =
-    (hasLevels ? draft.levels : draft.goals).length === 0
-      ? `Add at least one ${hasLevels ? 'level' : 'goal'}.`
-      : excess > 0
-        ? `Shorten the question or the hints by ${pluralize(excess, 'character')}.`
-        : '';
-  // The result of the variant check is part of the assignment.
-  const ready = problem === '' && (hasLevels || !draft.hasVariants || variantCheck !== null);
-  if (isOld)
-    return (
-      <Dialog title="Make an assignment">
-        <OldRunPrompt />
-      </Dialog>
-    );
+  const problem = findProblem(draft);
+  // New variants are the result of the variant check.
+  const awaitsVariants =
+    !hasLevels && draft.hasVariants && ['choose', 'replace'].includes(planVariants(draft).kind) && variantCheck === null;
+  const ready = problem === '' && !awaitsVariants;
   return (
     <Dialog
       title="Make an assignment"
@@ -103,7 +111,8 @@ export function CreateAssignmentDialog() {
         </>
       }
     >
-      <StartOver />
+      <StartOver movedFrom={movedFrom} />
+      <CorrectionStatus draft={draft} />
       <Select label="Task" value={draft.kind} options={KIND_OPTIONS} onChange={setAssignmentKind} />
       <TextField label="Title" maxLength={120} value={draft.title} data-first onChange={(e) => change({ title: e.target.value })} />
       <TextArea
@@ -144,7 +153,7 @@ function GoalList({ draft, check, variantCheck }: GoalListProps) {
         </ul>
       )}
       {draft.goals.length > 0 && <BlindCheckStatus check={check} isWarmUp={draft.isWarmUp} />}
-      {draft.goals.length > 0 && draft.hasVariants && <VariantCheckStatus check={variantCheck} />}
+      {draft.goals.length > 0 && draft.hasVariants && <VariantCheckStatus check={variantCheck} draft={draft} />}
       <GoalPicker
         onAdd={(condition) =>
           !draft.goals.some((g) => g.condition === condition) && change({ goals: [...draft.goals, { condition, points: 1 }] })
@@ -155,14 +164,23 @@ function GoalList({ draft, check, variantCheck }: GoalListProps) {
 }
 
 /** Shown if the dialog opens with an earlier draft. */
-function StartOver() {
+function StartOver({ movedFrom }: { readonly movedFrom: DraftStart | null }) {
+  const hasMoved = useAssignmentDraft((draft) => draft.edited && movedFrom !== null && draft.startKey !== movedFrom.startKey);
   const isEdited = useAssignmentDraft((draft) => draft.edited);
   const [isResumed] = useState(isEdited);
   const [discarded, setDiscarded] = useState<{ readonly undo: () => void } | null>(null);
   if (!isResumed || (!isEdited && discarded === null)) return null;
   return (
     <div className="kit-row-wrap">
-      <Status className="kit-sentence">{isEdited ? 'You are editing your latest draft.' : 'The draft was discarded.'}</Status>
+      <Status className="kit-sentence">
+        {isEdited ? 'You are editing your latest draft.' : 'The draft was discarded.'}
+        {hasMoved && ' Its start has moved to the current event.'}
+      </Status>
+      {hasMoved && (
+        <Button size="sm" onClick={() => void restoreDraftStart(movedFrom!)}>
+          Back to the earlier start
+        </Button>
+      )}
       <Button size="sm" onClick={() => (isEdited ? setDiscarded({ undo: restartAssignmentDraft() }) : discarded?.undo())}>
         {isEdited ? 'Start over' : 'Undo'}
       </Button>
@@ -202,79 +220,4 @@ function GoalRow({ goal, reachedBy, onChange }: GoalRowProps) {
       />
     </li>
   );
-}
-
-/** Null while the check is running, and the error message if the check failed. */
-type CheckResult<T> = T | string | null;
-
-/** Delays a check while the teacher is typing a time limit. */
-const CHECK_DELAY_MS = 300;
-
-/** Runs `check` on the draft's trace whenever `key` changes. An empty key runs nothing. */
-function useDraftCheck<T>(key: string, check: (trace: string, signal: AbortSignal) => Promise<T>): CheckResult<T> {
-  const [finished, setFinished] = useState<{ readonly key: string; readonly result: T | string } | null>(null);
-  useEffect(() => {
-    if (key === '') return undefined;
-    const cancel = new AbortController();
-    const start = async (): Promise<T> => {
-      const { text } = await requestAssignment({ ...useAssignmentDraft.getState(), question: '', hints: '' });
-      return check(text, cancel.signal);
-    };
-    const finish = (result: T | string): void => void (cancel.signal.aborted || setFinished({ key, result }));
-    const timer = setTimeout(() => void start().catch(errorMessageOf).then(finish), CHECK_DELAY_MS);
-    return () => {
-      clearTimeout(timer);
-      cancel.abort();
-    };
-  }, [key, check]);
-  return finished?.key === key ? finished.result : null;
-}
-
-const taskKeyOf = ({ kind, goals, within, allowed, original }: AssignmentDraft, event: number): string =>
-  kind === 'levels' || goals.length === 0
-    ? ''
-    : JSON.stringify([goals.map(({ condition }) => condition), within, allowed, event, original?.variants]);
-
-const runBlindCheck = (trace: string, signal: AbortSignal): Promise<BlindCheck> => runJob('checkAssignment', trace, { signal });
-const runVariantCheck = async (assignment: string, signal: AbortSignal): Promise<VariantCheck> =>
-  runJob('checkVariants', { assignment, run: (await engine.request('save')).text }, { signal });
-
-function BlindCheckStatus({ check, isWarmUp }: { readonly check: CheckResult<BlindCheck>; readonly isWarmUp: boolean }) {
-  const isWarning = typeof check === 'string' || (!isWarmUp && check !== null && check.passedBy !== null);
-  return <Status className={isWarning ? 'assignment-warning' : 'kit-sentence'}>{describeBlindCheck(check, isWarmUp)}</Status>;
-}
-
-function describeBlindCheck(check: CheckResult<BlindCheck>, isWarmUp: boolean): string {
-  if (check === null) return 'Trying blind strategies…';
-  if (typeof check === 'string') return `The blind strategies could not be tried: ${check}`;
-  if (check.passedBy === null)
-    return `No blind strategy (only playing, restarting nodes, ${currentMode().hasProposers ? 'proposing values' : 'starting elections'} or changing an allowed setting) passes. Use Preview to try the assignment.`;
-  return `Students can pass without understanding: ${check.passedBy}.${isWarmUp ? '' : ' Make a goal stricter. Or, under More options, allow less or mark the assignment as a warm-up.'}`;
-}
-
-function VariantCheckStatus({ check }: { readonly check: CheckResult<VariantCheck> }) {
-  const isWarning = check !== null && (typeof check === 'string' || (check.arrangements === 1 && check.varyingCommands.length === 0));
-  return <Status className={isWarning ? 'assignment-warning' : 'kit-sentence'}>{describeVariantCheck(check)}</Status>;
-}
-
-function describeVariantCheck(check: CheckResult<VariantCheck>): string {
-  if (check === null) return 'Checking the variants…';
-  if (typeof check === 'string') return `The variants could not be checked: ${check}`;
-  const { arrangements, varyingCommands, simulatedKeys, needsSolution } = check;
-  const values = varyingCommands.length === 0 ? '' : `The student ID changes the value in ${formatWordList(varyingCommands)}.`;
-  const names = withDefaultNodeNames(notate('n1, n2')) === 'n1, n2' ? 'n1, n2' : verbatim('n1, n2');
-  if (arrangements > 1)
-    return `The variants have ${arrangements} arrangements of the nodes, and each has a verified solution. Write nodes as ${names} and so on in your terms, so that they are renamed too. ${values}`.trim();
-  const difference =
-    values === ''
-      ? 'All variants have the same solution. A copied file is detected, but a student who repeats a classmate’s actions passes.'
-      : `${values} All other actions are the same in every variant.`;
-  if (needsSolution)
-    return `${difference} To vary the nodes, solve the assignment in this run with the allowed actions, go back to this event, and open this dialog again. Your draft is kept.`;
-  if (values !== '' || !currentMode().hasClients) return difference;
-  const command =
-    simulatedKeys.length === 0
-      ? 'a new command, such as k=4'
-      : `a command on a key that the simulated clients do not write (they write ${formatWordList(simulatedKeys)})`;
-  return `${difference} To vary a value, add a goal that requires ${command}.`;
 }

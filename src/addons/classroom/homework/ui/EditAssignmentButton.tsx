@@ -1,4 +1,4 @@
-// Opens an assignment file in the editor. A file does not say who opened it, so the button is shown until somebody starts to solve it.
+// Opens an assignment file in the editor. The file may continue the teacher's own attempt, so work does not hide the button.
 import { Pencil } from 'lucide-react';
 import type { BookmarkViewModel, RunViewModel } from '../../../../runtime/host/protocol.ts';
 import { Button } from '../../../../ui/kit/Button.tsx';
@@ -9,8 +9,7 @@ import { editOpenAssignment } from '../state/assignment-actions.ts';
 
 export function EditAssignmentButton({ run, bookmark }: { readonly run: RunViewModel; readonly bookmark: BookmarkViewModel }) {
   const isFromCourse = useContentItems(() => findRunOrigin(run.id) !== null);
-  const isStarted = run.student !== undefined || run.acts > 0 || run.author !== '' || run.notes !== '';
-  if (isFromCourse || isStarted || standalonePageData !== null) return null;
+  if (isFromCourse || standalonePageData !== null) return null;
   return (
     <Button
       className="assignment-edit"

@@ -5,7 +5,7 @@ import { Button } from '../../../../ui/kit/Button.tsx';
 import { TextField } from '../../../../ui/kit/Field.tsx';
 import { requestLessonFocus } from '../../../../ui/kit/focus.ts';
 import { normalizeStudentId } from '../model/student-id.ts';
-import { openVariant } from '../state/assignment-actions.ts';
+import { openVariant } from '../state/attempts.ts';
 
 const MAX_ID_LENGTH = 100;
 /** Catches an ID of another kind. A student number can contain letters, and a login can be anything. */
@@ -37,7 +37,7 @@ export function StudentIdForm({ title, kind, current, onCancel }: StudentIdFormP
   return (
     <form className="assignment-body" onSubmit={(e) => void start(e)}>
       <p className="assignment-question">Enter your own {idName}, as on your learning platform. The ID selects your variant.</p>
-      {current !== undefined && <p className="kit-sentence">Another ID starts the assignment again. This run stays in My runs.</p>}
+      {current !== undefined && <p className="kit-sentence">Another ID opens that student’s variant. This run stays in My runs.</p>}
       <TextField
         label={kind === undefined ? 'Student ID' : `Student ID (${idName})`}
         maxLength={MAX_ID_LENGTH}

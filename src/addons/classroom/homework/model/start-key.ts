@@ -1,0 +1,7 @@
+import { jsonChecksum } from '../../../../base/index.ts';
+import type { LoadedScenario } from '../../../../core/scenario/open-scenario.ts';
+import { toStoredConfig } from '../../../../core/sim/config/config.ts';
+
+/** Returns a key that is equal for two starts if a submission for one also counts for the other. */
+export const startKeyOf = ({ header, journal, startEvent }: Pick<LoadedScenario, 'header' | 'journal' | 'startEvent'>): string =>
+  jsonChecksum([toStoredConfig(header.config), header.disks ?? null, journal, startEvent]);

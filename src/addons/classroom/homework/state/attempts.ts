@@ -1,0 +1,49 @@
+// Starts and continues a student's attempts at the open assignment. Each attempt is a run of its own.
+import { runJob } from '../../../../runtime/jobs/run-job.ts';
+import type { BookmarkViewModel } from '../../../../runtime/host/protocol.ts';
+import { requestOrShowError } from '../../../../ui/state/controls/actions.ts';
+import { engine } from '../../../../ui/state/engine/engine-client.ts';
+import { useRunState } from '../../../../ui/state/engine/run-state.ts';
+import { showNotice } from '../../../../ui/state/page/notices.ts';
+import { openStoredRun } from '../../../../ui/state/runs/open-run.ts';
+import { traceForAudience } from '../../../../ui/state/sharing/shared-copy.ts';
+import { openNewAttempt } from '../../lessons/state/run-origins.ts';
+import { resetAssignmentCode } from './assignment-code.ts';
+import { isPreviewOpen, recordPreview } from './assignment-draft.ts';
+
+const readOpenRun = async (): Promise<string> => (await engine.request('save')).text;
+
+export const unstartVariant = (trace: string): Promise<string> => runJob('unstartVariant', trace);
+
+/** An attempt that begins in a preview is part of that preview. */
+async function openAttempt(name: string, text: string): Promise<boolean> {
+  const isPreview = isPreviewOpen();
+  const isOpen = await openNewAttempt({ name, text });
+  if (isOpen && isPreview) recordPreview(useRunState.getState().run!.id);
+  return isOpen;
+}
+
+/** Opens a student's variant of the open assignment. */
+export async function openVariant(title: string, student: string): Promise<void> {
+  const text = await requestOrShowError('Your variant could not be created', async () =>
+    runJob('makeVariant', { trace: await readOpenRun(), student }),
+  );
+  if (text !== null) await openAttempt(title, text);
+}
+
+/** Opens the unstarted assignment, or the same variant of it, as a new run. For levels, `code` stays with the earlier attempt. */
+export async function startAgain({ title, assignment }: BookmarkViewModel, code?: string): Promise<void> {
+  const earlier = useRunState.getState().run!;
+  const { student } = earlier;
+  const text = await requestOrShowError('The assignment was not started again', async () => {
+    if (code !== undefined && earlier.submittedCode === undefined && !earlier.readOnly)
+      await engine.request('submit-code', { submittedCode: code });
+    const trace = await traceForAudience({ audience: 'students' }, await readOpenRun());
+    return student === undefined || assignment?.variants === undefined ? trace : runJob('makeVariant', { trace, student });
+  });
+  if (text === null || !(await openAttempt(title, text))) return;
+  if (code !== undefined) resetAssignmentCode(assignment!.goals);
+  if (earlier.storage.kind !== 'indexeddb') return;
+  const action = { label: 'Back to that attempt', run: () => void openStoredRun(earlier.id, earlier.title) };
+  showNotice({ id: 'attempt', title: 'You have started again', text: 'The earlier attempt is in My runs.', action });
+}
