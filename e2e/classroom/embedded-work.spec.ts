@@ -25,6 +25,8 @@ const test = base.extend<CourseFixtures>(COURSE_FIXTURES).extend<PlatformFixture
   },
 });
 
+const QUESTION = '\n### Question: Who leads?\n\n- [ ] Nobody\n- [x] The first server\n  > Right.\n';
+
 const promptIn = (frame: FrameLocator): Locator => frame.getByRole('dialog', { name: 'Work in a new tab' });
 
 async function openNewTab(page: Page, frame: FrameLocator): Promise<Page> {
@@ -53,7 +55,7 @@ test('an embedded assignment can be watched, and sends all work to a new tab', a
     () => answer.click(),
     () => answer.fill('It has the highest ballot.'),
     () => answer.press('a'),
-    () => frame.getByRole('button', { name: 'More' }).first().click(),
+    () => frame.getByRole('button', { name: 'Save submission' }).click(),
     () => frame.locator('[data-card]').first().click(),
     () => frame.getByRole('button', { name: 'Next', exact: true }).press('x'),
     () => frame.getByRole('button', { name: 'Next', exact: true }).press('b'),
@@ -73,12 +75,8 @@ test('an embedded assignment can be watched, and sends all work to a new tab', a
 });
 
 test('a lesson from a link takes no answer, and opens in a new tab', async ({ page, baseURL, embed }) => {
-  const frame = await embed(`${baseURL}#${formatFragment({ 'lesson-text': deflateRawSync(LESSON).toString('base64url') })}`);
+  const frame = await embed(`${baseURL}#${formatFragment({ 'lesson-text': deflateRawSync(LESSON + QUESTION).toString('base64url') })}`);
   await watchHere(frame);
-  await expect(async () => {
-    if ((await frame.locator('.answer').count()) === 0) await frame.locator('.step-next').click();
-    await expect(frame.locator('.answer').first()).toBeVisible({ timeout: 1000 });
-  }).toPass();
   await frame.locator('.answer').first().click();
   await expect((await openNewTab(page, frame)).locator('.lesson-where')).toContainText('Majorities');
 });

@@ -1,5 +1,7 @@
 // Persistence across reloads, power failures and restarts of the engine, and unavailable storage.
-import { HEALTHY_SCENARIO, expect, test, findPageText } from '../support/lab.ts';
+import { chromium } from '@playwright/test';
+import { CHROMIUM_OPTIONS } from '../playwright-config.ts';
+import { HEALTHY_SCENARIO, expect, LabPage, test, findPageText } from '../support/lab.ts';
 
 test('reloading resumes the run at the same event', { tag: '@ci' }, async ({ lab, page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
@@ -96,7 +98,11 @@ test('the first action requests persistent storage, and a file is offered if Saf
   expect((await downloading).suggestedFilename()).toBe('a-calm-cluster.synod.json');
 });
 
-test('reloads with full storage lose nothing, and show one notice that can store the run again', async ({ lab, page }) => {
+test('reloads with full storage lose nothing, and show one notice that can store the run again', async ({ baseURL }, info) => {
+  // In a private window, the backup journal's files have no reserved space, so the journal stops before IndexedDB does.
+  const context = await chromium.launchPersistentContext(info.outputPath('profile'), { ...CHROMIUM_OPTIONS, baseURL: baseURL! });
+  const page = await context.newPage();
+  const lab = new LabPage(page);
   await lab.openWorld(HEALTHY_SCENARIO);
   const devtools = await page.context().newCDPSession(page);
   const setQuota = (quota: { quotaSize?: number }): Promise<unknown> =>
@@ -130,4 +136,5 @@ test('reloads with full storage lose nothing, and show one notice that can store
   await expect(notices).toHaveText([/^Your work is saved again/]);
   await reload();
   expect(await lab.run()).toMatchObject({ acts: acts + 1, storage: { kind: 'indexeddb' } });
+  await context.close();
 });

@@ -148,7 +148,7 @@ test('a read-only tab says that its run was deleted, and offers to save it', asy
   await second.ready();
   await second.command('My runs');
   await expect(second.button(`Rename “${title}”`)).toBeDisabled();
-  await lab.world('leader-dies');
+  await lab.world(OTHER_SCENARIO);
   await lab.command('My runs');
   await expect(page.locator('.run', { hasText: title })).toContainText('in another tab');
   await lab.button(`Delete “${title}”`).click();

@@ -12,7 +12,8 @@ const PLAYBACK_CONTROLS = '.step-bar, .step-buttons, .transport-steps, .story-co
 const READING_CONTROLS = '.glossary-term, .caption-links, .board-view-menu, .guided-fold, .course-page, .shell-skips, a[href], summary';
 /** Only an allowed control can open a popup. */
 const PAGE_CONTROLS = '.band, .kit-notices, .kit-scrim, .kit-dialog-head, .kit-dialog:has(.new-tab), [data-radix-popper-content-wrapper]';
-const WATCHING_CONTROLS = [PLAYBACK_CONTROLS, READING_CONTROLS, PAGE_CONTROLS].join(', ');
+const RECOVERY_CONTROLS = '.ways-out, .failure, .kit-panel-error';
+const WATCHING_CONTROLS = [PLAYBACK_CONTROLS, READING_CONTROLS, PAGE_CONTROLS, RECOVERY_CONTROLS].join(', ');
 
 const FORM_FIELDS = 'input, textarea, select, label, [contenteditable]';
 const CONTROLS = `${FORM_FIELDS}, button, [role=button], [role=slider]`;
