@@ -47,6 +47,7 @@ test('an embedded assignment can be watched, and sends all work to a new tab', a
   await expect(promptIn(frame).getByLabel('Address', { exact: true })).toHaveValue(url);
   await watchHere(frame);
   const before = await readRun(frame);
+  await frame.getByRole('button', { name: 'Next event' }).click();
   await frame.getByRole('button', { name: 'Next', exact: true }).click();
   await expect.poll(async () => (await readRun(frame)).tipEvent).toBeGreaterThan(before.tipEvent);
 

@@ -84,7 +84,12 @@ function AssignmentActions({ extraItems }: ActionsProps) {
   return (
     <>
       {canSend && <CommandButton command="command" label="Send a command…" />}
-      <CommandButton command="singleEvent" label="Next event" tooltip="Stops between two steps, and names every message in flight" />
+      <CommandButton
+        className="step-event"
+        command="singleEvent"
+        label="Next event"
+        tooltip="Stops between two steps, and names every message in flight"
+      />
       <MoreMenu items={extraItems} />
     </>
   );

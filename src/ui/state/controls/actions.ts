@@ -217,8 +217,11 @@ export async function renameBranch(branch: number, name: string): Promise<void> 
 export async function removeBranch(branch: number): Promise<void> {
   const name = useRunState.getState().run?.branches.find((b) => b.id === branch)?.name ?? 'The branch';
   const reply = await requestOrShowError('Could not remove the branch', () => engine.request('remove-branch', { branch }));
+  if (reply === null) return;
+  // The Undo button of that notice may refer to an action on the removed branch.
+  dismissNotice('forked');
   // The dialog has its own button.
-  if (reply === null || useUiState.getState().dialog === 'branches') return dismissNotice('removed');
+  if (useUiState.getState().dialog === 'branches') return dismissNotice('removed');
   const subBranches = reply.removed > 1 ? `, with ${pluralize(reply.removed - 1, 'sub-branch', 'sub-branches')}` : '';
   showNotice({
     id: 'removed',
