@@ -10,6 +10,7 @@ import { traceForAudience } from '../../../../ui/state/sharing/shared-copy.ts';
 import { openNewAttempt } from '../../lessons/state/run-origins.ts';
 import { resetAssignmentCode } from './assignment-code.ts';
 import { isPreviewOpen, recordPreview } from './assignment-draft.ts';
+import { findAttempt } from './find-attempt.ts';
 
 const readOpenRun = async (): Promise<string> => (await engine.request('save')).text;
 
@@ -23,12 +24,13 @@ async function openAttempt(name: string, text: string): Promise<boolean> {
   return isOpen;
 }
 
-/** Opens a student's variant of the open assignment. */
+/** Continues the student's last attempt at the open assignment, or else opens their variant as a new run. */
 export async function openVariant(title: string, student: string): Promise<void> {
-  const text = await requestOrShowError('Your variant could not be created', async () =>
-    runJob('makeVariant', { trace: await readOpenRun(), student }),
-  );
-  if (text !== null) await openAttempt(title, text);
+  await requestOrShowError('Your variant could not be created', async () => {
+    const text = await runJob('makeVariant', { trace: await readOpenRun(), student });
+    const earlier = isPreviewOpen() ? null : await findAttempt(text);
+    await (earlier === null ? openAttempt(title, text) : openStoredRun(earlier.id, earlier.title));
+  });
 }
 
 /** Opens the unstarted assignment, or the same variant of it, as a new run. For levels, `code` stays with the earlier attempt. */
