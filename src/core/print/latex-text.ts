@@ -38,6 +38,7 @@ const TRANSLITERATION: ReadonlyMap<string, string> = new Map(
 const ACCENTS: ReadonlyMap<string, string> = new Map(
   pairs('\u0300` \u0301\' \u0302^ \u0303~ \u0304= \u0306u \u0307. \u0308" \u0309r \u030ar \u030cv \u0323d \u0327c \u0331b'),
 );
+const MATH_ACCENTS: ReadonlyMap<string, string> = new Map(pairs('\u0300grave \u0301acute \u0308ddot'));
 const HORN = '\u031b';
 
 /** Characters that LaTeX's UTF-8 input defines for the T1 and TS1 encodings. */
@@ -46,20 +47,28 @@ const INVISIBLE = /[\p{Cc}\p{Cf}\p{Cs}\p{Variation_Selector}]/gu;
 
 const escapeCharacter = (c: string): string | undefined => ESCAPES.get(c) ?? (SUPPORTED.test(c) ? c : undefined);
 
+/** A capital hard or soft sign is bold, because its substitute has no capital. */
 function transliterate(c: string): string | undefined {
   const latin = TRANSLITERATION.get(c.toLowerCase());
   if (latin === undefined || c === c.toLowerCase()) return latin;
   return latin === latin.toUpperCase() ? `\\textbf{${latin}}` : latin.toUpperCase();
 }
 
+/** Greek letters are math symbols, which need math accents. */
+function addAccent(text: string, mark: string): string {
+  const mathAccent = text.startsWith('\\ensuremath') ? MATH_ACCENTS.get(mark) : undefined;
+  return mathAccent === undefined ? `\\${ACCENTS.get(mark)}{${text}}` : `\\ensuremath{\\${mathAccent}{${text}}}`;
+}
+
 /** Returns an approximation of the character that keeps its marks, or undefined if there is none. */
 function approximate(c: string): string | undefined {
   let text = '';
   let suffix = '';
-  for (const part of c.normalize('NFKD')) {
+  // TeX cannot put an accent above a letter that already has one below.
+  for (const part of c.normalize('NFKD').replace(/([\u0323\u0327])(.+)/u, '$2$1')) {
     const base = transliterate(part) ?? escapeCharacter(part);
     if (part === HORN) suffix = '’';
-    else if (ACCENTS.has(part) && text.trim() !== '') text = `\\${ACCENTS.get(part)}{${text}}`;
+    else if (ACCENTS.has(part) && text.trim() !== '') text = addAccent(text, part);
     else if (base === undefined) return undefined;
     else text += base;
   }

@@ -16,7 +16,7 @@ import {
 } from './grading-scope.ts';
 import { useGrading, type GradingState } from './grading.ts';
 
-export type GradebookDecisions = ContentItem<'gradebook'>;
+type GradebookDecisions = ContentItem<'gradebook'>;
 
 const NO_DECISIONS: GradebookDecisions = { scope: EMPTY_SCOPE, students: [], matches: {}, column: null, maxGrade: null };
 
