@@ -7,7 +7,7 @@ import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { useContentItems } from '../../../../ui/state/content/content.ts';
 import { findRunOrigin } from '../../lessons/state/run-origins.ts';
 import { findUserLesson, useUserLessons, type UserLesson } from '../../../../ui/state/content/user-lessons.ts';
-import { isCourseMedia, versionOf, type Course, type CourseEntry, type CourseItem } from '../model/course.ts';
+import { versionOf, type Course, type CourseItem } from '../model/course.ts';
 import { useOpenCourseItem } from './open-item.ts';
 import { watchLectureAnswers } from './lecture-answers.ts';
 
@@ -34,11 +34,6 @@ export const assignmentProgressId = (item: string, site = currentSite()): string
 /** The key of an item's stored progress. A lesson shares it with the student's copy. */
 export const progressIdOf = (item: CourseItem): string =>
   item.kind === 'Lesson' ? (findStoredLesson(item)?.id ?? '') : assignmentProgressId(item.id);
-
-export function useIsEntryDone(entry: CourseEntry): boolean {
-  const progressId = useUserLessons(() => (isCourseMedia(entry) ? '' : progressIdOf(entry)));
-  return useUiState((state) => state.lessons[progressId]?.done === true);
-}
 
 /** Item IDs by run, for embedded runs. Each frame has its own copy, which must not take the place of the student's. */
 export const useEmbeddedItems = create<Readonly<Record<string, string>>>()(() => ({}));

@@ -13,7 +13,7 @@ import { findByCourseId, isCourseMedia, kindLabelOf, listCourseRows, type Course
 import { announcedCourse } from '../state/announced-course.ts';
 import { courseFragmentOf, useCoursePage } from '../state/course-page.ts';
 import { loadCourse, useCourse } from '../state/course.ts';
-import { useIsEntryDone } from '../state/course-origin.ts';
+import { useIsEntryDone } from '../state/entry-done.ts';
 import { COPIED_WORK_NOTICE_ID, EARLIER_WORK_NOTICE_ID } from '../state/earlier-work.ts';
 import './course-page.css';
 

@@ -38,7 +38,8 @@ import {
 import { announcedCourse } from '../state/announced-course.ts';
 import { loadCourse, openCourseLink, useCourse } from '../state/course.ts';
 import { openPathItem, showAssignment } from '../state/path-progress.ts';
-import { belongsToCourse, useIsEntryDone } from '../state/course-origin.ts';
+import { belongsToCourse } from '../state/course-origin.ts';
+import { useIsEntryDone } from '../state/entry-done.ts';
 import { inOwnWording } from './item-wording.ts';
 import '../../lessons/ui/lesson.css';
 import './path.css';

@@ -8,6 +8,8 @@ import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { restartLesson, resumeLesson } from '../../lessons/state/player.ts';
 import { learnManifest } from '../feature.ts';
 import { CORE_ITEMS, PATH_ITEMS } from '../model/learning-path.ts';
+import { useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
+import { originOf } from '../state/course-origin.ts';
 import { useCourse } from '../state/course.ts';
 import { continuePath, markPathItemDone } from '../state/path-progress.ts';
 import { CourseSection, PathDrawer } from './PathDrawer.tsx';
@@ -60,7 +62,7 @@ it('shows progress in the required and in the optional steps, and resumes a fini
 });
 
 it('opens a finished lesson without restarting it, and shows the step at which a lesson continues', async () => {
-  const lessons = { 'one-log': { stop: 4, answers: { 0: 1 }, done: true }, ballots: { stop: 3, answers: {}, done: false } };
+  const lessons = { 'one-log': { stop: 4, answers: { 0: 1, 4: 1 }, done: true }, ballots: { stop: 3, answers: {}, done: false } };
   useUiState.setState({ lessons, lessonRuns: { ballots: { run: 'a', at: { stop: 1, place: null, left: null } } } });
   render(<PathDrawer />);
   expect(screen.getByText(/^step /).textContent).toBe('step 2 of 6');
@@ -98,6 +100,19 @@ it('marks a solved assignment of the site’s course as done', async () => {
   render(<PathItemEnd kind="Assignment" name="A variant’s title" />);
   expect((await screen.findByLabelText('Done')).closest('li')!.textContent).toBe('Second');
   expect(Object.keys(useUiState.getState().lessons)).toEqual(['course:/second']);
+});
+
+it.each([
+  ['the title', '# Votes', '# Voting', 1],
+  ['an option', 'Yes', 'Yes.', 0],
+])('marks a finished lesson of the course by its published version, in which %s has changed', (_, from, to, marks) => {
+  const text = '# Votes\n\n## One\n\n### Question: Chosen?\n\n- [x] Yes\n- [ ] No\n';
+  const item = { id: 'votes', kind: 'Lesson', title: 'Votes', description: '', text } as const;
+  useUserLessons.setState({ lessons: [{ id: 'own-1', name: 'votes', text, origin: originOf(item) }] });
+  useUiState.setState({ lessons: { 'own-1': { stop: 0, answers: { 0: 0 }, done: true } } });
+  useCourse.setState({ course: { title: 'Distributed systems', notation: '', items: [{ ...item, text: text.replace(from, to) }] } });
+  render(<CourseSection />);
+  expect(screen.queryAllByLabelText('Done')).toHaveLength(marks);
 });
 
 it('lists a lecture and the lesson with its title in one row', () => {
