@@ -70,8 +70,8 @@ function saveValidExam(): void {
 }
 
 const SOLVER_REASONS = {
-  off: 'The open assignment turns off the solver that a custom table needs. Open another run to save the exam.',
-  recorded: 'A custom table needs the solver. Choose “Show the answers” below it, or open another run, to save the exam.',
+  off: 'Solvers are off in this assignment. Open another run to save.',
+  recorded: 'To save, choose “Show the answers” below the custom table.',
   free: '',
 };
 
