@@ -101,7 +101,10 @@ test('corrections reach a student who has started, and no work is lost', async (
     expect(await listBookmarks(student)).toEqual([...(await listBookmarks(teacher)), 'My experiment']);
     expect(await listBookmarks(student)).toContain('Nobody leads');
     expect((await student.run()).acts).toBe((await teacher.run()).acts + 1);
-    await expect(student.headline()).toHaveText((await listBookmarks(student))[0]!);
+    await expect(student.headline()).toHaveText('My experiment');
+    const [first] = (await student.run()).bookmarks;
+    await visit(student, `${addressOf('lecture')}&event=${first!.event}`);
+    await expect(student.headline()).toHaveText(first!.title);
     await student.nextUntil('Nobody leads');
     await expect(page.locator('.answer[aria-pressed="true"]')).toContainText(FAILOVER_LECTURE.answers[0]!);
     await expectDoneItems(student, 1);

@@ -113,6 +113,7 @@ test('an opened file offers to play from its start', { tag: '@shared' }, async (
   await expect.poll(async () => (await lab.digest()).event).toBeLessThan(event);
   await expect(lab.page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
   await openViaPicker(lab, 'other.txt', OTHER_SCENARIO);
+  await lab.notice('You have opened this run before').getByRole('button', { name: 'Open a new copy' }).click();
   await expect(notice).toBeVisible();
   await lab.page.evaluate(() => window.synod.seek(1));
   await expect(notice).toHaveCount(0);

@@ -34,13 +34,14 @@ const readPlace = (page: Page): Promise<unknown> =>
 test('a run reopens at its step from the plain address, its own address and My runs', async ({ restart }) => {
   let lab = await restart();
   await lab.world(`title Отказ лидера\n${START}`);
-  await lab.button('Crash the leader').click();
-  for (let i = 0; i < 3; i++) await lab.next();
-  const { event } = await lab.frame();
-  await lab.next();
-  await lab.next();
-  while ((await lab.digest()).event > event) await lab.button('Back').click();
+  await lab.button('Back').click();
+  await lab.button('Send a write').click();
+  await expect.poll(async () => (await lab.run()).acts).toBe(1);
+  await lab.until('acknowledged 2');
+  await lab.button('Back').click();
+  await lab.button('Back').click();
   await lab.waitForFrame();
+  expect((await lab.frame()).event).toBeLessThan((await lab.run()).tipEvent);
   const place = await readPlace(lab.page);
 
   lab = await restart();
