@@ -65,6 +65,7 @@ async function restartBrowser() {
     ...(await import('../ui/state/engine/connect.ts')),
     ...(await import('../ui/state/engine/engine-client.ts')),
     ...(await import('../ui/state/engine/run-state.ts')),
+    ...(await import('../ui/state/lecture/open-question.ts')),
     ...(await import('../ui/state/runs/open-file.ts')),
     ...(await import('../ui/state/runs/open-run.ts')),
     ...(await import('../ui/state/runs/tab-state.ts')),
@@ -313,6 +314,34 @@ describe('other content with the same title', () => {
     await browser.openFile('cluster 3');
     expect(await browser.titles()).toEqual(['A scenario', 'A scenario', 'Week 3', 'Week 3']);
   });
+});
+
+it('keeps the answers to a lecture’s questions through a restart and an update', async () => {
+  const question = {
+    ask: 'Who leads?',
+    answers: [
+      { text: 'n1', right: true },
+      { text: 'n2', right: false },
+    ],
+    why: '',
+  };
+  const page = await HostTestPage.open();
+  await page.request('open-trace', { name: 'file', text: await publish(`title Week 3\n${START}`) });
+  const versions: string[] = [];
+  for (const title of ['Tpyo', 'Typo']) {
+    await page.request('put-bookmark', { bookmark: { branch: 1, event: 3, title, text: '', question } });
+    versions.push((await page.request('save')).text);
+  }
+  let browser = await restartBrowser();
+  await browser.openFile(versions[0]!);
+  await vi.dynamicImportSettled();
+  browser.respondToBookmark(browser.run().bookmarks[0]!, 1);
+  await browser.write('Mine');
+  browser = await restartBrowser();
+  await browser.openFile(versions[1]!, 'update');
+  browser = await restartBrowser();
+  await vi.dynamicImportSettled();
+  expect(Object.values(browser.useBookmarkResponses.getState())).toEqual([1]);
 });
 
 it('says that a changed copy is open, and offers the file itself', async () => {

@@ -182,6 +182,10 @@ async function openPosition(params: FragmentParams, keepsOpenRun: boolean): Prom
     await engine.request('run-until', { condition: `event ${event}`, speed: null }).catch(() => undefined);
   if (event > tipEvent()) notifyEventOutOfRange(event, tipEvent());
   await seekToEvent(Math.min(event, tipEvent()));
+  // A run that was left at a later step of this event stays there after a seek.
+  const step = latestSimFrame()?.board?.step;
+  if (!params.has('step-index') && step?.event === event && step.index > 0)
+    await engine.request('show-step', { to: { event, index: 0 } }).catch(() => undefined);
   return true;
 }
 

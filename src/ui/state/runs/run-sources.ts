@@ -2,6 +2,7 @@
 import { contentItemsOfKind, isValidContentItem, type ContentItem } from '../content/content-items.ts';
 import { contentStore } from '../content/content.ts';
 import { engine } from '../engine/engine-client.ts';
+import { useRunState } from '../engine/run-state.ts';
 import type { StoredRunSummary } from '../../../runtime/host/protocol.ts';
 import { currentSite } from './tab-state.ts';
 
@@ -21,6 +22,8 @@ export async function listRunsAndPruneSources(): Promise<readonly StoredRunSumma
   // Another tab may store a run and its record meanwhile, so the records are read first.
   const sources = contentItemsOfKind(contentStore.items, 'source').filter(([, { site }]) => site === currentSite());
   const runs = await engine.request('runs');
+  // While storage fails, the list may lack runs that still exist.
+  if (useRunState.getState().run?.storage.kind !== 'indexeddb') return runs;
   for (const [run] of sources) if (!runs.some(({ id }) => id === run)) setRunSource(run, null);
   return runs;
 }

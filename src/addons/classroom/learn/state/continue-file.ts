@@ -17,6 +17,7 @@ import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { setAssignmentPanelOpen } from '../../homework/state/active-assignment.ts';
 import { correctOpenCopy } from './correct-copy.ts';
 import { findFileCopy, sourceOf, type FileCopy } from './find-file-copy.ts';
+import { storeAnswers } from './lecture-answers.ts';
 import { askToUpdate, useUpdatePrompt } from './update-prompt.ts';
 
 /** Files open one at a time, so that the second of two equal files finds the run of the first. */
@@ -99,6 +100,7 @@ async function updateCopy(copy: FileCopy, file: FileIdentity, { name, text }: Re
       isBaseKnown: isAssignment || base !== '',
       record: (run) => setRunSource(run, sourceOf(file, true)),
     });
+    if (outcome === 'merged') storeAnswers();
     if (outcome === 'unchanged')
       showNotice({
         id: 'correction',

@@ -1,4 +1,5 @@
-// Keeps a student's answers to the questions of a published lecture. A corrected question has another key, so it is asked again.
+// Keeps a student's answers to the questions of a lecture from a course, a file or a link. A corrected question has another key, so
+// it is asked again.
 import { sameJson } from '../../../../base/index.ts';
 import {
   isValidContentItem,
@@ -10,14 +11,18 @@ import {
 import { contentStore, useContentItems } from '../../../../ui/state/content/content.ts';
 import { responseKeyOf, useBookmarkResponses } from '../../../../ui/state/lecture/open-question.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
+import { findRunSource } from '../../../../ui/state/runs/run-sources.ts';
 import { currentSite } from '../../../../ui/state/runs/tab-state.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { useOpenCourseItem } from './open-item.ts';
 
-/** Returns null outside a course item, and in front of a class, where every question starts unanswered. */
+/** Returns null in the user's own run, and in front of a class, where every question starts unanswered. */
 function findStorageKey(): string | null {
   const [{ id }, { lecture, embed }] = [useOpenCourseItem.getState(), useUiState.getState()];
-  return id === null || lecture !== 'off' || embed ? null : lectureAnswersKey(currentSite() + id);
+  if (lecture !== 'off' || embed) return null;
+  if (id !== null) return lectureAnswersKey(currentSite() + id);
+  const { run } = useRunState.getState();
+  return run !== null && findRunSource(run.id)?.file !== undefined ? lectureAnswersKey(run.id) : null;
 }
 
 function readProgress(key: string | null): LessonProgress | null {
@@ -30,7 +35,7 @@ function restoreAnswers(): void {
   if (stored !== null) useBookmarkResponses.setState(stored.answers);
 }
 
-function storeAnswers(): void {
+export function storeAnswers(): void {
   const key = findStorageKey();
   if (key === null) return;
   const stored = readProgress(key);
@@ -47,8 +52,13 @@ export function copyLectureAnswers(from: CourseOrigin, item: string): void {
   if (earlier !== null) void contentStore.import([[lectureAnswersKey(currentSite() + item), earlier]]);
 }
 
+let isWatching = false;
+
 export function watchLectureAnswers(): void {
+  if (isWatching) return;
+  isWatching = true;
   restoreAnswers();
+  useRunState.subscribe((now, before) => now.run?.id !== before.run?.id && restoreAnswers());
   useOpenCourseItem.subscribe(restoreAnswers);
   useBookmarkResponses.subscribe(storeAnswers);
   // Answers also arrive from a backup, a copied course or another tab.
