@@ -104,6 +104,9 @@ for (const release of readdirSync(RECORDS_FOLDER).filter((name) => /^\d+\./.test
       expect(await listBookmarks(lab)).toContain('My experiment');
       await lab.button('Next').click();
       await expect(page.locator('.answer[aria-pressed="true"]')).toContainText('Yes');
+      // The lecture's address continues at the step where it was left.
+      await lab.button('Back').click();
+      await expect(lab.headline()).toHaveText(caption);
       await page.goto(`${server.address}#course=homework`);
       await expectHomework(page, goals);
       expect(await lab.digest()).toMatchObject({ disksMatchStore: true });
