@@ -97,7 +97,7 @@ it('cuts an assignment on any branch to what Make an assignment saves', () => {
       ).toEqual(expected.split('\n').map(parseLine));
       expect(listPrivateContent(copy)).toEqual([]);
     }),
-    { numRuns: 100, seed: 1 },
+    { numRuns: 100 },
   );
 });
 

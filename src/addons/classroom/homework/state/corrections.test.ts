@@ -96,7 +96,7 @@ it.each([
       );
     }
   });
-  await fc.assert(property, { seed: 1, numRuns: 20, examples: [[[]]] });
+  await fc.assert(property, { numRuns: 20, examples: [[[]]] });
 });
 
 it('grades an added goal with the value that the student was asked to send', async () => {

@@ -39,15 +39,22 @@ export function AttemptBar({ run, bookmark, code, isReviewing, commit, onChangeI
           </span>
         )}
       </span>
-      {!isReviewing && hasVariants && (
-        <Button size="sm" onClick={() => offerToContinueOldRun() || onChangeId()}>
-          {run.student === undefined ? 'Enter your student ID' : 'Change ID'}
-        </Button>
-      )}
       {!isReviewing && (
-        <Button size="sm" disabled={isRestarting} tooltip="Begin a new attempt. This one stays in My runs." onClick={() => void restart()}>
-          Start again
-        </Button>
+        <div className="kit-row">
+          {hasVariants && (
+            <Button size="sm" onClick={() => offerToContinueOldRun() || onChangeId()}>
+              {run.student === undefined ? 'Enter your student ID' : 'Change ID'}
+            </Button>
+          )}
+          <Button
+            size="sm"
+            disabled={isRestarting}
+            tooltip="Begin a new attempt. This one stays in My runs."
+            onClick={() => void restart()}
+          >
+            Start again
+          </Button>
+        </div>
       )}
     </div>
   );

@@ -21,6 +21,7 @@ import { downloadAssignment, previewAssignment, toSharedAssignment } from '../st
 import {
   editAssignmentDraft as change,
   printDraft,
+  findVoidingChange,
   planVariants,
   setAssignmentKind,
   useAssignmentDraft,
@@ -78,6 +79,8 @@ function AssignmentEditor({ movedFrom }: PreparedDraft) {
   // New variants are the result of the variant check.
   const awaitsVariants =
     !hasLevels && draft.hasVariants && ['choose', 'replace'].includes(planVariants(draft).kind) && variantCheck === null;
+  // The reason is at the top of the dialog, which is out of view while the teacher changes an option.
+  const note = problem || (findVoidingChange(draft) === null ? '' : 'Earlier submissions will not count.');
   const ready = problem === '' && !awaitsVariants;
   return (
     <Dialog
@@ -90,7 +93,7 @@ function AssignmentEditor({ movedFrom }: PreparedDraft) {
       }
       actions={
         <>
-          {problem !== '' && <p className="kit-note assign-missing">{problem}</p>}
+          {note !== '' && <p className="kit-note assign-missing">{note}</p>}
           <Button
             icon={Eye}
             disabled={!ready}

@@ -57,7 +57,7 @@ function describeVariantCheck(check: CheckResult<VariantCheck>, plan: VariantPla
   const values = varyingCommands.length === 0 ? '' : `The student ID changes the value in ${formatWordList(varyingCommands)}.`;
   const names = withDefaultNodeNames(notate('n1, n2')) === 'n1, n2' ? 'n1, n2' : verbatim('n1, n2');
   if (arrangements > 1)
-    return `${describeArrangements(check, plan)} Write nodes as ${names} and so on in your terms, so that they are renamed too. ${values}`.trim();
+    return `${describeArrangements(check, plan)} Write nodes as ${names} and so on in your texts, so that they are renamed too. ${values}`.trim();
   const difference =
     values === ''
       ? 'All variants have the same solution. A copied file is detected, but a student who repeats a classmate’s actions passes.'
