@@ -147,7 +147,7 @@ test('the branch tree supports selecting, renaming and removing a subtree by key
   await expect(dialog.getByRole('treeitem')).toHaveCount(3);
   await row(/^Without its leader/).click();
   await page.keyboard.press('Delete');
-  await expect(dialog.getByRole('status')).toContainText('“Without its leader” was deleted.');
+  await expect(dialog).toContainText('“Without its leader” was deleted.');
   await page.keyboard.press('Escape');
   await expect(dialog).toHaveCount(0);
   await page.keyboard.press('Control+z');

@@ -8,6 +8,7 @@ import { useRunState } from '../../../ui/state/engine/run-state.ts';
 import type { BranchViewModel } from '../../../runtime/host/protocol.ts';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { Button, type ButtonProps } from '../../../ui/kit/Button.tsx';
+import { Status } from '../../../ui/kit/Status.tsx';
 import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { BranchComparisonView } from './BranchComparisonView.tsx';
 import {
@@ -163,21 +164,18 @@ function BranchTreeView() {
 
 function DeletedBranch() {
   const name = useRunState((s) => s.run?.deletedBranch?.name);
+  if (name === undefined) return null;
   return (
-    <div className="kit-row-wrap tree-deleted" role="status">
-      {name !== undefined && (
-        <>
-          <span>{`“${name}” was deleted.`}</span>
-          <Button
-            size="sm"
-            icon={Undo2}
-            tooltip="Restores it with its sub-branches, lecture steps and notes."
-            onClick={() => void restoreBranch()}
-          >
-            Restore
-          </Button>
-        </>
-      )}
+    <div className="kit-row-wrap">
+      <Status>{`“${name}” was deleted.`}</Status>
+      <Button
+        size="sm"
+        icon={Undo2}
+        tooltip="Restores it with its sub-branches, lecture steps and notes."
+        onClick={() => void restoreBranch()}
+      >
+        Restore
+      </Button>
     </div>
   );
 }
