@@ -135,13 +135,16 @@ it('keeps the work while the author renames the lesson, previews it, and cuts an
 });
 
 it.each([
-  ['no right option', TEXT.replace('[x]', '[ ]')],
-  ['a later step that is never reached', `${TEXT}## d\n\n\`\`\`scenario\nrun until acknowledged z=9 within 1s\n\`\`\`\n`],
-])('shares no lesson with %s, but saves it as a draft', async (_, text) => {
+  ['no right option', TEXT.replace('[x]', '[ ]'), 'has an error in line'],
+  ['a note that students would see', TEXT.replace('About a.', 'About a. %% It is. %%'), 'would see the note'],
+  [
+    'a later step that is never reached',
+    `${TEXT}## d\n\n\`\`\`scenario\nrun until acknowledged z=9 within 1s\n\`\`\`\n`,
+    'has an error in line',
+  ],
+])('shares no lesson with %s, but saves it as a draft', async (_, text, reason) => {
   const id = addUserLesson({ name: 'mine', text });
-  await expect(toSharedLesson(id, text).build({ audience: 'students', privateContent: [] })).rejects.toThrow(
-    'The lesson has an error in line',
-  );
+  await expect(toSharedLesson(id, text).build({ audience: 'students', privateContent: [] })).rejects.toThrow(reason);
   await act(() => downloadLesson(id));
   expect(downloadUserText).toHaveBeenLastCalledWith('mine-draft.md', toPortableText(text), 'text/markdown');
 });

@@ -6,7 +6,7 @@ import { HANDOUT_FORMATS } from '../addons/classroom/handouts/model/handouts.ts'
 import { buildWorksheetDocument } from '../addons/classroom/handouts/model/worksheet-document.ts';
 import { LESSONS, type Lesson } from '../addons/classroom/lessons/model/index.ts';
 import { parseLesson } from '../addons/classroom/lessons/model/parse-lesson.ts';
-import { toStudentLesson } from '../addons/classroom/lessons/model/student-lesson.ts';
+import { describeVisibleNote } from '../addons/classroom/lessons/model/student-lesson.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { UsageError } from './arguments.ts';
 import { EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';
@@ -14,7 +14,6 @@ import { runTask, withProgress } from './progress-reporter.ts';
 import { readInputText, rejectWrongKind } from './files.ts';
 import { findLessonMistakes, printLessonWarnings } from './lesson-command.ts';
 import { printStderr, writeOutput } from './output.ts';
-import { findVisibleNoteReason } from './site/lesson-text.ts';
 
 export async function handoutCommand({ files, format, paper, onePerPage, out, progress }: CommandOptions<'handout'>): Promise<ExitCode> {
   const [kind, ...lessonNames] = files;
@@ -24,7 +23,7 @@ export async function handoutCommand({ files, format, paper, onePerPage, out, pr
   if (handout.id !== 'worksheet' && format !== null) throw new UsageError(`--format applies to a worksheet, not to ${handout.id}.`);
   const loaded: Lesson[] = [];
   for (const name of lessonNames) {
-    loaded.push(await loadLessonByName(name, handout.id !== 'notes'));
+    loaded.push(await loadLessonByName(name, handout.isForStudents));
     const warning = handout.id === 'worksheet' ? findWorksheetWarning(loaded.at(-1)!) : null;
     if (warning !== null) printStderr(`${name}: warning: ${warning}`);
   }
@@ -49,7 +48,7 @@ async function loadLessonByName(name: string, isForStudents: boolean): Promise<L
   printLessonWarnings(name, read);
   const [mistake] = await findLessonMistakes(read);
   if (mistake !== undefined) throw new UserFacingError(`${name}:${mistake.line}: ${mistake.message}`);
-  const reason = isForStudents ? findVisibleNoteReason({ kind: 'Lesson', text: toStudentLesson(text) }) : null;
+  const reason = isForStudents ? describeVisibleNote(text) : null;
   if (reason !== null) throw new UserFacingError(`${name}: ${reason}`);
   return read.lesson!;
 }

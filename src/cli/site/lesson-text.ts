@@ -1,7 +1,4 @@
 // Inspects the source of a lesson before it is published.
-import { parseBlockTokens, visitMarkdownTokens } from '../../core/markdown/markdown-parser.ts';
-import { truncateText } from '../../base/index.ts';
-import type { CourseItem } from '../../addons/classroom/learn/model/course.ts';
 import { firstContentLine } from '../../core/syntax/detect-format.ts';
 import { DiagnosticCollector } from '../../addons/classroom/lessons/model/diagnostics.ts';
 import { readFrontMatter } from '../../addons/classroom/lessons/model/front-matter.ts';
@@ -29,17 +26,4 @@ export function isDraftLesson(text: string): boolean {
   const lines = splitLessonLines(text);
   const { length } = readFrontMatter(lines, new DiagnosticCollector());
   return lines.slice(0, length).some((line) => DRAFT_LINE.test(line));
-}
-
-/** Obsidian's comment, and an HTML comment that is mistyped or that the student copy could not remove. */
-const NOTE_START = /%%|<![-–—]/;
-
-/** Returns null unless a published lesson has a note outside of code. */
-export function findVisibleNoteReason({ kind, text }: Pick<CourseItem, 'kind' | 'text'>): string | null {
-  if (kind !== 'Lesson' || !NOTE_START.test(text)) return null;
-  const notes: string[] = [];
-  visitMarkdownTokens(parseBlockTokens(text), ({ type, content }) => {
-    if (type === 'text' && NOTE_START.test(content)) notes.push(content.slice(content.search(NOTE_START)));
-  });
-  return notes[0] === undefined ? null : `students would see the note “${truncateText(notes[0], 40)}”. To hide it, write “<!-- note -->”.`;
 }

@@ -34,8 +34,7 @@ import { withOptionNotation } from '../run-notation.ts';
 import { copyForStudents, listOmittedContent } from '../student-copy.ts';
 import { lastLessonStopPerRun } from '../../addons/classroom/lessons/model/stop-scenario.ts';
 import { titleOfFile } from './item-names.ts';
-import { findVisibleNoteReason } from './lesson-text.ts';
-import { toStudentLesson } from '../../addons/classroom/lessons/model/student-lesson.ts';
+import { describeVisibleNote, toStudentLesson } from '../../addons/classroom/lessons/model/student-lesson.ts';
 import { hasRuleCode } from '../../core/syntax/has-rule-code.ts';
 
 export interface Material {
@@ -161,7 +160,7 @@ async function readContent({ files, event, teacherCopy }: CommandOptions<'export
   const kind = classifyText(text);
   if (kind === 'lesson') {
     const { item: lesson, engine } = await prepareLesson(name, text);
-    const reason = teacherCopy ? null : findVisibleNoteReason(lesson);
+    const reason = teacherCopy ? null : describeVisibleNote(text);
     if (reason !== null) throw new UserFacingError(`${name}: ${reason} To include all notes, add --teacher-copy.`);
     const copy = teacherCopy ? withEngineVersionField(text, engine) : lesson.text;
     const fragment = formatFragment({

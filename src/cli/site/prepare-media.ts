@@ -5,7 +5,7 @@ import { extname } from 'node:path';
 import { formatInteger, parseFragment } from '../../base/index.ts';
 import { drainGenerator } from '../../core/history/searching.ts';
 import { fromBase64url, inflateText } from '../../core/trace/compression.ts';
-import { toStudentLesson } from '../../addons/classroom/lessons/model/student-lesson.ts';
+import { describeVisibleNote, toStudentLesson } from '../../addons/classroom/lessons/model/student-lesson.ts';
 import { findEmbeddedFragment, findEmbeddedTrace } from '../../core/trace/standalone-page.ts';
 import type { CourseMedia } from '../../addons/classroom/learn/model/course.ts';
 import { unwrapOrReject, UserFacingError } from '../../runtime/host/rejected-error.ts';
@@ -13,7 +13,6 @@ import { recordInput } from '../input-protection.ts';
 import type { ProgressReporter } from '../progress-reporter.ts';
 import { listOmittedContent } from '../student-copy.ts';
 import { identifyTeacherFile, TEACHER_FILE_LABELS } from '../teacher-files.ts';
-import { findVisibleNoteReason } from './lesson-text.ts';
 import { MEDIA_FORMATS } from './media-formats.ts';
 import { prepareLesson, prepareMaterial, type Material } from './prepare-material.ts';
 
@@ -71,7 +70,7 @@ async function inspectLessonPage(path: string, media: PreparedMedia, fragment: s
   const embedded = await prepareLesson(path, text);
   const privateReason =
     toStudentLesson(text) === text
-      ? findVisibleNoteReason(embedded.item)
+      ? describeVisibleNote(text)
       : 'it contains the comments of its lesson. List the lesson instead, or export a student copy.';
   return { ...media, embedded, privateReason };
 }

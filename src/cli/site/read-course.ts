@@ -73,7 +73,7 @@ function requireDistinct(path: string, item: CourseEntry, others: ReadonlyMap<st
   if (item.id === '') throw new UserFacingError(`${path} has no letter or digit in its name, which becomes its address. Rename it.`);
   for (const [otherPath, { id, kind, title }] of others) {
     if (id === item.id) throw new UserFacingError(`${path} has the same address as ${otherPath}, #course=${id}. Rename one of them.`);
-    // A student's browser tells lessons and assignments apart by their titles.
+    // Students could not tell the two apart in the course's list.
     if ((kind === 'Lesson' || kind === 'Assignment') && kind === item.kind && title === item.title)
       throw new UserFacingError(`${path} has the same title as ${otherPath}, “${title}”. Change one of the titles.`);
   }

@@ -4,7 +4,8 @@ import { isUserFacingError } from '../../runtime/host/rejected-error.ts';
 import { readInputText } from '../files.ts';
 import type { ProgressReporter } from '../progress-reporter.ts';
 import { findSolvedAssignment, listAssignmentStarts } from './find-solution.ts';
-import { findVisibleNoteReason, isDraftLesson } from './lesson-text.ts';
+import { describeVisibleNote } from '../../addons/classroom/lessons/model/student-lesson.ts';
+import { isDraftLesson } from './lesson-text.ts';
 import { isMediaFile, MEDIA_EXTENSIONS } from './media-formats.ts';
 import { isMarkdownFile, prepareMaterial, type Material } from './prepare-material.ts';
 import { prepareMedia, type PreparedMedia } from './prepare-media.ts';
@@ -48,7 +49,7 @@ export async function screenFiles<File extends CandidateFile>(
   const accepted: PreparedFile[] = [];
   const assignmentStarts = await listAssignmentStarts([...prepared.values()].flatMap((content) => materialOf(content) ?? []));
   const findPrivateReason = async (content: Material | PreparedMedia): Promise<string | null> => {
-    const reason = 'item' in content ? findVisibleNoteReason(content.item) : content.privateReason;
+    const reason = 'item' in content ? describeNoteOf(content) : content.privateReason;
     const material = materialOf(content);
     if (reason !== null || material === null) return reason;
     const solved = await findSolvedAssignment(material, assignmentStarts, reporter);
@@ -85,3 +86,5 @@ async function prepareFile(path: string, reporter: ProgressReporter): Promise<Ma
   if (isMarkdownFile(path, text) && isDraftLesson(text)) return 'its front matter marks it as a draft.';
   return prepareMaterial(path, text, reporter);
 }
+
+const describeNoteOf = ({ item }: Material): string | null => (item.kind === 'Lesson' ? describeVisibleNote(item.text) : null);

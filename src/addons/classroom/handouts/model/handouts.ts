@@ -12,6 +12,7 @@ export interface HandoutFormat {
   readonly description: string;
   readonly mimeType: string;
   readonly extension: string;
+  readonly isForStudents: boolean;
   /** Yields the file in chunks, at least one for each simulated lesson step, because simulation can be slow. */
   readonly make: (lessons: readonly Lesson[], options?: Partial<WorksheetOptions>) => Generator<string>;
 }
@@ -23,6 +24,7 @@ export const HANDOUT_FORMATS: readonly HandoutFormat[] = [
     description: 'Every question with its feedback. Import the file into Moodle’s question bank as “Moodle XML format”.',
     mimeType: 'application/xml',
     extension: 'xml',
+    isForStudents: true,
     make: (lessons) => generateMoodleXml(lessons),
   },
   {
@@ -31,6 +33,7 @@ export const HANDOUT_FORMATS: readonly HandoutFormat[] = [
     description: 'The questions in order, with space for an explanation. The answer key is in the notes for the teacher.',
     mimeType: 'text/html',
     extension: 'html',
+    isForStudents: true,
     make: (lessons, options) => generateWorksheetHtml(lessons, { onePerPage: false, ...options }),
   },
   {
@@ -39,6 +42,7 @@ export const HANDOUT_FORMATS: readonly HandoutFormat[] = [
     description: 'The learning goal, the duration, the handout’s answer key, and the answer and common mistakes for each step.',
     mimeType: 'text/html',
     extension: 'html',
+    isForStudents: false,
     make: generateTeacherNotes,
   },
 ];

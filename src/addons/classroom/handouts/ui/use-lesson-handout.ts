@@ -10,6 +10,7 @@ import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import { standalonePageData } from '../../../../ui/state/sharing/standalone.ts';
 import { LESSONS, type Lesson } from '../../lessons/model/index.ts';
 import { lastLessonStopPerRun, scenarioUpToLessonStop, lessonRunScenarios } from '../../lessons/model/stop-scenario.ts';
+import { describeVisibleNote } from '../../lessons/model/student-lesson.ts';
 import { parseUserLesson } from '../../lessons/state/parse-user-lesson.ts';
 import { findUserLesson, useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
 import { HANDOUT_FORMATS, type HandoutFormat } from '../model/handouts.ts';
@@ -120,7 +121,7 @@ interface HandoutFile {
 /** Simulates one lesson step at a time, so that the page stays responsive. `onProgress` receives the number of completed steps. */
 async function makeHandout(request: HandoutRequest, onProgress: (steps: number) => void, signal: AbortSignal): Promise<HandoutFile> {
   const { handout, format, paper, onePerPage } = request;
-  const lessons = await Promise.all(request.lessons.map(prepareLesson));
+  const lessons = await Promise.all(request.lessons.map((lesson) => prepareLesson(lesson, handout)));
   const runToEnd = async <Chunk, Value>(work: Generator<Chunk, Value>): Promise<{ readonly chunks: Chunk[]; readonly value: Value }> => {
     const chunks: Chunk[] = [];
     for (;;) {
@@ -142,10 +143,12 @@ async function makeHandout(request: HandoutRequest, onProgress: (steps: number) 
 }
 
 /** Checks that a user's lesson reaches all of its steps, and returns it with the ID from its text. */
-async function prepareLesson(lesson: Lesson): Promise<Lesson> {
+async function prepareLesson(lesson: Lesson, { isForStudents }: HandoutFormat): Promise<Lesson> {
   if (LESSONS.includes(lesson)) return lesson;
   const [mistake] = parseUserLesson(lesson.id)?.errors ?? [];
   if (mistake !== undefined) throw new Error(`Line ${mistake.line} of the lesson has an error. ${mistake.message}`);
+  const note = isForStudents ? describeVisibleNote(findUserLesson(lesson.id)?.text ?? '') : null;
+  if (note !== null) throw new Error(note);
   await loadCodeForText(lessonRunScenarios(lesson));
   const prepared = { ...lesson, id: findUserLesson(lesson.id)?.name ?? lesson.id };
   for (const stop of lastLessonStopPerRun(prepared))

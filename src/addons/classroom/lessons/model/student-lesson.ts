@@ -1,5 +1,6 @@
 // Makes the copy of a lesson that students receive.
-import { sameJson } from '../../../../base/index.ts';
+import { sameJson, truncateText, verbatim } from '../../../../base/index.ts';
+import { parseBlockTokens, visitMarkdownTokens } from '../../../../core/markdown/markdown-parser.ts';
 import { DiagnosticCollector } from './diagnostics.ts';
 import { readFrontMatter } from './front-matter.ts';
 import { readLessonBlocks, splitLessonLines } from './lesson-blocks.ts';
@@ -8,6 +9,20 @@ import { parseLesson } from './parse-lesson.ts';
 /** Removes a lesson's comments, and the front matter that it does not use. A lesson with neither is returned as it is. */
 export function toStudentLesson(text: string): string {
   return removeHtmlComments(removeUnusedFrontMatter(removeScenarioComments(text), parseLesson(text).lesson?.title));
+}
+
+/** Obsidian's comment, and an HTML comment that is mistyped or that the student copy could not remove. */
+const NOTE_START = /%%|<![-–—]/;
+
+/** Returns the reason not to give a lesson to students if its student copy has a note outside of code, or else null. */
+export function describeVisibleNote(text: string): string | null {
+  if (!NOTE_START.test(text)) return null;
+  const notes: string[] = [];
+  visitMarkdownTokens(parseBlockTokens(toStudentLesson(text)), ({ type, content }) => {
+    if (type === 'text' && NOTE_START.test(content)) notes.push(content.slice(content.search(NOTE_START)));
+  });
+  if (notes[0] === undefined) return null;
+  return `students would see the note “${verbatim(truncateText(notes[0], 40))}”. To hide it, write “<!-- note -->”.`;
 }
 
 function removeScenarioComments(text: string): string {

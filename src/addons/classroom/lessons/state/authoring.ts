@@ -4,7 +4,7 @@ import type { Audience, PrivateContent } from '../../../../core/scenario/student
 import { chooseCopy } from '../../../../ui/state/sharing/audience-prompt.ts';
 import { downloadCopy } from '../../../../ui/state/sharing/shared-copy.ts';
 import { downloadUserText } from '../../../../ui/state/sharing/download.ts';
-import { toStudentLesson } from '../model/student-lesson.ts';
+import { describeVisibleNote, toStudentLesson } from '../model/student-lesson.ts';
 import { dismissNotice, showNotice } from '../../../../ui/state/page/notices.ts';
 import { withEngineVersionField } from '../model/engine-field.ts';
 import { extractExampleLesson, toExampleIn } from '../model/guide.ts';
@@ -53,7 +53,9 @@ const lessonFor = (audience: Audience, text: string): string => (audience === 't
 /** Also runs the scenarios, because the preview finds only the errors up to the step at the cursor. */
 async function describeFirstError(text: string): Promise<string | null> {
   const error = parseLesson(text).errors[0] ?? (await runJob('findLessonErrors', text))[0];
-  return error === undefined ? null : `The lesson has an error in line ${error.line}: ${verbatim(error.message)}`;
+  if (error !== undefined) return `The lesson has an error in line ${error.line}: ${verbatim(error.message)}`;
+  const note = describeVisibleNote(text);
+  return note === null ? null : `In this lesson, ${note}`;
 }
 
 /** A lesson with errors has no student copy. It is saved whole, as the author's draft. */
