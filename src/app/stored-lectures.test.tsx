@@ -194,8 +194,8 @@ describe('a lecture whose steps are missing', () => {
   it('opens a link at its start, or at the linked stop', async () => {
     const { event, step } = bookmarks[4]!;
     for (const [{ fragment }, stop] of [
-      [await buildTraceLink('', trace, event, `step-index=${step}`), bookmarks[4]!],
       [await buildRunLink({ audience: 'students', privateContent: [] }), bookmarks[0]!],
+      [await buildTraceLink('', trace, event, `step-index=${step}`), bookmarks[4]!],
     ] as const) {
       markRunSaved();
       await perform(() => navigate(parseFragment(`#${fragment}`)));
