@@ -115,7 +115,7 @@ async function expectSharingWithOpenQuestion(asked: AskedQuestion): Promise<void
     { format: 'picture' },
     { format: 'messages' },
     { format: 'figure', figureView: 'space-time' },
-    { format: 'slides', audience: 'teacher' },
+    { format: 'slides', answers: 'with' },
   ] as const) {
     await perform(() => updateExportOptions(options));
     expectPageWithOpenQuestion(question, `The export of ${options.format}`);

@@ -137,7 +137,7 @@ it('adds no planned input to an assignment', async () => {
   await page.request('run-script', { script: 'gap' });
   const text = printAssignment({ question: 'Elect n2.', goals: ['leader n2'], by: null });
   await page.request('put-bookmark', { bookmark: { branch: 1, event: 1, title: 'Task', text } });
-  expect((await shareWithStudents(page))[0]).toBe((await page.request('save')).text);
+  expect((await page.request('shared-trace', LECTURE)).text).toBe((await page.request('save')).text);
 });
 
 it('cuts a published copy only if its file stores the end, and keeps the rest on request', async () => {
