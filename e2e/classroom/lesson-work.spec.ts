@@ -1,38 +1,15 @@
 // A student's work on a lesson continues by every route, after a real restart of the browser.
 import { deflateRawSync } from 'node:zlib';
-import { chromium, type BrowserContext } from '@playwright/test';
 import { formatFragment, makeRandomStream, nextUint32, shuffled } from '../../src/base/index.ts';
 import { propertySeeds } from '../../src/base/seed-testing.ts';
-import { CHROMIUM_OPTIONS } from '../playwright-config.ts';
 import { dropFiles } from '../support/drop-files.ts';
-import { LabPage, watchErrors } from '../support/lab.ts';
+import type { LabPage } from '../support/lab.ts';
 import { stepUntilVisible } from '../support/lesson-steps.ts';
 import { expect, test as base } from '../support/new-user.ts';
+import { RESTART_FIXTURES, type RestartFixtures } from '../support/restarts.ts';
 import { COURSE_FIXTURES, LESSON, saveDownload, withList, type CourseFixtures } from '../support/sample-course.ts';
 
-interface Fixtures {
-  /** Quits the student's browser, starts it with the same profile, and opens an address. */
-  readonly restart: (url: string) => Promise<LabPage>;
-}
-
-const test = base.extend<CourseFixtures>(COURSE_FIXTURES).extend<Fixtures>({
-  restart: async ({ at }, use) => {
-    const browsers: BrowserContext[] = [];
-    const errors: string[][] = [];
-    await use(async (url) => {
-      await browsers.pop()?.close();
-      const options = { ...CHROMIUM_OPTIONS, serviceWorkers: 'block', reducedMotion: 'reduce' } as const;
-      browsers.push(await chromium.launchPersistentContext(at('profile'), options));
-      const lab = new LabPage(await browsers[0]!.newPage());
-      errors.push(watchErrors(lab.page));
-      await lab.page.goto(url);
-      await lab.ready();
-      return lab;
-    });
-    await browsers.pop()?.close();
-    expect(errors.flat()).toEqual([]);
-  },
-});
+const test = base.extend<CourseFixtures>(COURSE_FIXTURES).extend<RestartFixtures>(RESTART_FIXTURES);
 
 const question = (name: string): string =>
   `\n## Slot ${name}\n\nLook.\n\n### Question: Is ${name} chosen?\n\n- [ ] No\n- [x] Yes\n  > Right. A majority voted.\n`;
