@@ -1,9 +1,8 @@
 // @vitest-environment happy-dom
 // @module-tag slow
 // Reopens runs and assignments by every route. A restart keeps only the browser's storage: the modules, the engine and the tab are new.
-import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { parseFragment } from '../base/index.ts';
+import { makeRandomStream, parseFragment, pickRandom, randomBelow, shuffled } from '../base/index.ts';
 import { seedRangesByTier } from '../base/tier-testing.ts';
 import type { CourseItem } from '../addons/classroom/learn/model/course.ts';
 import type { UpdateChoice } from '../addons/classroom/learn/state/update-prompt.ts';
@@ -155,12 +154,10 @@ async function expectSameWorkByEveryRoute(seed: number): Promise<void> {
     link: () => browser.follow(link),
     course: () => browser.follow('course=item'),
   };
-  const names = Object.keys(routes);
-  const [order] = fc.sample(fc.shuffledSubarray(names, { minLength: names.length }), { seed, numRuns: 1 });
-  const moves = fc.array(fc.constantFrom(...Object.values(MOVES)), { minLength: 2, maxLength: 6 });
-  for (const [i, someMoves] of fc.sample(moves, { seed, numRuns: names.length }).entries()) {
-    const route = order![i]!;
-    for (const move of [MOVES.next, ...someMoves]) await move(browser);
+  const random = makeRandomStream(seed, 'returns');
+  for (const route of shuffled(random, Object.keys(routes))) {
+    await MOVES.next(browser);
+    for (let left = 2 + randomBelow(random, 5); left > 0; left--) await pickRandom(random, Object.values(MOVES))(browser);
     const [left, run, address] = [await browser.workAndPlace(), browser.run(), browser.formatPageHash()!];
     if (route !== 'plain address') await browser.openScenarioPaused(run.title, 'cluster 3');
     const count = (await browser.titles()).length;
