@@ -103,10 +103,11 @@ const STEP: StepDraft = { id: 1, title: 'Who', optionCount: 5, right: 0, field: 
 const WRITTEN = ['Q1O0', 'Q1O1', 'Q1O2', 'Q1O3', 'Q1O4'];
 
 it.each([
-  ['', '', true],
+  ['', '', false],
+  ['- Option order: as written', '', true],
   ['- Option order: shuffled', '', false],
   ['- Option order: shuffled', '- Option order: as written', true],
-  ['', '- Option order: Shuffled', false],
+  ['- Option order: as written', '- Option order: Shuffled', false],
 ])('with the lesson’s field “%s” and the step’s field “%s”, the written order is kept: %s', (field, stepField, isKept) => {
   const shown = playerOptionsOf(lessonOf(writeLesson({ title: 'Lecture 4', field, steps: [{ ...STEP, field: stepField }] })));
   expect(shown.toSorted()).toEqual(WRITTEN);
@@ -116,10 +117,4 @@ it.each([
 it('rejects an unknown order', () => {
   const { errors } = parseLesson(writeLesson({ title: 'Quiz', field: '- Option order: random', steps: [STEP] }));
   expect(errors).toEqual([{ line: 3, message: 'Found “random”; expected “as written” or “shuffled”.' }]);
-});
-
-it('tells an author who has not chosen an order that the right option is always first', () => {
-  const countWarnings = (field: string, right: number): number =>
-    parseLesson(writeLesson({ title: 'Quiz', field, steps: [STEP, STEP, { ...STEP, right }] })).warnings.length;
-  expect([countWarnings('', 0), countWarnings('', 1), countWarnings('- Option order: shuffled', 0)]).toEqual([1, 0, 0]);
 });

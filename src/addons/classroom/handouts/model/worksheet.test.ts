@@ -20,7 +20,7 @@ function lessonOf(text: string): Lesson {
 const questionStep = (n: number, fields = '', details = ''): string =>
   `## TITLE${n}\n\nTEXT${n}\n\n- Look at log: CAPTION${n}\n${fields}\n\n### Predict: ASK${n}?\n\n${details}\n\n- [x] Yes\n  > Right. FEEDBACK${n}\n- [ ] No\n\n`;
 
-const START = '# Election\n\nINTRO0\n\n- Option order: shuffled\n\n## TITLE0\n\n```scenario\ncluster 3\n```\n\nTEXT0\n\n';
+const START = '# Election\n\nINTRO0\n\n## TITLE0\n\n```scenario\ncluster 3\n```\n\nTEXT0\n\n';
 const OWN_LESSON = lessonOf(
   START +
     questionStep(1, '- Try: TASK1\n- Goal: leader n1\n- Done: DONE1', 'DETAILS1') +

@@ -125,8 +125,8 @@ export interface LessonQuestion {
   readonly answered: 'as-it-happens' | 'at-once';
   /** In the written order, by which answers are stored. option-order.ts has the displayed order. */
   readonly options: readonly LessonAnswerOption[];
-  /** True if the step or the lesson has the field `Option order: shuffled`. */
-  readonly isShuffled?: boolean;
+  /** True if the step or the lesson has the field `Option order: as written`. */
+  readonly keepsOrder?: boolean;
 }
 
 export interface LessonAnswerOption {

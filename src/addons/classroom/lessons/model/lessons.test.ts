@@ -184,7 +184,7 @@ describe('the course', () => {
 
   it('shuffles the options of every question', () => {
     const questions = LESSONS.flatMap(({ stops, reviewQuestions = [] }) => [...stops.flatMap((s) => s.question ?? []), ...reviewQuestions]);
-    expect(questions.filter(({ isShuffled }) => isShuffled !== true)).toEqual([]);
+    expect(questions.filter(({ keepsOrder }) => keepsOrder)).toEqual([]);
   });
 
   it("estimates a lesson's duration from its text", () => {

@@ -25,7 +25,7 @@ import {
   scenarioLinesByLessonStop,
 } from './lesson-scenarios.ts';
 import { WORKSHEET_MODES, type Lesson, type LessonStop, type LessonQuestion } from './lesson.ts';
-import { isRightOptionAlwaysFirst, OPTION_ORDERS } from './option-order.ts';
+import { OPTION_ORDERS } from './option-order.ts';
 import { blocksToPlainText } from '../../../../core/markdown/markup.ts';
 import { lastLessonStopPerRun } from './stop-scenario.ts';
 import type { QuestionKind, SourceLine } from './lesson-lines.ts';
@@ -230,7 +230,6 @@ class LessonParser {
     const field = (name: LessonField): string | undefined => head.fields.get(name)?.text;
     const list = (name: LessonField): string[] => (field(name) ?? '').split(/[\s,]+/).filter((w) => w !== '');
     const reviewQuestions = this.reviewDrafts.map((r) => this.question(r, head));
-    this.warnIfGuessable(head);
     const engine = this.numberField(head, 'engine');
     const { scenario = '', ...first } = stops[0]!;
     return {
@@ -309,17 +308,6 @@ class LessonParser {
     return { worksheet: { details: questionDetails, ...(textField && { text: textField.text }), ...(mode && { mode }) } };
   }
 
-  /** An `Option order` field shows that the author has chosen the order. */
-  private warnIfGuessable(head: SectionDraft): void {
-    if (head.fields.has('option order')) return;
-    const drafts = [...this.stops.flatMap((s) => (s.fields.has('option order') ? [] : (s.questionDraft ?? []))), ...this.reviewDrafts];
-    if (isRightOptionAlwaysFirst(drafts))
-      this.diagnostics.warn(
-        head.line,
-        'The correct option is always the first. Reorder the options, or add “- Option order: shuffled” below the title.',
-      );
-  }
-
   private question({ line, kind, ask, options }: QuestionDraft, { fields }: SectionDraft): LessonQuestion {
     const order = fields.get('option order') ?? this.head!.fields.get('option order');
     const right = options.filter((o) => o.right);
@@ -340,7 +328,7 @@ class LessonParser {
       ask,
       answered: kind === 'predict' ? 'as-it-happens' : 'at-once',
       options: options.map(({ text, right, feedback }) => ({ text, right, feedback })),
-      ...(order?.text.toLowerCase() === 'shuffled' && { isShuffled: true }),
+      ...(order?.text.toLowerCase() === 'as written' && { keepsOrder: true }),
     };
   }
 

@@ -35,7 +35,7 @@ export function PredictionAnswers({ question, chosen, disabled = false, onChoose
     return { content, isChosen: option === chosen, isRight: revealed ? option.right : undefined };
   });
   // Options in the written order may refer to each other by the letters that the projector and the handout show.
-  const labels = question.isShuffled === true ? 'digits' : 'letters';
+  const labels = question.keepsOrder === true ? 'letters' : 'digits';
   return <AnswerList answers={answers} question={ask} labels={labels} isLocked={!isOpen} onChoose={(i) => onChoose(order[i]!)} />;
 }
 
