@@ -28,7 +28,7 @@ const PLACEHOLDER_HELP: Readonly<Record<string, string>> = {
     'PROTOCOL[:TOPIC][:DIFFICULTY][:SETTING…], such as raft:elected:hard (default: multi-paxos:medium).',
     `Topics: ${QUESTION_TOPICS.join(', ')} (only multi-paxos). Without a topic, the exam has one question on each except gaps.`,
     `Difficulties: ${QUESTION_DIFFICULTIES.join(', ')}.`,
-    'Settings: points=N, open (a written answer), draw=N and a misconception (docs/reference/misconceptions.md).',
+    'Settings: points=N, open (a written answer), draw=N and a misconception (docs/reference/exam-misconceptions.md).',
     'PROTOCOL:TOPIC[:points=N]:table=FILE asks about your own table of logs, or the end of a run.',
   ].join('\n'),
   KIND: HANDOUT_IDS.join(', '),

@@ -5,7 +5,7 @@ import { formatMisconceptionId } from '../../../src/addons/classroom/exam/model/
 import { listQuestionKinds } from '../../../src/addons/classroom/exam/model/question.ts';
 import { beliefOf, listRecipes } from '../../../src/addons/classroom/exam/model/recipes.ts';
 
-const FILE = 'docs/reference/misconceptions.md';
+const FILE = 'docs/reference/exam-misconceptions.md';
 const ROWS = /(?<=\| Misconception \| Difficulties \|\n.*\n)(.+\n)+/;
 
 it('lists each misconception with its difficulties', () => {
