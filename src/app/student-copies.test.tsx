@@ -181,6 +181,15 @@ it.each([
   expect(await markersOf(file)).toEqual([]);
 });
 
+it('offers no step after the first question for slides without answers', async () => {
+  act(() => openExport('slides'));
+  fireEvent.click(await screen.findByRole('radio', { name: 'Without answers' }));
+  expect(screen.queryByRole('button', { name: 'All steps' })).toBeNull();
+  fireEvent.keyDown(screen.getByRole('combobox', { name: 'Last step' }), { key: 'Enter' });
+  expect(await screen.findAllByRole('option')).toHaveLength(1);
+  act(closeDialog);
+});
+
 it('marks the run as saved only when the file has the notes', async () => {
   expect((await share(() => runCommand('save'))).name).toBe('lecture-student-copy.synod.json');
   expect([isSaved(), lastNotice()]).toEqual([false, expect.stringMatching(/leaves out your private notes.*also save a teacher copy/)]);

@@ -63,6 +63,7 @@ describe('exporting a run as a lesson', () => {
     expect(first!.question).toEqual({
       ask: 'Who \\*leads\\* next, 0?',
       answered: 'as-it-happens',
+      keepsOrder: true,
       options: [
         { text: '- \\[x\\] n2', right: true, feedback: 'Right.' },
         { text: 'n3', right: false, feedback: '' },

@@ -93,7 +93,7 @@ export function endRangeAt(range: StepRange, last: StepPosition): StepRange {
 }
 
 /**
- * Returns the default range of an export without answers. It ends at the first question. An export by events cannot hide that step's
+ * Returns the default range of an export without answers. It ends at the first question, and cannot be extended. An export by events cannot hide that step's
  * answer, so it ends one step earlier.
  */
 export function findRangeWithoutAnswers(source: RangeSource, kind: RangeKind): StepRange {

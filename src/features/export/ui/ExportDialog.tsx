@@ -194,7 +194,9 @@ function FormatOptions({ settings, exportImage, onRange }: FormatOptionsProps) {
   const { options, exported, steps, theme } = settings;
   const isSelection = contentOf(settings) === 'bookmarks' && options.format !== 'figure' && rangeKindOf(settings) === 'steps';
   const source = isSelection && hidesAnswers(settings) ? { ...exported, steps: [], isPartial: false } : exported;
-  const fields = <StepRangeFields source={source} kind={rangeKindOf(settings)} range={steps} onChange={onRange} />;
+  const kind = rangeKindOf(settings);
+  const limit = answerAudienceOf(settings) === 'students' ? findRangeWithoutAnswers(exported, kind).last : null;
+  const fields = <StepRangeFields source={source} kind={kind} range={steps} limit={limit} onChange={onRange} />;
   const summary = <LectureSummary extent={exported.extent} />;
   const lectureFields = isSelection && !hidesAnswers(settings) ? summary : fields;
   const hasMomentChoice =

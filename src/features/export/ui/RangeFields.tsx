@@ -2,7 +2,7 @@
 import type { Slot } from '../../../base/index.ts';
 import type { SlotRange } from '../../../core/print/figure-style.ts';
 import { isInRange, type StepRange } from '../../../core/view/board/shared-steps.ts';
-import { compareStepPositions } from '../../../core/view/board/step.ts';
+import { compareStepPositions, type StepPosition } from '../../../core/view/board/step.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { NumberField } from '../../../ui/kit/Field.tsx';
@@ -14,12 +14,14 @@ interface StepRangeFieldsProps {
   readonly source: RangeSource;
   readonly kind: RangeKind;
   readonly range: StepRange;
+  /** If set, the lists offer no later step. */
+  readonly limit: StepPosition | null;
   readonly onChange: (range: StepRange) => void;
 }
 
 /** The bound that the user did not change follows, so that the range stays valid. */
-export function StepRangeFields({ source, kind, range, onChange }: StepRangeFieldsProps) {
-  const bounds = listRangeBounds(source, kind);
+export function StepRangeFields({ source, kind, range, limit, onChange }: StepRangeFieldsProps) {
+  const bounds = listRangeBounds(source, kind).filter((bound) => limit === null || compareStepPositions(bound, limit) <= 0);
   const concealment = useConcealment(source.stops);
   const options = bounds.map((bound, i) => {
     const caption = visibleCaptionOf(concealment, bound);
@@ -29,7 +31,7 @@ export function StepRangeFields({ source, kind, range, onChange }: StepRangeFiel
   const last = bounds.findLastIndex((bound) => compareStepPositions(bound, range.last) <= 0);
   const selectFirst = (i: number): void => onChange({ first: bounds[i]!, last: i > last ? bounds[i]! : range.last });
   const selectLast = (i: number): void => onChange({ first: i < first ? bounds[i]! : range.first, last: bounds[i]! });
-  const isWhole = isInRange(range, source.extent.first) && isInRange(range, source.extent.last);
+  const isWhole = isInRange(range, source.extent.first) && isInRange(range, limit ?? source.extent.last);
   return (
     <fieldset className="kit-stack export-range">
       <legend className="unseen">Steps</legend>
@@ -45,7 +47,7 @@ export function StepRangeFields({ source, kind, range, onChange }: StepRangeFiel
       </div>
       {kind === 'history' && <p className="kit-sentence">This format always starts at the first step.</p>}
       {source.isPartial && <p className="kit-sentence">The run is long, so the lists have only the steps near the displayed one.</p>}
-      {!isWhole && (
+      {!isWhole && bounds.length > 0 && (
         <div className="kit-row">
           <p className="kit-sentence">This range leaves out some steps.</p>
           <Button size="sm" onClick={() => onChange({ first: bounds[0]!, last: bounds.at(-1)! })}>

@@ -156,7 +156,7 @@ export function describeExport(settings: ExportSettings): string {
   if (format === 'page') return describeLectureCounts(settings.exported.extent);
   if (awaitsAnswerChoice(settings)) return 'Choose “Without answers” or “With answers”.';
   const order = compareEndToQuestion(settings) ?? 0;
-  const end = order > 0 ? 'Continues after the first question.' : describeEarlyEnd(settings);
+  const end = describeEarlyEnd(settings);
   if (format === 'messages' || contentOf(settings) === 'events') return order < 0 ? 'Stops before the first question.' : end;
   return format === 'slides' || format === 'video' || format === 'lesson' ? `${describeSteps(settings)} ${end}`.trim() : '';
 }
