@@ -163,6 +163,8 @@ test('a class goes from the assignment link to the filled gradebook', { tag: '@c
   await lab.ready();
   await dropClass();
   await table.getByRole('radio', { name: 'Gradebook' }).click();
+  await expect(table.getByText('Choose “Load assignment file” to fill in the grades.')).toBeVisible();
+  await dropFiles(page, [['Mend the gap.synod.json', assignment]]);
   await expect(table.getByRole('region', { name: 'Not filled in' })).toContainText(/Cem Kaya: The run has.*Dana Öz: homework\.synod\.json/);
   await expect(table.getByRole('region', { name: 'In the gradebook, but no submission' })).toContainText('Emre Yıldız');
   const filled = (await lab.download(() => table.getByRole('button', { name: 'Save the filled gradebook' }).click())).text;

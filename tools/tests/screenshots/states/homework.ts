@@ -65,7 +65,13 @@ async function gradeSampleClass(t: PageDriver): Promise<Locator> {
     );
     return [`${author}.synod-answers.json`, writeAnswersFile({ author, lesson: lesson.title, answers: given })] as const;
   });
-  await dropFiles(t.page, [...files, ['notes.pdf', '%PDF-1.7'], ...answers, ['Grades.csv', GRADEBOOK]]);
+  await dropFiles(t.page, [
+    ['assignment.txt', SAMPLE_ASSIGNMENT.text],
+    ...files,
+    ['notes.pdf', '%PDF-1.7'],
+    ...answers,
+    ['Grades.csv', GRADEBOOK],
+  ]);
   const dialog = t.page.getByRole('dialog', { name: 'Grade submissions' });
   await expect(dialog.getByText('reached every goal')).toBeVisible();
   await expect(dialog.getByRole('progressbar')).toHaveCount(0);

@@ -43,9 +43,10 @@ import { LEGACY_ENCODING_NAMES, LEGACY_ENCODINGS } from '../gradebook/legacy-enc
 import { PointsField } from './PointsField.tsx';
 
 export function GradebookView({ grading, rows }: { readonly grading: GradingState; readonly rows: readonly GradeRow[] }) {
-  const { gradebook, gradebookFile, gradebookError, assignment, stage } = grading;
+  const { gradebook, gradebookFile, gradebookError, assignment, assignmentFile, stage } = grading;
   const fileName = gradebookFile?.name ?? '';
   const scores = rows.flatMap(({ id, score }) => (score === null ? [] : [{ ...score, id }]));
+  const isGraded = gradebook !== null && assignment !== null && scores.length > 0 && stage === 'done';
   return (
     <div className="kit-stack-loose grades-book">
       <div className="kit-row-wrap">
@@ -64,9 +65,12 @@ export function GradebookView({ grading, rows }: { readonly grading: GradingStat
       <ErrorMessage text={verbatim(gradebookError)} />
       {gradebookFile?.encoding === null && <EncodingMenu />}
       {gradebook !== null && rows.length === 0 && <p>Now drop the submissions.</p>}
-      {gradebook !== null && assignment !== null && scores.length > 0 && stage === 'done' && (
-        <FillForm key={fileName} gradebook={gradebook} title={assignment.title} scores={scores} />
+      {isGraded && assignmentFile === null && (
+        <Status className="grades-warning">
+          Choose “Load assignment file” to fill in the grades. The students’ files lack any later correction of the goals or points.
+        </Status>
       )}
+      {isGraded && assignmentFile !== null && <FillForm key={fileName} gradebook={gradebook} title={assignment.title} scores={scores} />}
     </div>
   );
 }
