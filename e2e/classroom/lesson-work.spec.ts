@@ -3,7 +3,7 @@ import { deflateRawSync } from 'node:zlib';
 import { formatFragment, makeRandomStream, nextUint32, shuffled } from '../../src/base/index.ts';
 import { propertySeeds } from '../../src/base/seed-testing.ts';
 import { dropFiles } from '../support/drop-files.ts';
-import type { LabPage } from '../support/lab.ts';
+import { LabPage } from '../support/lab.ts';
 import { stepUntilVisible } from '../support/lesson-steps.ts';
 import { expect, test as base } from '../support/new-user.ts';
 import { RESTART_FIXTURES, type RestartFixtures } from '../support/restarts.ts';

@@ -46,7 +46,7 @@ test(
 
     await test.step('remove the renamed branch', async () => {
       await branches.getByRole('button', { name: 'Actions for “without n1”' }).click();
-      await page.getByRole('menuitem', { name: /^Remove/ }).click();
+      await page.getByRole('menuitem', { name: /^Delete/ }).click();
       await expect(branches).toHaveCount(0);
       expect((await lab.digest()).digest).toBe(old.digest);
     });

@@ -1,29 +1,13 @@
 // Returning to a run or an assignment after the browser has quit.
 import { deflateRawSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
-import { CHROMIUM_OPTIONS } from '../playwright-config.ts';
 import { elect, expectHomework, visit, writeAnswer } from '../support/course-work.ts';
 import { dropFiles } from '../support/drop-files.ts';
-import { expect, LabPage, test as base } from '../support/lab.ts';
-import { makeBrowserProfile, removeBrowserProfile, startKillableBrowser, type KillableBrowser } from '../support/real-browser.ts';
+import { expect, test as base } from '../support/lab.ts';
+import { RESTART_FIXTURES, type RestartFixtures } from '../support/restarts.ts';
 import { ASSIGNMENT, START } from '../support/sample-course.ts';
 
-const test = base.extend<{ restart: (address?: string) => Promise<LabPage> }>({
-  restart: async ({ baseURL }, use) => {
-    const profile = await makeBrowserProfile();
-    let browser = null as KillableBrowser | null;
-    await use(async (address = '') => {
-      await browser?.quit();
-      browser = await startKillableBrowser(CHROMIUM_OPTIONS.executablePath, profile);
-      await browser.page.emulateMedia({ reducedMotion: 'reduce' });
-      const lab = new LabPage(browser.page);
-      await lab.open(baseURL! + address);
-      return lab;
-    });
-    await browser?.kill();
-    await removeBrowserProfile(profile);
-  },
-});
+const test = base.extend<RestartFixtures>(RESTART_FIXTURES);
 
 const readPlace = (page: Page): Promise<unknown> =>
   page.evaluate(() => {

@@ -293,8 +293,8 @@ function BranchMenu({ branch, onRename }: { readonly branch: BranchViewModel; re
     { label: 'Compare with the current branch', icon: GitCompareArrows, run: () => runCommand('compareWithBranch', branch.id) },
     'line',
     {
-      label: 'Remove',
-      sentence: 'Also removes the branches that fork from it.',
+      label: 'Delete',
+      sentence: 'Also deletes the branches that fork from it.',
       icon: Trash2,
       look: 'danger',
       run: () => void removeBranch(branch.id),

@@ -105,7 +105,7 @@ function TimeLimitField({ draft: { within, typedLimit } }: { readonly draft: Ass
   const limit = parseTimeLimit(typedLimit ?? '');
   return (
     <TextField
-      label="Time limit (simulated ms)"
+      label="Time limit (simulated ms after the start)"
       inputMode="decimal"
       className="assign-limit"
       placeholder="none"

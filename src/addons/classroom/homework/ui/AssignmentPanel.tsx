@@ -332,8 +332,8 @@ function GoalChecklist({ assignment, progress }: { readonly assignment: Homework
       </p>
       {by !== null && (
         <p className="kit-sentence" data-tone={late && remaining > 0 ? 'bad' : undefined}>
-          {late && remaining > 0 ? 'Time is up. Go back and try again. ' : ''}Time limit: {formatTime(by).replace(/\.000$/, '')} ms of
-          simulated time.
+          {late && remaining > 0 ? 'Time is up. Go back and try again. ' : ''}Time limit: until the simulated clock shows{' '}
+          {formatTime(by).replace(/\.000$/, '')} ms.
         </p>
       )}
       {error !== '' && (

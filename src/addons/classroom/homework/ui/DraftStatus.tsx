@@ -88,7 +88,7 @@ export function CorrectionStatus({ draft }: { readonly draft: AssignmentDraft })
     <div className="kit-row-wrap assign-version">
       <Status className={change === null ? 'kit-sentence' : 'assignment-warning'}>
         {change === null
-          ? 'Earlier submissions still count. Grade them with the file that you save now.'
+          ? 'Earlier submissions still count. If you grade them with the file that you save now, its goals, points and limits apply.'
           : `Earlier submissions stop counting, because ${VOIDING_REASONS[change]}.`}
       </Status>
       {canReplace && (

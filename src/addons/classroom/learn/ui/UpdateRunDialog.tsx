@@ -9,7 +9,7 @@ export function UpdateRunDialog({ title, noun, answer }: UpdateQuestion) {
     <Dialog
       onClose={() => answer('cancel')}
       title={`Update “${verbatim(title)}”?`}
-      text={`You have worked on a different ${noun} with this title. Update it to bring your work into this version, or keep both to open this one separately. Your work is kept either way.`}
+      text={`This ${noun} differs from the one with the same title that you have worked on. If it is a new version, update yours. If it is another ${noun}, keep both. Your work is kept either way.`}
       actions={
         <>
           <Button onClick={() => answer('keep-both')}>Keep both</Button>

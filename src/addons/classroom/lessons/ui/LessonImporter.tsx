@@ -38,9 +38,9 @@ export function LessonImporter(): ReactNode {
       actions={
         <>
           <Button onClick={() => answer('cancel')}>Cancel</Button>
-          <Button onClick={() => answer('update')}>Update</Button>
-          <Button variant="primary" onClick={() => answer('keep-both')}>
-            Keep both
+          <Button onClick={() => answer('keep-both')}>Keep both</Button>
+          <Button variant="primary" onClick={() => answer('update')}>
+            Update
           </Button>
         </>
       }
