@@ -350,13 +350,10 @@ test('slides and video are exported from the bookmarks, including their question
   await dialog.getByRole('radio', { name: 'Without answers' }).click();
   await expect(dialog).toContainText('1 slide from 1 step. Leaves out the answer to 1 question. Stops at the first question');
   await dialog.getByRole('combobox', { name: 'Last step' }).click();
-  await page.getByRole('option').last().click();
-  await expect(dialog).toContainText('3 slides from 3 steps. Leaves out the answers to 2 questions.');
+  await expect(page.getByRole('option')).toHaveCount(1);
+  await page.getByRole('option').click();
   const copy = await downloadExport();
-  expect([copy.name, Object.keys(unzipSync(copy.bytes))]).toEqual([
-    'the-leader-dies-in-class-student-copy.zip',
-    ['1.svg', '2.svg', '3.svg'],
-  ]);
+  expect([copy.name, Object.keys(unzipSync(copy.bytes))]).toEqual(['the-leader-dies-in-class-student-copy.zip', ['1.svg']]);
   await dialog.getByRole('radio', { name: 'Video', exact: true }).click();
   await dialog.getByRole('radio', { name: 'With answers' }).click();
   const videoFile = await downloadExport();

@@ -43,7 +43,7 @@ test('a listener hears every headline of Play, reads the log, and causes no faul
     await page.goto('./#lesson=one-log&step=2');
     const question = await page.locator('.question-ask').innerText();
     await expect(spoken).toContainText(`Question: ${question}`);
-    await page.getByRole('group', { name: question }).getByRole('button').first().press('Enter');
+    await page.getByRole('group', { name: question }).getByRole('button').last().press('Enter');
     await expect(spoken.getByText(/^Incorrect\. .*Correct answer: /)).toBeAttached();
   });
 });
