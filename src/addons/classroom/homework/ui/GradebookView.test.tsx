@@ -49,7 +49,7 @@ async function show(text: BlobPart, change: Partial<GradingCriteria> = {}, run =
   );
   const summary = { answer: '', actionTexts: [], actionsKey: '', firstActionsKey: '', altered: false };
   const graded = new Map<number, GradedSubmission>(CLASS.map(({ grade }, id) => [id, { id, grade, ...summary }]));
-  useGrading.setState({ stage: 'done', assignment: { ...ASSIGNMENT, ...change }, submissionFiles, graded });
+  useGrading.setState({ stage: 'done', assignment: { ...ASSIGNMENT, ...change }, assignmentFile: 'homework.txt', submissionFiles, graded });
   render(<View />);
   await act(() => importGradebook(new File([text], 'grades.csv')));
 }
