@@ -57,7 +57,7 @@ test('an exported web page has the build of its page, offline and right after a 
   };
   await site.stop();
   expect(await exportPage()).toContain(version);
-  // The service worker stays that of the first build.
+  // The server keeps serving the first build's service worker, so its cache is not updated.
   const rename = (text: string): string => text.replaceAll(version, 'second-build');
   const changed = [...first].filter(([name]) => name.endsWith('.html'));
   const kept = [...first].filter(([name]) => !name.endsWith('.html'));

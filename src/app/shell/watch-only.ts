@@ -52,7 +52,7 @@ function filterKey(event: KeyboardEvent, target: Element): void {
   const isForElement = event.key === 'Enter' || isKeyHandledByElement(target, event.key, false);
   const command = isForElement ? undefined : matchShortcut(event)?.command;
   if (command !== undefined) return isWatchingCommand(command) ? undefined : refuse(event);
-  // The browser's own response to a key is a click or an input, which the gate sees next.
+  // If the key's default action causes a `click` or `input` event, the listeners for those events block it.
   if (!isAllowed(target)) event.stopPropagation();
 }
 

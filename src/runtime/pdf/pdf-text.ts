@@ -147,7 +147,7 @@ export class PdfTypesetter {
     pdf.restore();
   }
 
-  /** A font's replacement glyph would make all such characters look the same. The digits are outlines, so a search ignores them. */
+  /** Draws a character that no font has as its code point in a box. The digits are paths, so text search does not find them. */
   #drawCodePoint(character: string, x: number, y: number, size: number, color: string): void {
     const pdf = this.#pdf;
     const font = this.#fonts.get('mono')!;

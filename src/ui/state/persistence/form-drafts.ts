@@ -41,7 +41,7 @@ export function persistDraft<Draft extends object, State extends Draft>(
   });
 }
 
-/** Whether another tab has replaced the copy of this tab's draft that outlives the tab. */
+/** Whether closing this tab would lose its draft, because `localStorage` holds another tab's draft. */
 function isOnlyInThisTab(key: string): boolean {
   const own = readLocalJson(key, 'sessionStorage');
   return own !== null && !sameJson(own, readLocalJson(key));

@@ -8,7 +8,7 @@ import { currentSite } from './tab-state.ts';
 
 export type RunSource = Omit<ContentItem<'source'>, 'site'>;
 
-/** Returns null for a run that the user has made, and for any run of a release up to 0.5.0. */
+/** Returns null if the run has no recorded source: the user created it, or release 0.5.0 or earlier stored it. */
 export function findRunSource(run: string | undefined): RunSource | null {
   const source = contentStore.items.get(`source/${run}`);
   return isValidContentItem(`source/${run}`, source) ? (source as RunSource) : null;
