@@ -47,12 +47,26 @@ export interface ClaimFields
 
 export type ClaimKind = keyof ClaimFields;
 
+/** The parts into which a step is divided. Each part is a list of claims, like the step itself, and is about the same state. */
+interface Substeps {
+  readonly parts: readonly (readonly Claim[])[];
+  /** Whether Play shows the parts. Next and Back always do. */
+  readonly isPlayed: boolean;
+}
+
+interface ClaimBase {
+  readonly events: readonly EventNumber[];
+  readonly isImplied?: true;
+  /** Carries substeps from `withSubsteps` to `renderStep`, which moves them to the step. */
+  readonly substeps?: Substeps;
+}
+
 /**
  * A claim is about the state after the last event of its step. `events` are those that support it, in order. The board
  * highlights a claim that `isImplied`, but the step does not spell it out again.
  */
 export type Claim<K extends ClaimKind = ClaimKind> = {
-  [P in K]: { readonly kind: P; readonly events: readonly EventNumber[]; readonly isImplied?: true } & Readonly<ClaimFields[P]>;
+  [P in K]: { readonly kind: P } & ClaimBase & Readonly<ClaimFields[P]>;
 }[K];
 
 /** The wordings of a mode's own claims, and those that it replaces. */

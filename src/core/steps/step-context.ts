@@ -95,6 +95,18 @@ export function claim<K extends ClaimKind>(
   return { kind, ...fields, events: support } as unknown as Claim;
 }
 
+/**
+ * Divides a step into substeps, and leaves out the empty ones. Claims can still be added to the result. If the claims of one step come from
+ * several calls, as for the nodes of a power failure, the step has all their substeps in order.
+ */
+export function withSubsteps(claims: Claims, substeps: readonly Claims[], { isPlayed = false } = {}): Claims {
+  const [first, ...rest] = claims;
+  const parts = substeps.filter((part) => part.length > 0);
+  if (first === undefined || parts.length === 0) return claims;
+  const earlier = first.substeps ?? { parts: [], isPlayed };
+  return [{ ...first, substeps: { parts: [...earlier.parts, ...parts], isPlayed: isPlayed || earlier.isPlayed } }, ...rest];
+}
+
 /** Returns the general statement if its condition holds and it has not been explained yet. */
 export const claimIdeaOnce = (c: StepContext, name: IdeaName, holds = true): Claims =>
   holds && c.memory.takeIdea(name) ? [claim(c, 'idea', { name })] : [];

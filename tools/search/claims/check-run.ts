@@ -12,7 +12,7 @@ import { findBranchStory } from '../../../src/core/steps/story/stories.ts';
 import { BLOCK_EVENTS } from '../../../src/core/steps/step-detector.ts';
 import { makeSteppedRun, type SteppedRun } from '../../../src/core/steps/testing.ts';
 import { answerWhy, type WhyQuestion } from '../../../src/core/steps/why/answer-why.ts';
-import type { Step } from '../../../src/core/view/board/step.ts';
+import { listWithSubsteps, type Step } from '../../../src/core/view/board/step.ts';
 import { isAbout, isCause } from './check-causes.ts';
 import { checkClaims, findFault, type RejectedClaim } from './check-claims.ts';
 import { sortedSet } from './ensure.ts';
@@ -100,7 +100,7 @@ export function checkRun({ header, journal, events }: RunToCheck): RunResult {
   const run = makeSteppedRun(header, journal);
   const steps = run.index.upTo({ event: record.events.length, index: Infinity }, Infinity, Infinity, 'all');
   const answers = askWhy(record, run, steps, makeRandomStream(header.config.seed, 'questions'));
-  const explanations = [...steps.map((step) => explanationOf(step)), ...answers];
+  const explanations = [...steps.flatMap(listWithSubsteps).map((step) => explanationOf(step)), ...answers];
   const rejected = explanations.flatMap((explanation) =>
     checkClaims(record, explanation.event, explanation.claims).map((found) => ({ ...found, explanation })),
   );

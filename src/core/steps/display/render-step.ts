@@ -17,6 +17,17 @@ export const vocabularyOf = (config: WorldConfig): RunVocabulary => ({
 });
 
 export function renderStep(claims: readonly Claim[], t: Vocabulary): StepContent {
+  const divisions = claims.flatMap((claim) => claim.substeps ?? []);
+  if (divisions.length === 0) return renderClaims(claims, t);
+  const ownClaims = claims.map(({ substeps: _substeps, ...claim }) => claim as Claim);
+  return {
+    ...renderClaims(ownClaims, t),
+    substeps: divisions.flatMap(({ parts }) => parts.map((part) => renderClaims(part, t))),
+    ...(divisions.some(({ isPlayed }) => isPlayed) && { playsSubsteps: true }),
+  };
+}
+
+function renderClaims(claims: readonly Claim[], t: Vocabulary): StepContent {
   const wordings = claims.map((claim) => wordClaim(claim, t));
   const [headline, ...sentences] = wordings.flatMap((w, i) => (claims[i]!.isImplied === true ? [] : w.text));
   const takeover = wordings.find((w) => w.takeover !== undefined)?.takeover;

@@ -50,12 +50,18 @@ export interface StepContent {
   readonly takeover?: Takeover;
   /** The calls of rule code that the step is about, the most relevant first. */
   readonly calls?: readonly StepCall[];
+  /** The parts that lead up to a whole step, such as the stages of a recovery. `listWithSubsteps` gives them their positions. */
+  readonly substeps?: readonly StepContent[];
+  /** Set on a whole step and its substeps if Play shows the substeps too. */
+  readonly playsSubsteps?: true;
 }
 
 /** The step shows the state after `event` events. One event can have several steps, which `index` counts from 0. */
 export interface StepPosition {
   readonly event: EventNumber;
   readonly index: number;
+  /** Counts from 1. A position without it is the whole step, which follows its substeps and concludes them. */
+  readonly substep?: number | undefined;
 }
 
 /**
@@ -85,6 +91,15 @@ export interface Step extends StepContent, StepPosition {
   readonly episode: string;
   /** Set for a detail, to the event of the step that covers it, or to its own if none does. Play shows it briefly, and exports omit it. */
   readonly foldedInto?: EventNumber;
+  /** Set on a substep, to the number of substeps of its whole step. */
+  readonly substepCount?: number;
+}
+
+/** Returns the substeps of a whole step as steps of their own, and then the whole step. */
+export function listWithSubsteps(whole: Step): Step[] {
+  const { substeps = [], event, index, at, episode, foldedInto, playsSubsteps } = whole;
+  const shared = { event, index, at, episode, ...(foldedInto !== undefined && { foldedInto }), ...(playsSubsteps && { playsSubsteps }) };
+  return [...substeps.map((content, i) => ({ ...content, ...shared, substep: i + 1, substepCount: substeps.length })), whole];
 }
 
 const OVERVIEW_KINDS: readonly ClaimKind[] = [
@@ -135,7 +150,10 @@ export const LAST_STEP_INDEX = 100;
 export const selectsStep = ({ event, index }: StepPosition, latest: StepPosition): boolean =>
   event === latest.event && (index === latest.index || index === LAST_STEP_INDEX);
 
-export const compareStepPositions = (a: StepPosition, b: StepPosition): number => a.event - b.event || a.index - b.index;
+const substepRankOf = ({ substep }: StepPosition): number => substep ?? Number.MAX_SAFE_INTEGER;
+
+export const compareStepPositions = (a: StepPosition, b: StepPosition): number =>
+  a.event - b.event || a.index - b.index || substepRankOf(a) - substepRankOf(b);
 
 const MIN_READING_SECONDS = 3;
 const MAX_READING_SECONDS = 14;
