@@ -27,6 +27,7 @@ import type { AnyMessageType } from '../sim/messages/table.ts';
 import { formatNodeNames, formatSlotRanges } from '../narration/narration-helpers.ts';
 import type { MessageContent } from '../sim/messages/content.ts';
 import { nameEntry } from './entry-names.ts';
+import type { ReplayProgress } from './replay-progress.ts';
 
 export interface MessageRef {
   readonly id: number;
@@ -165,6 +166,8 @@ export interface Wording {
   readonly messages?: readonly DrawnMessage[];
   readonly captions?: Readonly<Partial<Record<NodeId, string>>>;
   readonly takeover?: Phase1 & { readonly proposals: readonly (SlotEntry & { readonly reason: string })[] };
+  /** The nodes that are partway through their recovery. */
+  readonly replay?: readonly ReplayProgress[];
 }
 
 export type Wordings<Claims> = { readonly [K in keyof Claims]: (claim: Readonly<Claims[K]>, t: Vocabulary) => Wording };

@@ -31,6 +31,7 @@ function renderClaims(claims: readonly Claim[], t: Vocabulary): StepContent {
   const wordings = claims.map((claim) => wordClaim(claim, t));
   const [headline, ...sentences] = wordings.flatMap((w, i) => (claims[i]!.isImplied === true ? [] : w.text));
   const takeover = wordings.find((w) => w.takeover !== undefined)?.takeover;
+  const replay = wordings.flatMap((w) => w.replay ?? []);
   // If two claims draw one message, the later one decides its fate.
   const messages = new Map(wordings.flatMap((w) => w.messages ?? []).map((m) => [m.message.id, m]));
   return {
@@ -45,6 +46,7 @@ function renderClaims(claims: readonly Claim[], t: Vocabulary): StepContent {
     messages: [...messages.values()].map(toStepMessage),
     captions: Object.fromEntries(wordings.flatMap((w) => Object.entries(w.captions ?? {}))),
     ...(takeover !== undefined && { takeover: toTakeover(takeover) }),
+    ...(replay.length > 0 && { replay }),
   };
 }
 

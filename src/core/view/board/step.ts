@@ -5,6 +5,7 @@ import type { BallotViewModel, LogCellViewModel } from '../frame.ts';
 import type { DrawnMessage, MessageRef } from '../../claims/parts.ts';
 import type { MessageContent } from '../../sim/messages/content.ts';
 import type { Entry, Operation } from '../../../consensus/index.ts';
+import type { ReplayProgress } from '../../claims/replay-progress.ts';
 import type { StepCall } from '../../claims/rule-code-claims.ts';
 
 /** A message that a step is about. */
@@ -48,6 +49,8 @@ export interface StepContent {
   readonly messages?: readonly StepMessage[];
   readonly captions?: NodeCaptions;
   readonly takeover?: Takeover;
+  /** The nodes that are partway through their recovery. The board shows this in place of their state. */
+  readonly replay?: readonly ReplayProgress[];
   /** The calls of rule code that the step is about, the most relevant first. */
   readonly calls?: readonly StepCall[];
   /** The parts that lead up to a whole step, such as the stages of a recovery. `listWithSubsteps` gives them their positions. */
