@@ -7,7 +7,6 @@ import type { MessageContent } from '../../sim/messages/content.ts';
 import type { Entry, Operation } from '../../../consensus/index.ts';
 import type { ReplayProgress } from '../../claims/replay-progress.ts';
 import type { StepCall } from '../../claims/rule-code-claims.ts';
-import type { RecoveryProgress } from './recovery-progress.ts';
 
 /** A message that a step is about. */
 export interface StepMessage
@@ -50,8 +49,6 @@ export interface StepContent {
   readonly messages?: readonly StepMessage[];
   readonly captions?: NodeCaptions;
   readonly takeover?: Takeover;
-  /** Set at a substep of a recovery, for each node that recovers. */
-  readonly recovery?: readonly RecoveryProgress[];
   /** The nodes that are partway through their recovery. The board shows this in place of their state. */
   readonly replay?: readonly ReplayProgress[];
   /** The calls of rule code that the step is about, the most relevant first. */
