@@ -69,6 +69,17 @@ export interface BoardArea {
   readonly fontSize: number;
   /** The smallest size of text, for print and the projector. */
   readonly minFontSize?: number;
+  /** Set where the page lays its controls over the disk card. */
+  readonly controls?: CardControlsRoom | undefined;
+}
+
+/** The room that the drawing leaves empty for the page's controls. */
+export interface CardControlsRoom {
+  /** The switch between the slots and the records is in the card's top left corner. */
+  readonly switchWidth: number;
+  readonly switchHeight: number;
+  /** Only the records have a footer. */
+  readonly footerHeight: number;
 }
 
 export function toStepMessage({ id, from, to, ballot, arrivesAt, content }: MessageViewModel): StepMessage {

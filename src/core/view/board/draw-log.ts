@@ -146,7 +146,7 @@ function drawHeader(scene: BoardScene, layout: LogLayout): ImageShape[] {
     ];
   });
 
-  const disk = { left: 0, width: columns.memory.left };
+  const disk = { left: layout.titleIndent, width: columns.memory.left - layout.titleIndent };
   const memory = { left: columns.memory.left + cellGap / 2, width: columns.memory.width };
   const promised = termsOf(frame.config).promised.label;
   const promiseWordings = frame.nodes[0]!.votedFor === undefined ? [promised] : [`${promised}, ${terms.promise.singular}`, promised];

@@ -22,6 +22,8 @@ interface RowLayout {
   /** The heights of the line that says “On disk”, which may be 0, and of both lines above the rows. */
   readonly titleHeight: number;
   readonly headerHeight: number;
+  /** The room that the page's switch takes before the title. */
+  readonly titleIndent: number;
   readonly rowHeight: number;
   readonly cellHeight: number;
   /** The space between two cells of a row. */
@@ -59,7 +61,8 @@ const COLUMN_LAYOUTS = [
 const COMFORTABLE_SLOT_WIDTH = 6.2;
 const PREFERRED_SLOTS = 6;
 
-function layOutRows(nodeCount: number, { width, height, fontSize: preferred, minFontSize: limit = 0 }: BoardArea): RowLayout {
+function layOutRows(nodeCount: number, area: BoardArea): RowLayout {
+  const { width, height, fontSize: preferred, minFontSize: limit = 0, controls } = area;
   const rowCount = nodeCount + 1;
   // The header and the note need about as much height as two crowded rows.
   const largestFitting = Math.min(height / (rowCount + 2) / 1.5, width / 24);
@@ -68,7 +71,7 @@ function layOutRows(nodeCount: number, { width, height, fontSize: preferred, min
   const minFontSize = Math.min(largestFitting, Math.max(limit, Math.min(preferred * 0.78, comfortable)));
   const hasTitle = height >= minFontSize * (rowCount * 2.1 + 6);
   const lineHeight = minFontSize * (height >= minFontSize * (rowCount * 3.4 + 8) ? 2.2 : hasTitle ? 1.7 : 1.35);
-  const titleHeight = hasTitle ? lineHeight : 0;
+  const titleHeight = Math.max(hasTitle ? lineHeight : 0, controls?.switchHeight ?? 0);
   const headerHeight = titleHeight + lineHeight;
   const ruleSpace = lineHeight * 0.3;
   const rowHeight = Math.min(minFontSize * 8, (height - headerHeight - ruleSpace - lineHeight) / rowCount);
@@ -78,6 +81,7 @@ function layOutRows(nodeCount: number, { width, height, fontSize: preferred, min
     minFontSize,
     titleHeight,
     headerHeight,
+    titleIndent: controls?.switchWidth ?? 0,
     rowHeight,
     cellHeight: Math.min(rowHeight * 0.82, minFontSize * 4.6),
     cellGap: minFontSize * 0.6,
