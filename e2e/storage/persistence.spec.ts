@@ -36,14 +36,13 @@ test('after a power failure, every node recovers from its stored disk alone', { 
   await lab.until('acknowledged 6');
   const applied = (await lab.frame()).log.commitIndex;
   await lab.command('Power failure');
-  await expect(lab.notice('The power failed')).toBeVisible();
+  await expect(lab.event(/power/i).first()).toBeVisible();
   const { nodes, flights } = await lab.frame();
   expect(flights).toEqual([]);
   for (const n of nodes) {
     expect(n).toMatchObject({ status: 'up', role: 'follower' });
     expect(n.disk.synced).toBe(n.disk.written);
   }
-  await expect(lab.event(/power/i).first()).toBeVisible();
   expect((await lab.digest()).disksMatchStore).toBe(true);
   await lab.until(`leader and applied ${applied + 1} everywhere`);
   await page.keyboard.press('Control+z');

@@ -36,7 +36,7 @@ export interface BrowserConsoleApi {
   /** Advances immediately until the condition holds (see src/core/scenario, Conditions). */
   readonly runUntil: (condition: string) => Promise<EngineReplies['run-until']>;
   /** Terminates the engine worker abruptly. A new worker resumes from the stored run. */
-  readonly killEngine: (powerFailure?: boolean) => Promise<void>;
+  readonly killEngine: () => Promise<void>;
   readonly play: (speed?: number) => Promise<void>;
   readonly pause: () => Promise<void>;
   readonly speed: (speed: number) => Promise<void>;
@@ -70,7 +70,7 @@ const CONSOLE_API: BrowserConsoleApi = {
     return (await makeStandalonePage(trace, title, { ...options, event })).text();
   },
   runUntil: (condition: string) => engine.request('run-until', { condition, speed: null }),
-  killEngine: (powerFailure = false) => engine.restart({ powerFailure }),
+  killEngine: () => engine.restart(),
   play: playAtFixedSpeed,
   pause: pausePlayback,
   speed: setSpeed,

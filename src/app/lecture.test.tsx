@@ -7,7 +7,7 @@ import { eachByTier } from '../base/tier-testing.ts';
 import { traceToLessonText } from '../features/export/job/lesson.ts';
 import { migrateSlideEdits } from '../features/export/state/migrate-slide-edits.ts';
 import { useSlideDraft } from '../features/export/state/slide-draft.ts';
-import { deliverInFlightMessage, sendSimInput, stepForward, triggerPowerFailure } from '../ui/state/controls/actions.ts';
+import { deliverInFlightMessage, sendSimInput, stepForward } from '../ui/state/controls/actions.ts';
 import { continueStory, runScript } from '../ui/state/controls/scripts.ts';
 import { crashAtNextWrite } from '../ui/state/playback/run-until.ts';
 import { engine } from '../ui/state/engine/engine-client.ts';
@@ -174,7 +174,7 @@ it('keeps the run at an open question, whatever the action, until the answer is 
     () => crashAtNextWrite(2),
     () => stepForward('message'),
     continueStory,
-    triggerPowerFailure,
+    () => sendSimInput({ kind: 'power-failure' }),
   ];
   for (const action of actions) {
     await perform(action);

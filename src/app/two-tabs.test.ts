@@ -68,7 +68,7 @@ async function openTab(start: RunStartOptions = { fresh: true }) {
     onReady: () => undefined,
     onBusyChange: () => undefined,
   };
-  await engine.begin(makeWorker, listener, () => ({ fallback: WORLD, powerFailure: false, home: '/', ...start }));
+  await engine.begin(makeWorker, listener, () => ({ fallback: WORLD, home: '/', ...start }));
   await engine.request('digest');
   closers.push(async () => {
     engine.end();

@@ -67,7 +67,7 @@ async function engine(script: string, rounds: number, seeks: number, config: Wor
   const worker = new Worker(script, { type: 'module' });
   const workerState: WorkerState = { run: null };
   const request = connectToWorker(worker, workerState);
-  await request('start', { fallback: { title: 'bench', scenario: 'title Bench\nabout Bench.\n\ncluster 3\n' }, powerFailure: false });
+  await request('start', { fallback: { title: 'bench', scenario: 'title Bench\nabout Bench.\n\ncluster 3\n' } });
   await request('open-config', { title: 'bench', config });
   await request('pause');
   const roundTimings: { events: number; millis: number }[] = [];
@@ -89,7 +89,7 @@ async function engine(script: string, rounds: number, seeks: number, config: Wor
 }
 
 async function reopen(script: string, events: number, config: WorldConfig): Promise<ReopenBenchResult> {
-  const start = { fallback: { title: 'bench', scenario: 'title Bench\nabout Bench.\n\ncluster 3\n' }, powerFailure: false, home: '/long/' };
+  const start = { fallback: { title: 'bench', scenario: 'title Bench\nabout Bench.\n\ncluster 3\n' }, home: '/long/' };
   const first = new Worker(script, { type: 'module' });
   const workerState: WorkerState = { run: null };
   const request = connectToWorker(first, workerState);

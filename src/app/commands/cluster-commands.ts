@@ -9,7 +9,6 @@ import {
   sendSimInput,
   sendSimInputs,
   takeCheckpoint,
-  triggerPowerFailure,
 } from '../../ui/state/controls/actions.ts';
 import type { AppCommand } from '../../ui/state/controls/commands.ts';
 import { latestSimFrame } from '../../ui/state/engine/frame-source.ts';
@@ -112,7 +111,7 @@ export const CLUSTER_COMMANDS = {
     label: 'Power failure',
     tooltip: 'Every node crashes, then restarts from its disk.',
     needs: 'crashes',
-    run: triggerPowerFailure,
+    run: () => sendSimInput({ kind: 'power-failure' }),
   },
   crash: {
     label: 'Crash',

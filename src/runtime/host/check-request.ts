@@ -64,7 +64,7 @@ const filter = v.object({
 });
 
 const requestSchema = v.variant('type', [
-  // The first request. Resumes a stored run, or else opens `fallback`. `powerFailure` restarts every node from its stored disk.
+  // The first request. Resumes a stored run, or else opens `fallback`.
   withFields('start', {
     // The run to open when nothing is stored: `trace` if it is given and valid, otherwise `scenario`.
     fallback: v.object({
@@ -73,7 +73,6 @@ const requestSchema = v.variant('type', [
       // `event` is the event to display first, or null for the end of the trace.
       trace: v.optional(v.object({ name: shortText, text: text(REQUEST_LIMITS.trace), event: v.nullable(eventNumberSchema) })),
     }),
-    powerFailure: v.boolean(),
     // Directory path of the page's URL. Each path has its own set of stored runs.
     home: v.optional(shortText),
     // ID of the stored run to open. Defaults to the most recently used.
@@ -223,7 +222,7 @@ const requestSchema = v.variant('type', [
       }),
     ]),
   }),
-  withFields('stored-rows', { node: nodeIdSchema, from: integer(0, 1_000_000_000), count, atPlayhead: v.optional(v.boolean()) }),
+  withFields('stored-rows', { node: nodeIdSchema, from: integer(0, 1_000_000_000), count }),
   // Describes how the node recovered from its disk at `event`. Returns up to `count` steps, starting at `from`.
   withFields('recovery', {
     node: nodeIdSchema,

@@ -306,9 +306,9 @@ describe('queries', () => {
     await page.request('step', { unit: 'commit', direction: 1 });
     const [{ event }, earlier] = [page.frame.frame, await page.request('stored-rows', query)];
     for (let i = 0; i < 5; i++) await page.request('step', { unit: 'commit', direction: 1 });
-    await page.request('seek', { event });
-    expect(await page.request('stored-rows', { ...query, atPlayhead: true })).toEqual(earlier);
     expect((await page.request('stored-rows', query)).total).toBeGreaterThan(earlier.total);
+    await page.request('seek', { event });
+    expect(await page.request('stored-rows', query)).toEqual(earlier);
   });
 
   it('describes a slot and shows the requested log window', { tags: ['slow'] }, async () => {

@@ -32,7 +32,7 @@ export type StepGranularity = RequestFields<'step'>['unit'];
 export type EventFilter = RequestFields<'find-events'>['filter'];
 export type FallbackRun = RequestFields<'start'>['fallback'];
 /** Specifies which run to open and how to coordinate with other tabs. */
-export type RunStartOptions = Omit<RequestFields<'start'>, 'fallback' | 'powerFailure'>;
+export type RunStartOptions = Omit<RequestFields<'start'>, 'fallback'>;
 export type LastViewedPosition = NonNullable<RunStartOptions['shown']>;
 
 /** Reply value for each request type. It is null unless `ReplyValues` lists the request. */
@@ -292,7 +292,13 @@ export interface RunViewModel {
 }
 
 export type StorageState =
-  | { readonly kind: 'indexeddb'; readonly commits: number; readonly rows: number }
+  | {
+      readonly kind: 'indexeddb';
+      readonly commits: number;
+      readonly rows: number;
+      /** How many disk rows were read when the run was reopened. Null unless all of them were compared with the replay, and matched. */
+      readonly verifiedRowCount: number | null;
+    }
   | { readonly kind: 'memory'; readonly why: string };
 
 /** A message for the user. By default it stays visible until dismissed. */

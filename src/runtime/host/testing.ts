@@ -123,7 +123,7 @@ export class HostTestPage {
   /** Creates a page and starts or resumes its run. */
   static async open(device = new FakeBrowserStorage(), start: Partial<Body<'start'>> = {}, make = makeHost): Promise<HostTestPage> {
     const page = new HostTestPage(device, make);
-    await page.request('start', { fallback: { title: 'A cluster', scenario: TEST_SCENARIO }, powerFailure: false, ...start });
+    await page.request('start', { fallback: { title: 'A cluster', scenario: TEST_SCENARIO }, ...start });
     return page;
   }
 

@@ -95,7 +95,13 @@ describe('reopening a run', () => {
   it('resumes without notices or a rebuild', { tags: ['slow'] }, async () => {
     const before = await runAndClose();
     const after = await machine.start();
-    expect(after.found).toMatchObject({ kind: 'run', rebuilt: false, notices: [], lostDisks: [] });
+    expect(after.found).toMatchObject({
+      kind: 'run',
+      rebuilt: false,
+      notices: [],
+      lostDisks: [],
+      verifiedRowCount: texts(after).flat().length,
+    });
     await expectSameRun(after, before);
     await after.run(500);
     await expectStoreMatchesDisks(await restarted(after));
@@ -125,7 +131,7 @@ describe('recovery from data loss', () => {
     const before = await runAndClose();
     await deleteDatabase({ name });
     const after = await machine.start();
-    expect(after.found).toMatchObject({ kind: 'run', rebuilt: true });
+    expect(after.found).toMatchObject({ kind: 'run', rebuilt: true, verifiedRowCount: null });
     expect(ids(after)).toEqual(['storage-rebuilt']);
     await expectSameRun(after, before);
     await after.store.close();

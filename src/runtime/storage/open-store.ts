@@ -54,6 +54,8 @@ export type StoreRecoveryResult =
       readonly rebuilt: boolean;
       /** Nodes whose disks are permanently lost. Their `run.header.disks` entries are empty, so they never vote (rule D8). */
       readonly lostDisks: readonly NodeId[];
+      /** The number of rows that were read from IndexedDB, if all were intact and equal to the replayed disks. Otherwise null. */
+      readonly verifiedRowCount: number | null;
     };
 
 /** A run to be stored. The store assigns its session ID. */
@@ -112,11 +114,11 @@ export async function openRunStore(platform: StoragePlatform, options: OpenStore
     const store = new RunStore(hasUnreachableRun(backends) ? withoutOtherCopies(deps) : deps);
     return { store, found: { kind: 'nothing', notices: listNotices(outcome, store, backends) } };
   }
-  const { run, progress, lostDisks, write: rebuilt } = outcome;
+  const { run, progress, lostDisks, verifiedRowCount, write: rebuilt } = outcome;
   const store = new RunStore({ ...deps, session: run.session, progress });
   if (rebuilt || backends.database.kind === 'memory') await writeRecoveredRun(store, run);
   else await store.writeBackup(run);
-  return { store, found: { kind: 'run', run, notices: listNotices(outcome, store, backends), rebuilt, lostDisks } };
+  return { store, found: { kind: 'run', run, notices: listNotices(outcome, store, backends), rebuilt, lostDisks, verifiedRowCount } };
 }
 
 const hasUnreachableRun = ({ primaryState, backupState, marked }: OpenedBackends): boolean =>
@@ -177,7 +179,7 @@ async function restart(
     disks: replayed.disks,
     cut: replayed.cut,
   };
-  return { act: 'resume', run: restarted, progress: NO_COMMITS, write: true, notices, lostDisks };
+  return { act: 'resume', run: restarted, progress: NO_COMMITS, write: true, notices, lostDisks, verifiedRowCount: null };
 }
 
 async function openBackends(platform: StoragePlatform, options: OpenStoreOptions): Promise<OpenedBackends> {
@@ -311,5 +313,8 @@ async function openReadOnly(platform: StoragePlatform, backends: OpenedBackends,
   const { cut } = run;
   const replayed = await options.replay({ ...run, current: cut.branch }, cut.branch, cut.event, backends.past);
   if (!replayed.ok) return { store, found: nothing };
-  return { store, found: { kind: 'run', run, notices: [STORAGE_NOTICES.readOnly()], rebuilt: false, lostDisks: [] } };
+  return {
+    store,
+    found: { kind: 'run', run, notices: [STORAGE_NOTICES.readOnly()], rebuilt: false, lostDisks: [], verifiedRowCount: null },
+  };
 }

@@ -156,6 +156,8 @@ export type ReplayRecoveryDecision =
       readonly progress: StorageCommitCounts;
       readonly write: boolean;
       readonly notices: readonly Notice[];
+      /** Null if no stored rows were compared with the replay, or if some were damaged. */
+      readonly verifiedRowCount: number | null;
     }
   /** The replay did not succeed, so recovery continues with the fallback `plan`. */
   | { readonly act: 'instead'; readonly plan: RecoveryPlan };
@@ -176,12 +178,14 @@ export function evaluateRecoveryReplay(
   const run = toStoredRun(planned, replayed);
   // An upgraded run is stored with its new engine before it gets further events. The rewrite is one transaction, and the disks stay the same.
   const isUpgraded = replayed.engine !== planned.run.header.config.engine;
-  return { act: 'resume', run, progress: planned.progress, write: planned.write || damaged.length > 0 || isUpgraded, notices };
+  const write = planned.write || damaged.length > 0 || isUpgraded;
+  const verifiedRowCount = damaged.length > 0 ? null : rows.reduce((count, disk) => count + disk.length, 0);
+  return { act: 'resume', run, progress: planned.progress, write, notices, verifiedRowCount };
 }
 
 function evaluateRebuild(planned: Extract<RecoveryPlan, { act: 'rebuild' }>, replayed: StoreReplayResult): ReplayRecoveryDecision {
   const { progress, notices, otherwise } = planned;
-  if (replayed.ok) return { act: 'resume', run: toStoredRun(planned, replayed), progress, write: true, notices };
+  if (replayed.ok) return { act: 'resume', run: toStoredRun(planned, replayed), progress, write: true, notices, verifiedRowCount: null };
   const failure = STORAGE_NOTICES.notRebuilt(planned.run.title, replayed.why);
   return { act: 'instead', plan: { ...otherwise, notices: [failure, ...otherwise.notices] } };
 }

@@ -71,7 +71,7 @@ describe('the commit barrier', () => {
     const device = new FakeBrowserStorage();
     const page = new HostTestPage(device);
     device.wrap = (d) => ({ ...d, commit: (c, p) => page.after(90).then(() => d.commit(c, p)) });
-    await page.request('start', { fallback: { title: 'A cluster', scenario: TEST_SCENARIO }, powerFailure: false });
+    await page.request('start', { fallback: { title: 'A cluster', scenario: TEST_SCENARIO } });
     const step = vi.spyOn(LiveRun.prototype, 'forward');
     void page.request('play', { speed: 1 });
     await page.advance(500);
@@ -217,7 +217,8 @@ describe('power failure', () => {
     const before = await page.request('digest');
     const seen = acknowledged(page);
     page.kill();
-    const again = await HostTestPage.open(page.device, { ...loaded, powerFailure: true });
+    const again = await HostTestPage.open(page.device, loaded);
+    await again.request('input', { input: { kind: 'power-failure' } });
     await again.advance(PAINT_WAIT_MS);
     const { frame } = again.frame;
     expect(frame.nodes.every((n) => n.role === 'follower' && n.leader === 0 && n.disk.written === n.disk.synced)).toBe(true);

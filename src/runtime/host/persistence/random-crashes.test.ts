@@ -134,7 +134,8 @@ describe('the default world, with a checkpoint every 50 slots', () => {
     for (const node of [1, 2, 3]) expect((await page.request('stored-rows', { node, from: 0, count: 1 })).total).toBeLessThan(200);
     const digest = await page.request('digest');
     page.kill();
-    const reopened = await HostTestPage.open(page.device, { powerFailure: true });
+    const reopened = await HostTestPage.open(page.device);
+    await reopened.request('input', { input: { kind: 'power-failure' } });
     expect(reopened.notices).toEqual([]);
     await reopened.request('play', { speed: 100 });
     await reopened.advance(100);

@@ -7,7 +7,7 @@ import type { DeletedBranches, RunBranch } from '../../../core/history/run.ts';
 import type { JournaledAction, Timeline } from '../../../core/history/timeline.ts';
 import type { AnyEventRecord, SimulationInput } from '../../../core/sim/types.ts';
 import { toStorageFailure } from '../../storage/failure.ts';
-import type { NewStoredRun } from '../../storage/open-store.ts';
+import type { NewStoredRun, StoreRecoveryResult } from '../../storage/open-store.ts';
 import type { RunStore } from '../../storage/persistent-store.ts';
 import type { StorageCommit, StorageCommitPoint } from '../../storage/run-database.ts';
 import { PersistedDiskTracker } from './disk-mirror.ts';
@@ -24,6 +24,7 @@ export class RunPersister {
   private readonly now: () => number;
   private readonly mirror = new PersistedDiskTracker();
   private cut = NO_CUT;
+  private verifiedRowCount: number | null = null;
   /** Simulation inputs not yet written to storage. */
   private inputs: StorageCommit['journal'][number][] = [];
   /** Pending inputs that the next transaction removes before it adds `inputs`. */
@@ -49,12 +50,13 @@ export class RunPersister {
     const { store } = this;
     if (store.kind === 'memory') return { kind: 'memory', why: store.why ?? 'Browser storage is not available.' };
     const { commits, rows } = store.counts();
-    return { kind: 'indexeddb', commits, rows };
+    return { kind: 'indexeddb', commits, rows, verifiedRowCount: this.verifiedRowCount };
   }
 
   /** Attaches to a stored run whose rows match the timeline's disks at the tip. */
-  resume(t: Timeline, session: string): void {
-    this.session = session;
+  resume(t: Timeline, found: StoreRecoveryResult): void {
+    this.session = found.kind === 'run' ? found.run.session : '';
+    this.verifiedRowCount = found.kind === 'run' ? found.verifiedRowCount : null;
     this.capture(t);
   }
 

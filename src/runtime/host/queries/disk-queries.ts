@@ -14,12 +14,12 @@ import { UserFacingError } from '../rejected-error.ts';
 /** Rows read per batch when comparing disks with the store. */
 const COMPARE_BATCH_ROWS = 2000;
 
-/** Returns the stored rows, followed by rows that are only in the disk's write cache. They are those of the tip, unless `atPlayhead` is set. */
-export const listStoredRows: RunQuery<'stored-rows'> = async (run, { node, from, count, atPlayhead = false }) => {
+/** Returns a disk's rows at the displayed event: the stored rows, followed by those that are only in its write cache. */
+export const listStoredRows: RunQuery<'stored-rows'> = async (run, { node, from, count }) => {
   const { store } = run.recorder;
   const { shown, live } = run.timeline;
   // Browser storage has the disk rows only as of the latest event. Earlier rows come from the replayed state.
-  if (atPlayhead && shown.event !== live.event) return { kind: store.kind, ...encodeDiskRows(shown.world, node, from, count) };
+  if (shown.event !== live.event) return { kind: store.kind, ...encodeDiskRows(shown.world, node, from, count) };
   const stored = store.counts().rowsOf[node - 1] ?? 0;
   const rows = await store.rows(node, from, count);
   const cached = cachedRows(run, node);

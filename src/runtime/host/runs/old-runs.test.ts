@@ -53,7 +53,7 @@ describe.each(OLD_ENGINE_VERSIONS)('a run of engine %i', (engine) => {
     const text = readDivergingTrace(engine);
     const first = await openFile(text);
     const digest = await first.request('digest');
-    const page = await reload(first, { powerFailure: true });
+    const page = await reload(first);
     expect([page.run.oldEngine, page.notices, await page.request('digest')]).toEqual([engine, [], digest]);
     await expect(page.request('input', CRASH)).rejects.toThrow('read-only');
     const saved = await save(page);

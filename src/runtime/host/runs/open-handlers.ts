@@ -82,7 +82,7 @@ export const openHandlers = {
       await context.playbackLoop.pause();
       const { opened, executed } = await openStoredRun(context, runId);
       await updateRunListEntry(context);
-      await resumeStoredRun(context, executed, opened, false, shown);
+      await resumeStoredRun(context, executed, opened, shown);
       await before?.recorder.store.close();
       await updateRunListEntry(context);
       for (const notice of opened.found.notices) context.sender.sendNotice(notice);

@@ -21,7 +21,7 @@ import type { HandlerContext, RequestHandler } from '../handler-context.ts';
 import { LiveRun, makeTimelineOptions, RunObserver, type TimelineWithObserver } from '../live-run.ts';
 import type { FallbackRun, LastViewedPosition, RunLoadProgress, RunStartOptions } from '../protocol.ts';
 import { unwrapOrReject, UserFacingError } from '../rejected-error.ts';
-import { applyInputs, resumeScript } from '../actions/apply-action.ts';
+import { resumeScript } from '../actions/apply-action.ts';
 import { setUpStory } from '../../../core/scripts/plan-script.ts';
 import { loadSecondStage } from '../load-second-stage.ts';
 import { returnToPosition } from './position.ts';
@@ -160,19 +160,16 @@ function setActiveRun(context: HandlerContext, run: LiveRun, at: number): void {
   context.sender.scheduleUpdate(true);
 }
 
-/**
- * If nothing is stored, opens the fallback run. With `powerFailure`, every node of a stored run loses its memory and recovers from its
- * durable rows. The power failure is an ordinary input, so clients continue and undo reverts it.
- */
+/** Resumes a stored run. If nothing is stored, opens the fallback run. */
 export const handleEngineStart: RequestHandler<'start'> = (context, request) =>
   context.queue.run(async () => {
-    const { fallback, powerFailure, home = '', fresh = false, left, take, look, shown = null } = request;
+    const { fallback, home = '', fresh = false, left, take, look, shown = null } = request;
     const library = (context.library = context.deps.openLibrary(home));
     const wanted = await findRunToResume(library, request);
     const { opened, executed } = await openAndReplay(context, (options) =>
       fresh ? library.create(options) : library.open(wanted, { ...options, left, take, look }),
     );
-    if (opened.found.kind === 'run' && executed !== null) await resumeStoredRun(context, executed, opened, powerFailure, shown);
+    if (opened.found.kind === 'run' && executed !== null) await resumeStoredRun(context, executed, opened, shown);
     else await storeAndActivateRun(context, await openFallback(context, fallback), opened);
     for (const notice of opened.found.notices) context.sender.sendNotice(notice);
   });
@@ -249,21 +246,15 @@ export async function resumeStoredRun(
   context: HandlerContext,
   { timeline, observer }: TimelineWithObserver,
   opened: OpenedStore & { readonly id: string },
-  powerFailure: boolean,
   shown: LastViewedPosition | null,
 ): Promise<void> {
   const recorder = makeRecorder(context, opened.store, opened.id);
   const run = new LiveRun(timeline, observer, recorder);
-  recorder.resume(timeline, opened.found.kind === 'run' ? opened.found.run.session : '');
+  recorder.resume(timeline, opened.found);
   // Apply any input that was persisted but not yet executed. A script's inputs wait for playback.
   const isPlanned = timeline.current.journal.at(-1)?.script !== undefined;
   while (!recorder.readOnly && !isPlanned && timeline.live.isInputNext(timeline.current.journal)) if (run.forward() === null) break;
-  // The power fails at the end of the branch, whichever event was displayed.
-  const at = await returnToPosition(run, powerFailure && shown?.place !== undefined ? null : shown);
-  const failure = [{ kind: 'power-failure' } as const];
-  const mayFail = run.readOnlyReason === null && timeline.stopped() === null && run.forbiddenReason(failure) === null;
-  if (powerFailure && mayFail) applyInputs(run, failure, { at });
-  setActiveRun(context, run, at);
+  setActiveRun(context, run, await returnToPosition(run, shown));
   // Queue the loading of older keyframes now, so that later requests that need them wait.
   void context.queue.run(() => opened.store.past.recall(timeline));
 }

@@ -144,7 +144,9 @@ function DamageControl({ node }: { readonly node: NodeViewModel }) {
 
 function useNewestRows({ id, disk: { written } }: NodeViewModel, enabled: boolean): EngineReplies['stored-rows']['rows'] {
   const range = { node: id, from: Math.max(0, written - MAX_RECORD_OPTIONS), count: MAX_RECORD_OPTIONS };
-  const { reply, error } = useLatestReply(`${id} ${written} ${enabled}`, async () =>
+  // Two moments can have the same number of rows, but different ones.
+  const position = useRunState(({ frame, playing }) => (playing ? null : frame?.event));
+  const { reply, error } = useLatestReply(`${id} ${written} ${enabled} ${position}`, async () =>
     enabled ? engine.request('stored-rows', range) : null,
   );
   // If the records fail to load, none can be selected, and the button that corrupts a record stays disabled.

@@ -26,7 +26,7 @@ export function StoredLog({ node, written, synced }: { readonly node: number; re
   const position = useRunState(({ frame, playing }) => (playing ? null : frame?.event));
   const { reply: page, error } = useLatestReply(`${node} ${pageStart} ${written} ${synced} ${position}`, async () => {
     const from = pageStart === 'end' || pageStart >= written ? Math.max(0, written - PAGE_SIZE) : pageStart;
-    return { ...(await engine.request('stored-rows', { node, from, count: PAGE_SIZE, atPlayhead: true })), from };
+    return { ...(await engine.request('stored-rows', { node, from, count: PAGE_SIZE })), from };
   });
   return (
     <Section

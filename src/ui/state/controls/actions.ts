@@ -187,27 +187,6 @@ export async function undoLastAction(): Promise<void> {
   showNotice({ id: 'undo', title: reply.undone === null ? 'Nothing to undo' : 'Undone', text });
 }
 
-/**
- * Makes every node lose its memory and unsynced writes. For a stored run, the worker is killed and every node recovers from its stored
- * disk. An in-memory run would be lost with its worker, so the failure is only simulated. So is that in an assignment, which may forbid it.
- */
-export async function triggerPowerFailure(): Promise<void> {
-  const { run } = useRunState.getState();
-  if (run?.storage.kind !== 'indexeddb' || assignedBookmark(run) !== undefined) return sendSimInput({ kind: 'power-failure' });
-  if (refuseDuringQuestion()) return;
-  const done = await requestOrShowError('Could not restart the cluster', async () => {
-    await engine.restart({ powerFailure: true });
-    return true;
-  });
-  if (done === null) return;
-  showNotice({
-    id: 'power-failure',
-    title: 'The power failed',
-    text: 'The engine was killed. Every node has restarted using only the disk records stored on this device.',
-    action: { label: 'Undo', run: () => void undoLastAction() },
-  });
-}
-
 export async function switchBranch(branch: number): Promise<void> {
   await requestOrShowError('Could not switch to the branch', () => engine.request('switch-branch', { branch }));
 }

@@ -53,7 +53,7 @@ export function connectEngine(makeWorker: () => WorkerLike, fallback: FallbackRu
   engine
     .begin(makeWorker, listener, () => {
       const options = getEngineStartOptions(useRunState.getState().run);
-      return { fallback, powerFailure: false, ...options, shown: findLastPosition(options.wanted ?? '') };
+      return { fallback, ...options, shown: findLastPosition(options.wanted ?? '') };
     })
     .catch(() => undefined);
   sendNotationToWorker();

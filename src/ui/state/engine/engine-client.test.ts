@@ -23,7 +23,7 @@ class FakeWorker implements WorkerLike {
   }
 }
 
-const START = { fallback: { title: 'Five nodes at work', scenario: '' }, powerFailure: false };
+const START = { fallback: { title: 'Five nodes at work', scenario: '' } };
 
 function setUp() {
   vi.useFakeTimers();
@@ -125,7 +125,7 @@ describe('EngineClient', () => {
     const { engine, wires: workers, states, onReady } = await setUpReady();
     await vi.advanceTimersByTimeAsync(94_000);
     expect(workers[0]!.terminated).toBe(true);
-    expect(workers[1]!.received[0]).toMatchObject({ type: 'start', powerFailure: false });
+    expect(workers[1]!.received[0]).toMatchObject({ type: 'start', ...START });
     await finishStart(workers[1]!);
     expect(states).toEqual(['busy', 'not busy', 'lost', 'restarted']);
     expect(onReady).toHaveBeenLastCalledWith({ followsLoss: true, hasInterruptedAction: false, mayResume: true });
@@ -201,17 +201,17 @@ describe('EngineClient', () => {
     engine.end();
   });
 
-  it('kills the worker on a power failure and passes the flag only to the next worker', async () => {
+  it('kills the worker on a restart and passes its options only to the next worker', async () => {
     const { engine, wires: workers, begun } = setUp();
     workers[0]!.reply('start');
     await begun;
-    const failed = engine.restart({ powerFailure: true });
+    const restarted = engine.restart({ take: true });
     expect(workers[0]!.terminated).toBe(true);
-    expect(workers[1]!.received[0]).toMatchObject({ type: 'start', powerFailure: true });
+    expect(workers[1]!.received[0]).toMatchObject({ type: 'start', take: true });
     workers[1]!.reply('start');
-    await failed;
+    await restarted;
     fail(workers[1]!);
-    expect(workers[2]!.received[0]).toMatchObject({ type: 'start', powerFailure: false });
+    expect(workers[2]!.received[0]).not.toHaveProperty('take');
     engine.end();
   });
 });
