@@ -4,8 +4,11 @@ import type { EventNumber } from '../../base/index.ts';
 import type { Conclusion } from './question-conclusions.ts';
 
 /** The content of the board: the cluster and the log, one of them, the space-time diagram, or a chart. */
-export const BOARD_VIEWS = ['both', 'cluster', 'log', 'space-time', 'chart'] as const;
+export const BOARD_VIEWS = ['both', 'records', 'cluster', 'log', 'space-time', 'chart'] as const;
 export type BoardView = (typeof BOARD_VIEWS)[number];
+
+/** Whether the view has the cluster beside the disks. Under load, it zooms out. */
+export const isSplitView = (view: BoardView): boolean => view === 'both' || view === 'records';
 
 /** What a lecture shows: only the bookmarks, or also the steps between them. */
 export const LECTURE_CONTENTS = ['bookmarks', 'steps'] as const;

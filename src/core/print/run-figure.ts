@@ -2,7 +2,7 @@
 import { capitalize, formatAddress, notate, verbatim, type Slot } from '../../base/index.ts';
 import { modeOf, termsOf } from '../sim/protocol/protocol-catalog.ts';
 import type { BoardView } from '../history/run-annotations.ts';
-import { focusOfStep } from '../view/board/board-frame.ts';
+import { focusOfStep, type BoardFrame } from '../view/board/board-frame.ts';
 import { isNodeDown, summarizeCluster, type BoardScene } from '../view/board/board-scene.ts';
 import { describeLoadBoard } from '../view/load/describe-load.ts';
 import { drawLoadPanel } from '../view/load/draw-load-board.ts';
@@ -27,6 +27,7 @@ import {
   type SlotRange,
 } from './figure-style.ts';
 import { drawLogGridFigure, type GridCell, type GridRow } from './grid-figure.ts';
+import { drawRecordsFigure } from './records-figure.ts';
 import { drawSpaceTimePages } from './space-time-figure.ts';
 import { hides } from '../view/board/conclusions.ts';
 import { withoutAnswers } from '../view/board/without-answers.ts';
@@ -55,9 +56,11 @@ export interface RunFigureOptions {
   readonly hidesBallots?: boolean;
 }
 
-/** A frame has the data of a diagram or of the load only if its board was built for that view. */
+const VIEW_DATA: Readonly<Partial<Record<BoardView, keyof BoardFrame>>> = { records: 'records', 'space-time': 'history', chart: 'load' };
+
+/** A frame has the data of the records, of a diagram or of the load only if its board was built for that view. */
 export const hasFigureData = ({ board }: Frame, view: BoardView): boolean =>
-  view === 'chart' ? board?.load !== undefined : view !== 'space-time' || board?.history !== undefined;
+  VIEW_DATA[view] === undefined || board?.[VIEW_DATA[view]] !== undefined;
 
 const PART_GAP = 8;
 const MIN_WIDTH_WITH_TEXT = 240;
@@ -108,6 +111,7 @@ function assembleFigure(frame: Frame, options: RunFigureOptions, body: readonly 
 
 const FIGURE_NAMES: Readonly<Record<BoardView, string>> = {
   both: 'Figure of the cluster and its logs',
+  records: 'Figure of the records on the disks',
   cluster: 'Figure of the cluster',
   log: 'Figure of the logs',
   'space-time': 'Figure of the space–time diagram',
@@ -131,6 +135,7 @@ function makeScene(frame: Frame, { answers, hidden, hidesBallots = false }: RunF
 
 function drawParts(scene: BoardScene, options: RunFigureOptions): FigurePart[] {
   const { view } = options;
+  if (view === 'records' && hasFigureData(scene.frame, view)) return [drawRecordsFigure(scene)];
   if (modeOf(scene.frame.config).board === 'roles') return drawOneValueParts(scene, view);
   const load = scene.frame.board?.load;
   if (load !== undefined) return drawLoadFigure(scene, load);

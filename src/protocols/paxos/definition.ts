@@ -96,7 +96,13 @@ const ONE_VALUE_MODE: Mode = {
   hasProtocolChoice: false,
   hasScriptedStory: false,
   board: 'roles',
-  views: { both: 'Nodes and diagram', cluster: 'Nodes', log: 'Acceptors', 'space-time': 'Space–time diagram' },
+  views: {
+    both: 'Nodes and diagram',
+    records: 'Nodes and records',
+    cluster: 'Nodes',
+    log: 'Acceptors',
+    'space-time': 'Space–time diagram',
+  },
   newRun: { description: 'Three acceptors and two proposers.', scenarioId: 'two-proposers' },
   guidePage: 'one-value',
   get terms(): Terms {

@@ -154,6 +154,9 @@ const requestSchema = v.variant('type', [
     onlyAtSteps: v.optional(v.boolean()),
     view: v.nullable(v.picklist(BOARD_VIEWS)),
     slots: v.optional(v.pipe(v.array(slot), v.maxLength(REQUEST_LIMITS.slots))),
+    recordAnchors: v.optional(
+      v.pipe(v.array(v.strictObject({ node: nodeIdSchema, lsn: integer(0, Number.MAX_SAFE_INTEGER) })), v.maxLength(REQUEST_LIMITS.count)),
+    ),
   }),
   // Under load, shows the single messages and the log's cells, or the load as a whole.
   withFields('zoom', { to: v.picklist(['in', 'out']) }),

@@ -44,7 +44,7 @@ export interface Mode extends Capabilities {
   /** `ring` draws the nodes beside their logs. `roles` groups them by role beside a message diagram, and is in the second stage. */
   readonly board: 'ring' | 'roles';
   /** The label of each view of the board. A mode without a chart draws `both` in its place. */
-  readonly views: Readonly<Record<'both' | 'cluster' | 'log' | 'space-time', string>> & { readonly chart?: string };
+  readonly views: Readonly<Record<'both' | 'records' | 'cluster' | 'log' | 'space-time', string>> & { readonly chart?: string };
   /** What “New run” opens: a built-in scenario, or else five nodes with a leader. */
   readonly newRun: { readonly description: string; readonly scenarioId?: string };
   /** The page of the user guide that Help offers instead of the protocol's glossary. */
@@ -62,7 +62,14 @@ export const LOG_MODE: Omit<Mode, 'config' | 'unusedSettings' | 'storyScenarioId
   hasProtocolChoice: true,
   hasScriptedStory: true,
   board: 'ring',
-  views: { both: 'Cluster and log', cluster: 'Cluster', log: 'Log', 'space-time': 'Space–time diagram', chart: 'Load' },
+  views: {
+    both: 'Cluster and log',
+    records: 'Cluster and records',
+    cluster: 'Cluster',
+    log: 'Log',
+    'space-time': 'Space–time diagram',
+    chart: 'Load',
+  },
   newRun: { description: 'Five nodes and a leader. You add the commands and faults.' },
 };
 

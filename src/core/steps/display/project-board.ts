@@ -3,7 +3,7 @@
 import type { EventNumber, Slot, NodeId } from '../../../base/index.ts';
 import { formatShortOperation } from '../../../consensus/index.ts';
 import type { Moment } from '../../history/moment.ts';
-import type { BoardView } from '../../history/run-annotations.ts';
+import { isSplitView, type BoardView } from '../../history/run-annotations.ts';
 import {
   MAX_BOARD_COLUMNS,
   firstBoardSlot,
@@ -30,6 +30,8 @@ import { buildLogFrame, type LogViewport } from '../../view/project-log.ts';
 import { buildFoldedLog } from '../../view/project-no-op-range.ts';
 import { findEarlierQuorum } from '../../view/project-quorums.ts';
 import { frameBuilderOf } from '../../view/protocol-view.ts';
+import type { RecordAnchor } from '../../view/records/model.ts';
+import { projectRecords } from '../../view/records/project.ts';
 import type { StepIndex, StepSource } from '../step-index.ts';
 import { wordHeadlineInOtherVocabulary } from './render-step.ts';
 import { collectHistory } from '../diagram/collect-history.ts';
@@ -51,6 +53,8 @@ export interface BoardRequest {
   readonly stepIndex: number;
   /** Slots to keep in view instead of the step's. */
   readonly slots?: readonly Slot[];
+  /** The rows of Records that the user has scrolled. */
+  readonly recordAnchors?: readonly RecordAnchor[] | undefined;
   /** Keeps the columns of another position, during a motion. */
   readonly columns?: ColumnChoice | undefined;
   /** The exact part of the log, for an export. */
@@ -71,7 +75,7 @@ export function buildBoardFrame(
   moment: Moment,
   source: StepSource,
   steps: StepIndex | null,
-  { view, stepIndex, slots = [], log, columns: keptColumns, allowsPartial, zoom, diagramSteps }: BoardRequest,
+  { view, stepIndex, slots = [], recordAnchors = [], log, columns: keptColumns, allowsPartial, zoom, diagramSteps }: BoardRequest,
 ): BoardFrame {
   const { world, checks, event } = moment;
   const position = { event, index: stepIndex };
@@ -112,12 +116,15 @@ export function buildBoardFrame(
     earlier: earlier.map(toMarker),
     later: later.filter((s, i) => i === 0 || !isIdle(s) || !isIdle(later[i - 1]!)).map(toMarker),
     ...(partial && { isPartial: true }),
-    ...(view === 'both' && moment.load.isHeavy && { zoom: isZoomedOut ? 'out' : 'in' }),
+    ...(isSplitView(view) && moment.load.isHeavy && { zoom: isZoomedOut ? 'out' : 'in' }),
     ...(world.config.oneValue && { firstProposals: listFirstProposals(source.journal) }),
     log: shownLog,
     ...(foldedLog && { foldedLog }),
     columns,
     ...(elected && { earlierQuorum: findEarlierQuorum(world, elected.leader, shownLog, checks) }),
+    ...(view === 'records' && {
+      records: projectRecords(moment, recordAnchors, step && { step, worldBefore: () => source.momentAt(event - 1).world }),
+    }),
     ...collectPast(moment, source, diagramSteps ?? steps, view),
     ...(showsChart && { load: buildLoadFrame(moment, source.journal, commitIndex) }),
   };
@@ -136,7 +143,7 @@ function collectPast(
   steps: StepIndex | null,
   view: BoardView,
 ): Pick<BoardFrame, 'history'> {
-  if (view === 'cluster' || view === 'log') return {};
+  if (view === 'cluster' || view === 'log' || view === 'records') return {};
   if (world.config.oneValue) return { history: collectHistory(source, null, { to, maxEvents: DIAGRAM_EVENTS.oneValue }) };
   return view === 'space-time' ? { history: collectHistory(source, steps, { to, maxEvents: DIAGRAM_EVENTS.log }) } : {};
 }
@@ -180,7 +187,8 @@ export function buildMotion(source: StepSource, from: EventNumber, to: EventNumb
     // A state that lasts no time is never on screen, unless it is part of a delivery by hand.
     hasWaitingMessage ||= world.flights().some(({ waits }) => waits === true);
     if (nextAt === moment.at && !hasWaitingMessage) continue;
-    const board = { ...buildBoardFrame(moment, source, null, { view: 'cluster', stepIndex: 0, columns }), ...past, view };
+    const records = destination.records && { records: projectRecords(moment, [], null) };
+    const board = { ...buildBoardFrame(moment, source, null, { view: 'cluster', stepIndex: 0, columns }), ...past, ...records, view };
     frames.push({ ...buildPictureFrame(world, board.log, checks, { violation }), board, nextAt });
   }
   return { from, to, frames };

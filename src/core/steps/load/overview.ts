@@ -1,7 +1,7 @@
 // The zoomed-out board: when it is shown, which step is its caption, and how fast it plays.
 import type { Micros } from '../../../base/index.ts';
 import type { Moment } from '../../history/moment.ts';
-import type { BoardView } from '../../history/run-annotations.ts';
+import { isSplitView, type BoardView } from '../../history/run-annotations.ts';
 import { countAppliedInputs } from '../../history/running-script.ts';
 import type { InputJournalEntry } from '../../sim/types.ts';
 import { isOverviewStep, type Step } from '../../view/board/step.ts';
@@ -13,7 +13,7 @@ const READING_MICROS: Micros = 750_000;
 
 /** Whether the board shows the load as a whole, unless the user or a step asks for the single messages. */
 export const canZoomOut = ({ load, world }: Moment, view: BoardView): boolean =>
-  view === 'chart' ? load.isHeavy || (world.config.clients > 0 && !world.config.oneValue) : view === 'both' && load.isHeavy;
+  view === 'chart' ? load.isHeavy || (world.config.clients > 0 && !world.config.oneValue) : isSplitView(view) && load.isHeavy;
 
 /** Returns the last input's step or the load's last report, whichever is later. Neither needs a search. */
 export function findOverviewStep(

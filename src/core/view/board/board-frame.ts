@@ -5,6 +5,7 @@ import type { LoadFrame } from '../load/load-frame.ts';
 import { isRoutineStep, type Step } from './step.ts';
 import type { BallotViewModel, Frame, LogViewModel } from '../frame.ts';
 import type { LogViewport } from '../project-log.ts';
+import type { DiskRecords } from '../records/model.ts';
 import type { StoryFrame } from './story-frame.ts';
 import type { DiagramHistory } from '../row-diagram/model.ts';
 
@@ -62,6 +63,8 @@ export interface BoardFrame {
   readonly columns?: ColumnChoice;
   /** Set at the step in which a leader is elected. */
   readonly earlierQuorum?: EarlierQuorum | null;
+  /** One for each node, in the view `records`. */
+  readonly records?: readonly DiskRecords[];
   /** The rows of the space-time diagram, if the view has one. During a motion, they can reach beyond the frame. */
   readonly history?: DiagramHistory;
   /** The board is zoomed out if and only if this is set, whatever the view. The `chart` view always has it. */

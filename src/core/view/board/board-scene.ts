@@ -4,6 +4,7 @@ import { summarizeNode } from '../describe-cluster.ts';
 import type { ThemeColors } from '../drawing/colors.ts';
 import type { Frame, MessageViewModel, NodeViewModel } from '../frame.ts';
 import type { LoadFrame } from '../load/load-frame.ts';
+import type { RecordAnchor } from '../records/model.ts';
 import type { Step, StepMessage } from './step.ts';
 import type { Conclusion } from '../../history/question-conclusions.ts';
 
@@ -39,6 +40,8 @@ export interface BoardScene {
   readonly canAsk?: boolean;
   /** The first column of the log if the user has scrolled it, or `end` to follow the log's end. By default, the step decides. */
   readonly firstLogSlot?: Slot | 'end' | undefined;
+  /** The record that the user has selected, which gets a ring. */
+  readonly selectedRecord?: RecordAnchor | undefined;
   /** Omits ballots from nodes, messages and cells, for beginners. */
   readonly hidesBallots?: boolean;
   /** Set by `withoutAnswers`. A question is open, so the description is as brief as the drawing. */

@@ -3,6 +3,7 @@ import type { NodeId } from '../../../base/units.ts';
 import type { BoardView } from '../../history/run-annotations.ts';
 import { describeClusterDiagram, describeCuts, describeDiskRecords } from '../describe-cluster.ts';
 import type { CenteredBox, ImageShape, Point } from '../drawing/shapes.ts';
+import type { PlacedRecords } from '../records/layout.ts';
 import { summarizeCluster, type BoardArea, type BoardScene } from './board-scene.ts';
 import { drawBoardCluster, type BoardCluster } from './draw-cluster.ts';
 import { describeQuorumOverlap } from './draw-groups.ts';
@@ -15,6 +16,7 @@ export interface BoardDrawing {
   /** Null if the view has no cluster. The cluster starts at the board's top left corner. */
   readonly cluster: BoardCluster | null;
   readonly log?: PlacedLog;
+  readonly records?: PlacedRecords;
   /** The rows of the disks on the zoomed-out board, which has no log. */
   readonly disks?: readonly { readonly node: NodeId; readonly box: CenteredBox }[];
 }

@@ -103,6 +103,8 @@ function listShortValues(cell: LogCellViewModel): string[] {
   return cell.casKey === undefined ? [] : [`cas ${verbatim(cell.casKey)}`, 'cas'];
 }
 
+export const listCellWordings = (cell: LogCellViewModel): string[] => [cellValueOf(cell), ...listShortValues(cell)];
+
 interface CellInks {
   readonly value: string;
   readonly ballot: string;
@@ -114,7 +116,7 @@ function drawValueAndBallot(box: CellBox, cell: LogCellViewModel, ballot: string
   const { w, h, minFontSize } = box;
   // Short values in narrow cells all get the same size.
   const fontSize = Math.min(box.fontSize, w / 3.6);
-  const main = { wordings: [cellValueOf(cell), ...listShortValues(cell)], color: inks.value, isBold: inks.isBold };
+  const main = { wordings: listCellWordings(cell), color: inks.value, isBold: inks.isBold };
   if (ballot === '' || hasTwoLines(box))
     return drawLabels({ ...box, fontSize }, main, ballot === '' ? null : { wordings: [ballot], color: inks.ballot });
   const ballotWidth = estimateTextWidth(ballot, minFontSize) + minFontSize * WORD_SPACE;

@@ -64,17 +64,21 @@ function drawDiskRing(scene: BoardScene, layout: LogLayout): ImageShape[] {
   return inColumn(scene, layout, disk, (box) => [drawRing(box, scene.colors.ink2)]);
 }
 
-/** As in the cluster, a leader is filled. The name of a node that is down is struck through. */
-function drawNodeName(scene: BoardScene, layout: LogLayout, node: NodeViewModel): ImageShape[] {
-  const { colors: c } = scene;
-  const width = Math.max(layout.minFontSize * 3.3, measureNodeName(layout, node.id));
-  const box = cellBoxOf(scene, layout, Math.min(layout.columns.name.width, width) - layout.cellGap * 0.8);
-  const [middle, height] = [layout.rowHeight / 2, Math.min(box.h, box.w, layout.minFontSize * 3.3)];
+/** Draws a node's name. As in the cluster, a leader is filled. The name of a node that is down is struck through. */
+export function drawNameBadge(box: CellBox, node: NodeViewModel): ImageShape[] {
+  const { colors: c } = box;
+  const [middle, height] = [box.h / 2, Math.min(box.h, box.w, box.minFontSize * 3.3)];
   const name = (color: string): ImageShape[] =>
     drawLabel(box, middle, box.fontSize * 0.875, { wordings: [`n${node.id}`], color, isBold: true });
   if (isNodeDown(node)) return [...name(c.bad), lineShape(box.w * 0.1, middle + 1, box.w * 0.9, middle + 1, { stroke: c.bad })];
   if (node.role !== 'leader') return name(c.ink);
   return [rectShape(0, middle - height / 2, box.w, height, height / 2, { fill: ballotColor(c, node.ballot) }), ...name(c.onNode)];
+}
+
+function drawNodeName(scene: BoardScene, layout: LogLayout, node: NodeViewModel): ImageShape {
+  const width = Math.max(layout.minFontSize * 3.3, measureNodeName(layout, node.id));
+  const box = cellBoxOf(scene, layout, Math.min(layout.columns.name.width, width) - layout.cellGap * 0.8);
+  return makeGroupShape(0, (layout.rowHeight - box.h) / 2, drawNameBadge(box, node));
 }
 
 /** A missing vote matters only up to the last slot that any promise reports. */
@@ -112,7 +116,7 @@ export function drawNodeRow(scene: BoardScene, layout: LogLayout, row: number): 
   ];
   const hasNewPromise = subject.promises.includes(node.id) && disk.unsyncedPromise !== null;
   return [
-    ...drawNodeName(scene, layout, node),
+    drawNodeName(scene, layout, node),
     ...(subject.disks.includes(node.id) ? drawDiskRing(scene, layout) : []),
     ...(disk.checkpoint?.isUnsynced === true ? [drawCoveredSlots(scene, layout, index)] : []),
     makeGroupShape(0, 0, entries),

@@ -136,7 +136,10 @@ const SHORT_NAME_LENGTH = 3;
 const MAX_NAME_SHARE = 0.25;
 
 /** Returns the width that a node's name needs in the current notation, or 0 for a short name. */
-export function measureNodeName({ cellHeight, minFontSize, cellGap }: RowLayout, node: NodeId): number {
+export function measureNodeName(
+  { cellHeight, minFontSize, cellGap }: Pick<RowLayout, 'cellHeight' | 'minFontSize' | 'cellGap'>,
+  node: NodeId,
+): number {
   const name = `n${node}`;
   return removeGuards(notate(name)).length <= SHORT_NAME_LENGTH ? 0 : minCellWidth({ h: cellHeight, minFontSize }, name, '') + cellGap;
 }

@@ -53,9 +53,15 @@ export function drawLoadPanel(
   };
 }
 
+/** Draws the cluster with its streams at the scene's time. */
+export function drawStreamingCluster(scene: BoardScene, load: LoadFrame, area: BoardArea): Pick<BoardDrawing, 'shapes' | 'cluster'> {
+  const { cluster, shapesAt } = rememberCluster(listInputs(scene, load, area), () => drawLoadCluster(scene, load, area));
+  return { shapes: shapesAt(scene.streamTime ?? scene.timeMicros), cluster };
+}
+
 export function drawLoadBoard(scene: BoardScene, load: LoadFrame, area: BoardArea): BoardDrawing {
   const parts = splitBoard(area, scene.frame.nodes.length);
-  const { cluster, shapesAt } = rememberCluster(listInputs(scene, load, parts.cluster), () => drawLoadCluster(scene, load, parts.cluster));
+  const streams = drawStreamingCluster(scene, load, parts.cluster);
   const { shapes, disks } = drawLoadPanel(scene, load, parts.log, parts.x, parts.y);
-  return { shapes: [...shapesAt(scene.streamTime ?? scene.timeMicros), ...shapes], cluster, disks };
+  return { shapes: [...streams.shapes, ...shapes], cluster: streams.cluster, disks };
 }

@@ -16,8 +16,8 @@ const MAX_EVENTS_AHEAD = 100_000;
 const PAINT_MS = 50;
 
 export const boardHandlers = {
-  board: (context, { view, onlyAtSteps = false, slots = [] }) => {
-    context.sender.board = view === null ? null : { view, onlyAtSteps, slots };
+  board: (context, { view, onlyAtSteps = false, slots = [], recordAnchors }) => {
+    context.sender.board = view === null ? null : { view, onlyAtSteps, slots, recordAnchors };
     context.sender.scheduleUpdate(false);
   },
 

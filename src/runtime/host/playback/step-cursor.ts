@@ -15,7 +15,7 @@ import { buildViewFrame } from '../../../core/view/project-frame.ts';
 import { buildBoardFrame, buildMotion, toMarker, type BoardRequest } from '../../../core/steps/display/project-board.ts';
 import { canZoomOut, overviewRate } from '../../../core/steps/load/overview.ts';
 import { PlayingOverview } from '../../../core/steps/load/playing-overview.ts';
-import type { BoardView } from '../../../core/history/run-annotations.ts';
+import { isSplitView, type BoardView } from '../../../core/history/run-annotations.ts';
 import { idleSeconds, planScreenSecondsPerState } from '../../../core/steps/display/pace.ts';
 import type { InputJournalEntry } from '../../../core/sim/types.ts';
 import { rewordViolation } from '../queries/reword-violations.ts';
@@ -112,7 +112,7 @@ export class StepCursor {
   }
 
   private playsZoomedOut(view: BoardView): boolean {
-    return !(this.isZoomedIn && view === 'both') && canZoomOut(this.timeline.shown, view);
+    return !(this.isZoomedIn && isSplitView(view)) && canZoomOut(this.timeline.shown, view);
   }
 
   /** Returns the motion to the displayed board, once. */
@@ -174,7 +174,7 @@ export class StepCursor {
       ...buildBoardFrame(shown, source, pace === 'fast' || playsOverview ? null : index, {
         ...request,
         stepIndex: this.position.index,
-        zoom: this.isZoomedIn && request.view === 'both' ? 'in' : this.isSelected ? undefined : 'out',
+        zoom: this.isZoomedIn && isSplitView(request.view) ? 'in' : this.isSelected ? undefined : 'out',
       }),
       ...(playsOverview && overview.listSteps(shown)),
     };

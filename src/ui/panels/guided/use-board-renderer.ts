@@ -9,13 +9,14 @@ interface BoardRenderer {
   readonly describeBoardView: (scene: BoardScene, view: BoardView) => string[];
 }
 
-const needsAllViews = (scene: BoardScene): boolean => modeOf(scene.frame.config).board !== 'ring' || shownLoadOf(scene) !== undefined;
+const needsAllViews = (scene: BoardScene, view: BoardView): boolean =>
+  view === 'records' || modeOf(scene.frame.config).board !== 'ring' || shownLoadOf(scene) !== undefined;
 
 /** Stays on screen while the code for the next picture loads. */
 let lastShapes: BoardDrawing['shapes'] = [];
 
 function drawWithoutAllViews(scene: BoardScene, view: BoardView, area: BoardArea): BoardDrawing {
-  if (needsAllViews(scene)) return { shapes: shownLoadOf(scene) === undefined ? [] : lastShapes, cluster: null };
+  if (needsAllViews(scene, view)) return { shapes: shownLoadOf(scene) === undefined ? [] : lastShapes, cluster: null };
   const drawing = drawBoard(scene, view, area);
   lastShapes = drawing.shapes;
   return drawing;
@@ -23,8 +24,8 @@ function drawWithoutAllViews(scene: BoardScene, view: BoardView, area: BoardArea
 
 const FIRST_STAGE_RENDERER: BoardRenderer = {
   drawBoardView: drawWithoutAllViews,
-  describeBoardView: (scene, view) => (needsAllViews(scene) ? [] : describeBoard(scene, view)),
+  describeBoardView: (scene, view) => (needsAllViews(scene, view) ? [] : describeBoard(scene, view)),
 };
 
-/** The diagram, the zoomed-out board and Paxos for one value are in the second stage. */
+/** The records, the diagram, the zoomed-out board and Paxos for one value are in the second stage. */
 export const useBoardRenderer = (): BoardRenderer => useSecondStage() ?? FIRST_STAGE_RENDERER;

@@ -191,7 +191,7 @@ function captureFrame({ runner }: ScenarioInterpreter, step: LessonStop): Frame 
   const log = { firstSlot, slots: FRAME_SLOTS };
   const frame = buildViewFrame(world, log, checks, '', { violation });
   const view = highlightedView(step);
-  const hasViewData = view === 'space-time' || view === 'chart';
+  const hasViewData = view === 'records' || view === 'space-time' || view === 'chart';
   // Finding the event's steps replays the run, so only the figures that depend on them do it.
   const needsSteps = step.question !== null && (isLectureStep(step) || hiddenAtLessonStop(step).includes('decisions'));
   if (!hasViewData && !needsSteps) return frame;

@@ -102,7 +102,7 @@ export const LESSON_PANELS = [
 ] as const;
 
 /** Maps a view of the guided board to the panel that shows the same content in the full layout. */
-export const PANEL_BY_BOARD_VIEW = { cluster: 'stage', log: 'log', 'space-time': 'log', chart: 'numbers' } as const;
+export const PANEL_BY_BOARD_VIEW = { cluster: 'stage', records: 'log', log: 'log', 'space-time': 'log', chart: 'numbers' } as const;
 
 /** A UI panel and the items to highlight in it. The `roles` panel is a table in the lesson of who proposes, votes and learns in a slot. */
 export interface LessonHighlight {

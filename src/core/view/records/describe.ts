@@ -1,0 +1,70 @@
+// Describes the Records view for screen readers, and as the alt text of images.
+import { capitalize, formatInSlot, pluralize } from '../../../base/index.ts';
+import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
+import type { BoardScene } from '../board/board-scene.ts';
+import { formatCheckpointValues, spellOutCell } from '../labels.ts';
+import { wordMemory } from './memory.ts';
+import { isOnDisk, type DiskRecords, type LogRecord, type RecordState } from './model.ts';
+import { listShownDisks, nameRecordKind } from './record-text.ts';
+import { replayOf } from './subject.ts';
+
+const STATE_PHRASES: Readonly<Record<RecordState, string>> = {
+  synced: 'synced',
+  unsynced: 'not synced',
+  kept: 'not synced, but kept in the crash',
+  unwritten: 'not written, because its fsync failed',
+  torn: 'torn',
+  damaged: 'damaged',
+  lost: 'lost in the crash',
+  cut: 'torn, and cut off',
+  truncated: 'truncated',
+};
+
+type RecordScene = Pick<BoardScene, 'frame' | 'hidesBallots'>;
+
+/** Returns a name such as `Vote in slot 5: x=7, ballot 1.n1, synced`. */
+export const describeRecord = (scene: RecordScene, record: LogRecord): string =>
+  `${capitalize(describeContents(scene, record))}, ${STATE_PHRASES[record.state]}`;
+
+function describeContents({ frame, hidesBallots = false }: RecordScene, record: LogRecord): string {
+  const terms = termsOf(frame.config);
+  const name = nameRecordKind(record, terms);
+  switch (record.kind) {
+    case 'identity':
+      return `identity of n${record.node}`;
+    case 'promise': {
+      const { ballot, votedFor } = record.promise;
+      return `${name}${hidesBallots ? '' : ` ${ballot.text}`}${votedFor ? ` with a vote for n${votedFor}` : ''}`;
+    }
+    case 'checkpoint':
+      return `${name} up to ${terms.slot.singular} ${record.checkpoint.index}: ${formatCheckpointValues(record.checkpoint)}`;
+    case 'vote':
+    case 'learned':
+    case 'proposal': {
+      const { slot, cell, replacesEntries } = record;
+      const place = terms.onlySlot === undefined ? ` ${formatInSlot(slot, terms)}` : '';
+      const ballot = hidesBallots || cell.ballot === null ? '' : `, ${terms.nameBallot(cell.ballot.text)}`;
+      return `${name}${place}: ${spellOutCell(cell)}${ballot}${replacesEntries ? `, replaces the entries from there on` : ''}`;
+    }
+  }
+}
+
+/** More records than this are only counted. */
+const MAX_DESCRIBED_RECORDS = 8;
+
+function describeDisk(scene: BoardScene, { node, records, earlier, later, anchor }: DiskRecords): string {
+  const cursor = replayOf(scene, node)?.cursor?.lsns ?? [];
+  const focus = anchor ?? cursor.at(-1) ?? Infinity;
+  const end = Math.max(MAX_DESCRIBED_RECORDS, records.findLastIndex(({ lsn }) => lsn <= focus) + 1);
+  const listed = records.slice(end - MAX_DESCRIBED_RECORDS, end);
+  const total = earlier + records.filter(isOnDisk).length + later;
+  const others = total - listed.filter(isOnDisk).length;
+  const memory = wordMemory(scene, scene.frame.nodes[node - 1]!).map(({ wordings }) => wordings[0]);
+  return [
+    `The disk of n${node} has ${pluralize(total, 'record')}${others > 0 ? `, of which ${others} are not listed` : ''}.`,
+    ...listed.map((record) => `${describeRecord(scene, record)}${cursor.includes(record.lsn) ? ', at the cursor of the recovery' : ''}.`),
+    `In memory: ${memory.join(', ')}.`,
+  ].join(' ');
+}
+
+export const describeRecords = (scene: BoardScene): string[] => listShownDisks(scene).map((disk) => describeDisk(scene, disk));

@@ -1,0 +1,78 @@
+// What a node has in memory, in words. During a recovery, it is what the node has restored so far.
+import { phrase } from '../../../base/index.ts';
+import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
+import { isNodeDown, type BoardScene } from '../board/board-scene.ts';
+import { hides } from '../board/conclusions.ts';
+import { formatPromise, listValueWordings, type Label } from '../board/draw-cell.ts';
+import type { StoredPromise } from '../disk-contents.ts';
+import type { NodeViewModel } from '../frame.ts';
+import { toBallotViewModel } from '../labels.ts';
+import { shownVoteOf } from '../one-value/draw-table.ts';
+import { replayOf } from './subject.ts';
+
+/** Returns the lines of a node's memory. The first ones matter most, and what a recovery has just restored is bold. */
+export function wordMemory(scene: BoardScene, node: NodeViewModel): Label[] {
+  const { frame, colors: c, hidesBallots = false } = scene;
+  const replay = replayOf(scene, node.id);
+  if (replay === undefined && isNodeDown(node))
+    return [{ wordings: [node.status === 'crashed' ? 'lost' : 'stopped'], color: c.bad, isBold: true }];
+  const terms = termsOf(frame.config);
+  const action = replay?.cursor?.action;
+  const promise = hidesBallots ? null : findPromiseInMemory(scene, node);
+  const promiseLines: Label[] =
+    promise === null
+      ? []
+      : [
+          {
+            wordings: [...listPromiseWordings(promise, terms.promised.label), formatPromise(promise), promise.ballot.text],
+            color: action === 'promise' ? c.ink : c.ink2,
+            isBold: action === 'promise',
+          },
+        ];
+  const [state, ...details] = node.oneValue === undefined ? wordAppliedState(scene, node) : wordOneValueState(scene, node);
+  const lines =
+    state === undefined ? promiseLines : action === 'promise' ? [...promiseLines, state, ...details] : [state, ...promiseLines, ...details];
+  return lines.length > 0 ? lines : [{ wordings: ['empty'], color: c.ink3 }];
+}
+
+function findPromiseInMemory(scene: BoardScene, { id, promised, votedFor }: NodeViewModel): StoredPromise | null {
+  const replay = replayOf(scene, id);
+  if (replay === undefined) return promised && { ballot: promised, ...(votedFor !== undefined && { votedFor }) };
+  const { promise } = replay.memory;
+  const ballot = promise && toBallotViewModel(promise.ballot);
+  return ballot && { ...promise, ballot };
+}
+
+const listPromiseWordings = ({ ballot, votedFor }: StoredPromise, label: string): string[] =>
+  votedFor ? [`${ballot.text}, voted n${votedFor}`] : [`${label} ${ballot.text}`];
+
+function wordAppliedState(scene: BoardScene, node: NodeViewModel): Label[] {
+  const { frame, colors: c } = scene;
+  if (hides(scene, 'state')) return [{ wordings: ['?'], color: c.ink3 }];
+  if (node.witness === true) return [{ wordings: ['no state', 'none'], color: c.ink3 }];
+  const replay = replayOf(scene, node.id);
+  const { values, keyCount, appliedIndex } = replay?.memory ?? {
+    ...node,
+    values: node.values?.first ?? [],
+    keyCount: node.values?.count ?? 0,
+  };
+  const isRestored = replay?.cursor?.action === 'apply' || replay?.cursor?.action === 'checkpoint';
+  const { slot } = termsOf(frame.config);
+  return [
+    ...(keyCount === 0 ? [] : [{ wordings: listValueWordings(values, keyCount), color: c.ink, isBold: isRestored }]),
+    ...(appliedIndex === 0 ? [] : [{ wordings: [`up to ${slot.singular} ${appliedIndex}`, `up to ${appliedIndex}`], color: c.ink2 }]),
+  ];
+}
+
+function wordOneValueState(scene: BoardScene, node: NodeViewModel): Label[] {
+  const replay = replayOf(scene, node.id);
+  if (replay !== undefined) return [];
+  const { decision, wanted, role } = node.oneValue!;
+  const vote = role === 'acceptor' ? shownVoteOf(scene, node).text : '';
+  const lines = [
+    decision && [`${decision} is chosen`, `${decision} chosen`],
+    vote && [`${phrase('voted for')} ${vote}`, `${termsOf(scene.frame.config).voted} ${vote}`, vote],
+    wanted && [`wants ${wanted}`],
+  ];
+  return lines.flatMap((wordings) => (wordings ? [{ wordings, color: scene.colors.ink }] : []));
+}

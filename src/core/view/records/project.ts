@@ -1,0 +1,168 @@
+// Reads a window of each disk's rows for the Records view. Its size does not depend on the length of the log.
+import type { Lsn, Slot } from '../../../base/index.ts';
+import { formatBallot } from '../../../consensus/index.ts';
+import type { Moment } from '../../history/moment.ts';
+import { diskRowsBetween, type AnySimNode, type AnyWorld, type DiskRow } from '../../sim/index.ts';
+import type { Step } from '../board/step.ts';
+import { makeLogCell, toBallotViewModel } from '../labels.ts';
+import { recentlyLostRows, toCheckpointContents } from '../project-disk.ts';
+import { frameBuilderOf } from '../protocol-view.ts';
+import {
+  MAX_SHOWN_RECORDS,
+  type DiskRecords,
+  type LogRecord,
+  type LogRecordContents,
+  type RecordAnchor,
+  type RecordState,
+} from './model.ts';
+
+type Disk = AnySimNode['disk'];
+
+/** Only a frame at a step shows the records that its event has removed, because that takes a replay. */
+interface ShownStep {
+  readonly step: Step;
+  readonly worldBefore: () => AnyWorld;
+}
+
+/** A row that is drawn in its place, although the disk no longer has it. */
+interface RemovedRow {
+  readonly row: DiskRow;
+  readonly state: RecordState;
+}
+
+/** What a node's row shows in addition to the rows of its disk. */
+interface DiskChanges {
+  readonly removed: readonly RemovedRow[];
+  /** The first record that the event's crash has left on the disk without an fsync. */
+  readonly firstKept: Lsn;
+  /** The first record that a node writes after its recovery. The steps of the recovery omit it. */
+  readonly firstUnwritten: Lsn;
+}
+
+export function projectRecords({ world, record }: Moment, anchors: readonly RecordAnchor[], shown: ShownStep | null): DiskRecords[] {
+  const replay = shown?.step.replay ?? [];
+  const notes = record?.worldNotes ?? [];
+  const changedNodes = notes.flatMap((note) =>
+    note.kind === 'crashed' || note.kind === 'cut-tail' || note.kind === 'truncated' ? note.node : [],
+  );
+  const before = changedNodes.length + replay.length > 0 ? shown?.worldBefore() : undefined;
+  return world.nodes.map((n) => {
+    const progress = replay.find(({ node }) => node === n.id);
+    const oldDisk = progress !== undefined || changedNodes.includes(n.id) ? before?.nodes[n.id - 1]?.disk : undefined;
+    const listRemoved = (kind: 'cut-tail' | 'truncated', state: RecordState): RemovedRow[] =>
+      notes
+        .flatMap((note) => (note.kind === kind && note.node === n.id ? note.lsns : []))
+        .flatMap((lsn) => (oldDisk && findRow(oldDisk, lsn)) ?? [])
+        .map((row) => ({ row, state }));
+    const hasCrashed =
+      oldDisk !== undefined && !world.config.battery && notes.some((note) => note.kind === 'crashed' && note.node === n.id);
+    const changes: DiskChanges = {
+      removed: [
+        ...listRemoved('truncated', progress ? 'synced' : 'truncated'),
+        ...listRemoved('cut-tail', progress?.isTailCut === false ? 'torn' : 'cut'),
+        // A torn record is among the lost rows too.
+        ...recentlyLostRows(world, n)
+          .filter(
+            ({ lsn }) =>
+              findRow(n.disk, lsn) === undefined &&
+              !notes.some((note) => note.kind === 'cut-tail' && note.node === n.id && note.lsns.includes(lsn)),
+          )
+          .map((row): RemovedRow => ({ row, state: 'lost' })),
+      ],
+      firstKept: (hasCrashed ? oldDisk.rows.get(oldDisk.durable)?.lsn : undefined) ?? Infinity,
+      firstUnwritten: (progress && oldDisk?.nextLsn) ?? Infinity,
+    };
+    const anchor = anchors.find(({ node }) => node === n.id)?.lsn;
+    return { ...projectWindow(world, n, changes, anchor ?? progress?.cursor?.lsns.at(-1)), ...(anchor !== undefined && { anchor }) };
+  });
+}
+
+/** Returns the number of rows whose LSN is below `lsn`. */
+function countRowsBefore({ rows }: Disk, lsn: Lsn): number {
+  let [low, high] = [0, rows.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (rows.get(middle)!.lsn < lsn) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+function findRow(disk: Disk, lsn: Lsn): DiskRow | undefined {
+  const row = disk.rows.get(countRowsBefore(disk, lsn));
+  return row?.lsn === lsn ? row : undefined;
+}
+
+/** Keeps `MAX_SHOWN_RECORDS` rows on each side of `center`, which defaults to the end of the log. */
+function projectWindow(
+  world: AnyWorld,
+  n: AnySimNode,
+  { removed, firstKept, firstUnwritten }: DiskChanges,
+  center = Infinity,
+): DiskRecords {
+  const { disk } = n;
+  const length = countRowsBefore(disk, firstUnwritten);
+  const middle = Math.min(length, countRowsBefore(disk, center));
+  const [from, to] = [Math.max(0, middle - MAX_SHOWN_RECORDS), Math.min(length, middle + MAX_SHOWN_RECORDS + 1)];
+  const stateOf = ({ lsn, flaw }: DiskRow, index: number): RecordState =>
+    flaw ?? (index >= disk.durable ? 'unsynced' : lsn >= firstKept ? 'kept' : disk.unwritten.includes(lsn) ? 'unwritten' : 'synced');
+  const stored = diskRowsBetween(disk, from, to).map((row, i) => toLogRecord(world, n, row, stateOf(row, from + i)));
+  const [low, high] = [from === 0 ? 0 : stored[0]!.lsn, to === length ? Infinity : stored.at(-1)!.lsn];
+  const nearby = removed.filter(({ row }) => row.lsn >= low && row.lsn <= high);
+  // The first lost records and the last truncated ones adjoin those that remain.
+  const shown = [
+    ...nearby.filter(({ state }) => state === 'lost').slice(0, MAX_SHOWN_RECORDS),
+    ...nearby.filter(({ state }) => state !== 'lost').slice(-MAX_SHOWN_RECORDS),
+  ];
+  let syncedCount = Math.min(disk.durable, countRowsBefore(disk, firstKept));
+  while (syncedCount > 0 && disk.rows.get(syncedCount - 1)!.flaw === 'torn') syncedCount--;
+  return {
+    node: n.id,
+    records: [...stored, ...shown.map(({ row, state }) => toLogRecord(world, n, row, state))].sort((a, b) => a.lsn - b.lsn),
+    earlier: from,
+    later: length - to,
+    lastSynced: syncedCount === 0 ? 0 : disk.rows.get(syncedCount - 1)!.lsn,
+    ...(disk.sync !== null && { syncingUpTo: disk.sync.upTo }),
+  };
+}
+
+const toLogRecord = (world: AnyWorld, n: AnySimNode, row: DiskRow, state: RecordState): LogRecord => ({
+  lsn: row.lsn,
+  state,
+  ...readContents(world, n, row, state),
+});
+
+function readContents(world: AnyWorld, n: AnySimNode, { lsn, record }: DiskRow, state: RecordState): LogRecordContents {
+  const builder = frameBuilderOf(world);
+  const { checkpoint, stored, promise, deletesAfter } = builder.recordContents(record);
+  if (checkpoint !== undefined) return { kind: 'checkpoint', checkpoint: toCheckpointContents(checkpoint, state === 'unsynced') };
+  if (stored !== undefined) {
+    const { slot, entry, ballot } = stored;
+    const kind = ballot === null ? 'learned' : builder.storesOnlyProposals?.(n) === true ? 'proposal' : 'vote';
+    const replacesEntries = deletesAfter !== undefined && findPreviousSlot(world, n.disk, lsn) >= slot;
+    return {
+      kind,
+      slot,
+      cell: makeLogCell('voted', entry, ballot && toBallotViewModel(ballot)),
+      ...(replacesEntries && { replacesEntries }),
+    };
+  }
+  if (promise === undefined) return { kind: 'identity', node: n.id };
+  return {
+    kind: 'promise',
+    promise: { ...promise, ballot: toBallotViewModel(promise.ballot) ?? { round: 0, node: n.id, text: formatBallot(promise.ballot) } },
+  };
+}
+
+/** Only elections write records between two entries, so the search can give up after this many. */
+const MAX_RECORDS_BETWEEN_ENTRIES = 256;
+
+/** Returns the slot of the last entry that was written before a record, or 0. */
+function findPreviousSlot(world: AnyWorld, disk: Disk, lsn: Lsn): Slot {
+  const end = countRowsBefore(disk, lsn);
+  for (let i = end - 1; i >= Math.max(0, end - MAX_RECORDS_BETWEEN_ENTRIES); i--) {
+    const { stored, deletesAfter } = frameBuilderOf(world).recordContents(disk.rows.get(i)!.record);
+    if (stored !== undefined || deletesAfter !== undefined) return stored?.slot ?? 0;
+  }
+  return 0;
+}

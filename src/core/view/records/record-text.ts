@@ -1,0 +1,88 @@
+// What a record says on the board, and which records a question hides.
+import { pluralize, type Terms } from '../../../base/index.ts';
+import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
+import type { BoardScene } from '../board/board-scene.ts';
+import { hides } from '../board/conclusions.ts';
+import { listCellWordings, listValueWordings } from '../board/draw-cell.ts';
+import type { BallotViewModel } from '../frame.ts';
+import type { DiskRecords, LogRecord, RecordState } from './model.ts';
+
+export interface RecordText {
+  /** Such as `vote, slot 5`. In a record with one line, `5:`. */
+  readonly title: string;
+  /** Ordered from long to short. */
+  readonly values: readonly string[];
+  /** The ballot, or what is wrong with the record. */
+  readonly detail: string;
+}
+
+export interface RecordForm {
+  readonly lines: 1 | 2 | 3;
+  /** Set if the row has room for only a few records with full titles. */
+  readonly isNarrow: boolean;
+}
+
+const STATE_WORDS: Readonly<Partial<Record<RecordState, string>>> = {
+  unwritten: 'not written',
+  torn: 'torn',
+  damaged: 'damaged',
+  lost: 'lost',
+  cut: 'cut off',
+  truncated: 'deleted',
+};
+
+export function wordRecord({ frame, hidesBallots = false }: BoardScene, record: LogRecord, form: RecordForm): RecordText {
+  const text = wordContents(record, termsOf(frame.config), form, hidesBallots);
+  return { ...text, detail: STATE_WORDS[record.state] ?? text.detail };
+}
+
+export const nameRecordKind = ({ kind }: LogRecord, terms: Terms): string =>
+  kind === 'vote' || kind === 'promise' ? terms.records[kind] : kind === 'checkpoint' ? terms.checkpoint.singular : kind;
+
+function wordContents(record: LogRecord, terms: Terms, { lines, isNarrow }: RecordForm, hidesBallots: boolean): RecordText {
+  const name = nameRecordKind(record, terms);
+  const isShortest = lines === 1 && isNarrow;
+  const titleWith = (slot: number): string =>
+    terms.onlySlot !== undefined ? name : isNarrow || lines === 1 ? `${name} ${slot}` : `${name}, ${terms.slot.singular} ${slot}`;
+  switch (record.kind) {
+    case 'identity':
+      return lines === 1
+        ? { title: 'ID', values: [], detail: '' }
+        : { title: isNarrow ? 'ID' : name, values: [`n${record.node}`], detail: '' };
+    case 'promise': {
+      const { ballot, votedFor = 0 } = record.promise;
+      const vote = votedFor === 0 ? '' : lines === 3 && !isNarrow ? `voted n${votedFor}` : `for n${votedFor}`;
+      return { title: isShortest && !hidesBallots ? '' : name, values: hidesBallots ? [] : [ballot.text], detail: vote };
+    }
+    case 'checkpoint': {
+      const { index, values, keyCount } = record.checkpoint;
+      if (isShortest) return { title: `${terms.checkpointAbbreviation} ${index}`, values: [], detail: '' };
+      return { title: titleWith(index), values: [...listValueWordings(values, keyCount), pluralize(keyCount, 'key')], detail: '' };
+    }
+    case 'vote':
+    case 'learned':
+    case 'proposal': {
+      const { slot, cell, replacesEntries } = record;
+      const ballot = hidesBallots || isShortest ? '' : (cell.ballot?.text ?? '');
+      const values = listCellWordings(cell);
+      if (lines > 1) return { title: replacesEntries ? `replaces ${slot}` : titleWith(slot), values, detail: ballot };
+      return terms.onlySlot === undefined
+        ? { title: `${slot}:`, values, detail: record.kind === 'learned' ? name : ballot }
+        : { title: name, values, detail: ballot };
+    }
+  }
+}
+
+export const ballotOfRecord = (record: LogRecord): BallotViewModel | null =>
+  record.kind === 'promise' ? record.promise.ballot : 'cell' in record ? record.cell.ballot : null;
+
+/** Returns each node's records. During a question, the unsynced entries of a new leader are left out, because they are its proposals. */
+export function listShownDisks(scene: BoardScene): readonly DiskRecords[] {
+  const { frame, newLeader } = scene;
+  return (frame.board?.records ?? []).map((disk) => {
+    const { oneValue, role } = frame.nodes[disk.node - 1]!;
+    if (disk.node !== newLeader && !(oneValue && role === 'leader' && hides(scene, 'decisions'))) return disk;
+    const records = disk.records.filter((record) => record.state !== 'unsynced' || !('cell' in record));
+    return { ...disk, records, later: records.length < disk.records.length ? 0 : disk.later };
+  });
+}
