@@ -10,6 +10,7 @@ import { runFuzzSeed } from '../addons/verification/model/search/run-seed.ts';
 import { makeEventLinesWriter } from '../core/trace/exports/event-lines.ts';
 import { replayFlattenedRun } from '../core/trace/exports/replay-events.ts';
 import { writeExportLines } from '../core/trace/exports/testing.ts';
+import { traceBookmarkLineSchema, traceHeaderLineSchema } from '../core/trace/trace-reader.ts';
 
 interface Schema {
   readonly $ref?: string;
@@ -102,6 +103,13 @@ describe('public/synod-trace.schema.json', () => {
       expect([text, matchesSchema(schema, schema, line)]).toEqual([text, true]);
       expect(matchesSchema(schema, schema, { ...line, more: 1 })).toBe(false);
     }
+  });
+
+  it('has every field that the reader accepts in a header and a bookmark', () => {
+    const { oneOf } = load('synod-trace.schema.json') as { readonly oneOf: readonly { readonly properties: object }[] };
+    const fieldLists = oneOf.map(({ properties }) => Object.keys(properties).sort());
+    for (const { entries } of [traceHeaderLineSchema, traceBookmarkLineSchema])
+      expect(fieldLists).toContainEqual(Object.keys(entries).sort());
   });
 });
 

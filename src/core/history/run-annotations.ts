@@ -2,6 +2,7 @@
 // affect the simulation.
 import type { EventNumber } from '../../base/index.ts';
 import type { Conclusion } from './question-conclusions.ts';
+import { compareStepPositions, positionOfStop } from './step-position.ts';
 
 /** The content of the board: the cluster and the log, one of them, the space-time diagram, or a chart. */
 export const BOARD_VIEWS = ['both', 'records', 'cluster', 'log', 'space-time', 'chart'] as const;
@@ -32,6 +33,8 @@ export interface Bookmark {
   readonly view?: BoardView;
   /** Which of the event's steps the board draws. If absent, the board draws the plain state. */
   readonly step?: number;
+  /** One of that step's substeps, counted from 1. If absent, the board draws the whole step. */
+  readonly substep?: number;
   /** Set if the teacher has deselected the step. Only the editor shows such a bookmark. */
   readonly skipped?: true;
 }
@@ -39,14 +42,15 @@ export interface Bookmark {
 /** The state after `event` events of a branch. */
 export type BranchPoint = Pick<Bookmark, 'branch' | 'event'>;
 
-export type BookmarkLocation = Pick<Bookmark, 'branch' | 'event' | 'step'>;
+export type BookmarkLocation = Pick<Bookmark, 'branch' | 'event' | 'step' | 'substep'>;
 
 /** Orders the bookmarks of one branch path. */
 export const compareBookmarkPositions = (a: Omit<BookmarkLocation, 'branch'>, b: Omit<BookmarkLocation, 'branch'>): number =>
-  a.event - b.event || (a.step ?? 0) - (b.step ?? 0);
+  compareStepPositions(positionOfStop(a), positionOfStop(b));
 
 /** A run has at most one bookmark with each key. */
-export const bookmarkKeyOf = ({ branch, event, step = 0 }: BookmarkLocation): string => `${branch}.${event}${step === 0 ? '' : `.${step}`}`;
+export const bookmarkKeyOf = ({ branch, event, step = 0, substep }: BookmarkLocation): string =>
+  [branch, event, ...(substep !== undefined ? [step, substep] : step === 0 ? [] : [step])].join('.');
 
 /** A question asked at a bookmark, before the run continues. */
 export interface BookmarkQuestion {
@@ -81,7 +85,7 @@ export interface RunAnnotations {
   readonly privateNotes?: string;
   /** A student's rule code for an assignment of levels. The run's nodes do not execute it. */
   readonly submittedCode?: string;
-  /** Sorted by branch, event and step. */
+  /** Sorted by branch and position. */
   readonly bookmarks: readonly Bookmark[];
   /** Set once the teacher has selected steps. The run then opens at its first bookmark. Without it, a lecture shows all steps. */
   readonly lecture?: LectureContent;
@@ -147,6 +151,7 @@ export const pickBookmarkFields = ({
   question,
   view,
   step,
+  substep,
   generatedTitle,
   explanation,
   skipped,
@@ -158,6 +163,7 @@ export const pickBookmarkFields = ({
   ...(question === undefined ? {} : { question }),
   ...(view === undefined ? {} : { view }),
   ...(step === undefined ? {} : { step }),
+  ...(substep === undefined ? {} : { substep }),
   ...(generatedTitle && { generatedTitle }),
   ...(explanation === undefined ? {} : { explanation }),
   ...(skipped && { skipped }),

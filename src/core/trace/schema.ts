@@ -38,6 +38,7 @@ import { PROTOCOL_DEFINITIONS } from '../sim/protocol/protocol-catalog.ts';
 import { SCRIPT_NAMES, SCRIPT_ROLES } from '../sim/script-mark.ts';
 import { CONCLUSIONS } from '../history/question-conclusions.ts';
 import { STORY_IDS } from '../sim/story-id.ts';
+import { MAX_SUBSTEPS } from '../history/step-position.ts';
 
 const lsn = integer(1, RUN_DATA_LIMITS.lsn);
 
@@ -182,6 +183,7 @@ export const bookmarkSchema = v.strictObject({
   question: v.exactOptional(questionSchema),
   view: v.exactOptional(v.picklist(BOARD_VIEWS)),
   step: v.exactOptional(integer(0, 99)),
+  substep: v.exactOptional(integer(1, MAX_SUBSTEPS)),
   generatedTitle: v.exactOptional(v.literal(true)),
   explanation: v.exactOptional(singleLineText(ANNOTATION_LIMITS.explanation)),
   skipped: v.exactOptional(v.literal(true)),

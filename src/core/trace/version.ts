@@ -3,7 +3,7 @@ import type { TraceDigest } from '../history/branch.ts';
 
 export const TRACE_FORMAT = 'synod-trace';
 /** Version of the trace file syntax. The reader supports all released versions. */
-export const TRACE_FILE_VERSION = 8;
+export const TRACE_FILE_VERSION = 9;
 export const FIRST_TRACE_FILE_VERSION = 3;
 
 /** Maximum events between digests in a saved branch, so that a forged file is detected early. */

@@ -24,6 +24,7 @@ export function makeMarkedLecture(): string {
     branch: 1,
     event: forkEvent + 1,
     step: 0,
+    substep: 1,
     view: 'log',
     skipped: true,
     generatedTitle: true,

@@ -2,17 +2,15 @@
 import { verbatim, type EventNumber } from '../../../base/index.ts';
 import type { BoardFrame, StepMarker } from './board-frame.ts';
 import { compareStepPositions, isSteppedStep, type StepPosition } from './step.ts';
+import { positionOfStop, type StopPosition } from '../../history/step-position.ts';
+
+export { positionOfStop };
 
 /** A place in the sequence with a teacher's caption or question, such as a bookmark or a page of a lesson. */
-export interface Stop {
-  readonly event: EventNumber;
-  /** Which of the event's steps has the stop. The default is the first. */
-  readonly step?: number;
+export interface Stop extends StopPosition {
   readonly title: string;
   readonly generatedTitle?: true | undefined;
 }
-
-export const positionOfStop = ({ event, step = 0 }: Pick<Stop, 'event' | 'step'>): StepPosition => ({ event, index: step });
 
 /** Takes the place of a caption that could answer an open question. */
 export const QUESTION_CAPTION = 'Question';

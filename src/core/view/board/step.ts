@@ -7,6 +7,9 @@ import type { MessageContent } from '../../sim/messages/content.ts';
 import type { Entry, Operation } from '../../../consensus/index.ts';
 import type { ReplayProgress } from '../../claims/replay-progress.ts';
 import type { StepCall } from '../../claims/rule-code-claims.ts';
+import type { StepPosition } from '../../history/step-position.ts';
+
+export { compareStepPositions, positionOf, type StepPosition } from '../../history/step-position.ts';
 
 /** A message that a step is about. */
 export interface StepMessage
@@ -57,14 +60,6 @@ export interface StepContent {
   readonly substeps?: readonly StepContent[];
   /** Set on a whole step and its substeps if Play shows the substeps too. */
   readonly playsSubsteps?: true;
-}
-
-/** The step shows the state after `event` events. One event can have several steps, which `index` counts from 0. */
-export interface StepPosition {
-  readonly event: EventNumber;
-  readonly index: number;
-  /** Counts from 1. A position without it is the whole step, which follows its substeps and concludes them. */
-  readonly substep?: number | undefined;
 }
 
 /**
@@ -152,11 +147,6 @@ export const LAST_STEP_INDEX = 100;
 /** Whether `position` selects `latest`, the last step at or before it. An index that the event does not have selects no step. */
 export const selectsStep = ({ event, index }: StepPosition, latest: StepPosition): boolean =>
   event === latest.event && (index === latest.index || index === LAST_STEP_INDEX);
-
-const substepRankOf = ({ substep }: StepPosition): number => substep ?? Number.MAX_SAFE_INTEGER;
-
-export const compareStepPositions = (a: StepPosition, b: StepPosition): number =>
-  a.event - b.event || a.index - b.index || substepRankOf(a) - substepRankOf(b);
 
 const MIN_READING_SECONDS = 3;
 const MAX_READING_SECONDS = 14;

@@ -7,7 +7,8 @@ import { decodeText, decodeTextStart, describeInvalidText } from '../../../runti
 import { parsePreferences, pickCrossTabPreferences, type StoredPreferences } from '../../../ui/state/persistence/preferences.ts';
 
 const FORMAT = 'synod-backup';
-const VERSION = 1;
+/** Version 2 can have the bookmarks of trace version 9. */
+const VERSION = 2;
 /** Just below the longest string that Chromium can hold. */
 export const MAX_BACKUP_BYTES = 500_000_000;
 const SNIFF_BYTES = 1_000;

@@ -5,7 +5,7 @@ import { readScenario, writeScenarioJson } from '../../../core/scenario/scenario
 import { toStudentTrace } from '../../../core/scenario/student-copy.ts';
 import { settingsAddedAfter } from '../../../core/sim/config/config.ts';
 import { STORY_IDS } from '../../../core/sim/story-id.ts';
-import { readTrace } from '../../../core/trace/trace-file.ts';
+import { readTrace, TRACE_FILE_VERSION } from '../../../core/trace/trace-file.ts';
 import { encodeMetaRecord, type StoredHeader } from '../../storage/store-layout.ts';
 import { makeRunCursor } from '../../traces/run-walker.ts';
 import { unwrapOrReject } from '../rejected-error.ts';
@@ -22,7 +22,7 @@ const execute = (text: string): ReturnType<typeof executeScenario> => executeSce
 const storyIdOfTrace = (text: string): string | undefined => unwrapOrReject(readTrace(text)).run.header.storyId;
 const headerLineOf = (trace: string): unknown => JSON.parse(trace.split('\n')[0]!);
 const VERSION_8_FIELDS = new RegExp(`"(${['storyId', ...Object.keys(settingsAddedAfter(7))].join('|')})":[^,]+,`, 'g');
-const toVersion7 = (trace: string): string => trace.replace('"version":8', '"version":7').replace(VERSION_8_FIELDS, '');
+const toVersion7 = (trace: string): string => trace.replace(/"version":\d+/, '"version":7').replace(VERSION_8_FIELDS, '');
 const save = async (page: HostTestPage): Promise<string> => (await page.request('save')).text;
 const rename = (page: HostTestPage, title: string): Promise<unknown> => page.request('rename-run', { run: page.run.id, title });
 const openText = (scenario: string): Promise<HostTestPage> => HostTestPage.open(undefined, { fallback: { title: '', scenario } });
@@ -57,7 +57,7 @@ describe.each(STORY_IDS)('the story %s', (id) => {
     const reloaded = await reload(page);
     expect([reloaded.run.title, reloaded.run.storyId, stepOf(reloaded)]).toEqual(['Week 3', id, first]);
     const { text } = await reloaded.request('link');
-    expect(headerLineOf(text)).toMatchObject({ version: 8, storyId: id });
+    expect(headerLineOf(text)).toMatchObject({ version: TRACE_FILE_VERSION, storyId: id });
     await reloaded.request('open-trace', { name: 'link', text });
     await reloaded.request('seek', { event: 0 });
     expect(stepOf(reloaded)).toEqual(first);
@@ -89,7 +89,7 @@ describe('a run that borrows a title', () => {
     await rename(page, TITLE);
     const reloaded = await reload(page);
     const text = await save(reloaded);
-    expect(headerLineOf(text)).toMatchObject({ version: 8, storyId: null });
+    expect(headerLineOf(text)).toMatchObject({ version: TRACE_FILE_VERSION, storyId: null });
     await reloaded.request('open-trace', { name: 'mine', text });
     const { run } = await reload(reloaded);
     expect([run.id, run.storyId]).toEqual([reloaded.run.id, undefined]);
