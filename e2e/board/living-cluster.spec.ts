@@ -19,13 +19,13 @@ async function watchUntil({ page }: LabPage, kind: Step['kind'], after = 0): Pro
   );
 }
 
-test('the first chapter plays by itself, pauses at its end, and Play starts the next', async ({ lab, page }) => {
+test('the election and the write play by themselves, and Play starts the next chapter', async ({ lab, page }) => {
   await openAndHurry(lab);
-  await expect(page.locator('.story-next')).toContainText('Next starts chapter 2');
-  await lab.waitUntilPaused();
-  await expect(lab.headline()).toContainText('waits for commands');
-  await lab.button('Play').click();
   await expect(page.locator('.story-next')).toContainText('Next starts chapter 3');
+  await lab.waitUntilPaused();
+  await expect(lab.headline()).toContainText('Every write waits');
+  await lab.button('Play').click();
+  await expect(page.locator('.story-next')).toContainText('Next starts chapter 4');
   await lab.button('Back').click();
   await lab.waitUntilPaused();
 });

@@ -9,10 +9,9 @@ test(
   async ({ lab, page }) => {
     await lab.open();
 
-    await test.step('the first chapter plays by itself, and Play starts the next', async () => {
+    await test.step('the story plays by itself from the election into the write', async () => {
       await expect(lab.button('Pause')).toBeVisible();
-      await expect(page.locator('.story-next')).toContainText('Next starts chapter 2');
-      await lab.button('Play').click();
+      await lab.selectFastestAutomaticSpeed();
       await expect(page.locator('.board-picture')).toContainText('x=1');
       await lab.pause();
       await lab.nextUntil('Every write waits');

@@ -36,7 +36,7 @@ test.describe('on a first visit', () => {
       const reload = page.getByRole('region', { name: 'Notices' }).getByRole('button', { name: 'Reload the page' });
       await expect(reload).toBeVisible();
       await page.getByRole('button', { name: 'Next', exact: true }).click();
-      await expect(page.locator('[aria-label="Explanation"] h2')).toContainText('starts an election');
+      await expect(page.locator('[aria-label="Explanation"] h2')).toContainText('an attempt to lead');
       await page.unrouteAll();
       await Promise.all([page.waitForEvent('load'), reload.click()]);
       await page.getByRole('button', { name: 'More nodes' }).click();

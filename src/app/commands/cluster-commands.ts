@@ -20,6 +20,7 @@ import { crashAtNextWrite } from '../../ui/state/playback/run-until.ts';
 import { openDrawer, useUiState } from '../../ui/state/ui-state.ts';
 import { VIEW_COMMANDS } from './view-commands.ts';
 import { hasNetworkFault } from '../../core/view/describe-cluster.ts';
+import { isDoublePress } from '../../ui/state/controls/double-press.ts';
 import { runScript, type ScriptId } from '../../ui/state/controls/scripts.ts';
 import { assignedBookmark } from '../../ui/state/lecture/bookmark-queries.ts';
 import { openProposalDialog, toggleDeliveryByHand } from '../../ui/state/controls/proposals.ts';
@@ -111,7 +112,7 @@ export const CLUSTER_COMMANDS = {
     label: 'Power failure',
     tooltip: 'Every node crashes, then restarts from its disk.',
     needs: 'crashes',
-    run: () => sendSimInput({ kind: 'power-failure' }),
+    run: () => (isDoublePress('power-failure') ? undefined : sendSimInput({ kind: 'power-failure' })),
   },
   crash: {
     label: 'Crash',

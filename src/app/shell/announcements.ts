@@ -4,7 +4,7 @@
 import { findCurrentBookmark, getCurrentBookmark, isHiddenByQuestion } from '../../ui/state/lecture/open-question.ts';
 import { isUnguided, useSequenceGuide } from '../../ui/state/playback/sequence-guide.ts';
 import { useUiState, type SelectedItem } from '../../ui/state/ui-state.ts';
-import type { RunState } from '../../ui/state/engine/run-state.ts';
+import { useRunState, type RunState } from '../../ui/state/engine/run-state.ts';
 import { isSpeaking, postponeSpeech, queueAnnouncement } from '../../ui/state/page/announcements.ts';
 import type { TimelineMarker } from '../../core/narration/described-event.ts';
 import { sortByArrival } from '../../core/view/flight-motion.ts';
@@ -14,6 +14,7 @@ import { captionKeyOf, explainFrame, type FrameExplanation } from '../../ui/pane
 import { termsOf } from '../../core/sim/protocol/protocol-catalog.ts';
 import { capitalize, pluralize, verbatim } from '../../base/index.ts';
 import { formatSpeedChoice } from '../../ui/state/playback/speed.ts';
+import { selectStoryHint } from '../../ui/state/playback/story-hint.ts';
 import { displayedStepIndex, captionOf } from '../../core/view/board/sequence.ts';
 
 export type AnnouncedRunState = Pick<RunState, 'frame' | 'run' | 'playing' | 'speed' | 'tempo'>;
@@ -147,7 +148,7 @@ const eventAnnouncement = (): string => `${takePendingHeadlines()} ${positionAnn
 function positionAnnouncement(): string {
   const sentence = stepAnnouncement();
   const current = getCurrentBookmark(findCurrentBookmark(latest.state!));
-  if (current === null) return sentence;
+  if (current === null) return `${sentence} ${selectStoryHint(useRunState.getState()) ?? ''}`;
   const { bookmark, isOpen } = current;
   if (isOpen) return `Question: ${verbatim(bookmark.question!.ask)}`;
   const shownText = bookmark.assignment?.question ?? verbatim(bookmark.text);

@@ -18,8 +18,6 @@ const nameProposer = (t: Vocabulary): string => (t.oneValue ? 'proposer' : 'lead
 export const explainPrepare = (t: Vocabulary): string =>
   `Prepare asks each node for a promise to reject all lower ${t.ballot.plural} from now on.`;
 
-export const explainAccept = (t: Vocabulary): string => `Accept asks each node to ${t.voteFor.base} the command there.`;
-
 export const IDEAS = {
   /** The run is in Basic Paxos mode. */
   basic: () => `This run uses Basic Paxos: it has no stable leader, so a node needs a new ${phrase('ballot')} for each new command.`,
@@ -83,7 +81,8 @@ export const IDEAS = {
   'phase-2': (t) =>
     `${t.oneValue ? 'This is Phase 2' : 'Sending Accept is called Phase 2'}: a node ${byVocabulary('votes', 'accepts the value')} unless it has promised a higher ${phrase('ballot')}.`,
   /** A Multi-Paxos leader that ran Phase 1 proposes a new entry, outside Basic Paxos mode. */
-  'one-phase': (t) => `${explainAccept(t)} The promises cover all later slots, so no new Prepare is needed.`,
+  'one-phase': (t) =>
+    `Accept asks each node to ${t.voteFor.base} the command there. The promises cover all later slots, so no new Prepare is needed.`,
   /** A Raft leader appends a new entry, in a run with the consistency check. */
   'log-matching': () => `${articleAOr('Each')} follower accepts an entry only if its log matches the leader’s log just before that entry.`,
   /** A new Raft leader appends its no-op, in a run without the switch `commit-earlier-terms`. */

@@ -113,7 +113,7 @@ export function planChapterFromAction(name: ScriptName, origin: ScriptOrigin): S
 
 /** What happens before the action that a button names. `end` is the event at which the preparation ends. */
 export interface ScriptPreparation {
-  readonly kind: 'election' | 'crash-follower' | 'repeated-chapter';
+  readonly kind: 'election' | 'waiting-crash' | 'crash-follower' | 'repeated-chapter';
   readonly end: EventNumber;
 }
 
@@ -124,7 +124,7 @@ export function findPreparation(plan: ScriptPlan, origin: ScriptOrigin): ScriptP
     const isRepeated = appliedInputsOf(origin).some(({ script }) => script?.isChapter === true && script.name === name);
     return isRepeated ? { kind: 'repeated-chapter', end: stageEnds.at(-1)! } : undefined;
   }
-  if (runningLeaders(origin.world).length === 0) return { kind: 'election', end: main.event };
+  if (runningLeaders(origin.world).length === 0) return { kind: name === 'crash-leader' ? 'waiting-crash' : 'election', end: main.event };
   if (name !== 'checkpoint' || main.input.kind !== 'crash') return undefined;
   return { kind: 'crash-follower', end: (plan.find(({ input }) => input.kind === 'checkpoint') ?? plan.at(-1)!).event };
 }
@@ -146,6 +146,13 @@ const endsScript = (input: SimulationInput): boolean =>
   input.kind === 'break-rule' ||
   (input.kind === 'set' && ((input.field === 'byHand' && input.value === true) || (input.field === 'clients' && input.value !== 0)));
 
+/** Whether the user crashes the leader before a script that is about to do so. The script would then crash the next leader too. */
+const preemptsCrash = (input: SimulationInput, { name, node }: ScriptMark, { world, journal }: ScriptOrigin): boolean =>
+  name === 'crash-leader' &&
+  input.kind === 'crash' &&
+  runningLeaders(world).includes(input.node) &&
+  journal.some((entry) => entry.event >= world.events && entry.input.kind === 'crash' && entry.input.node === node);
+
 /** Whether the user agreed to the repair when the script began. No fault since then can be part of that consent. */
 function wasApproved(repair: SimulationInput, mark: ScriptMark, origin: ScriptOrigin, plan: ScriptPlan): boolean {
   const inputs = [...appliedInputsOf(origin), ...plan.filter(({ script }) => script!.role === 'touch')];
@@ -162,7 +169,7 @@ function wasApproved(repair: SimulationInput, mark: ScriptMark, origin: ScriptOr
 export function planContinuation(origin: ScriptOrigin, userInputs: readonly SimulationInput[]): ScriptPlan | null {
   const { world, journal } = origin;
   const mark = findRunningScript(journal, world.events);
-  if (mark === undefined || userInputs.some(endsScript)) return null;
+  if (mark === undefined || userInputs.some((input) => endsScript(input) || preemptsCrash(input, mark, origin))) return null;
   const script = selectScript(mark.name, world, mark.isChapter);
   if (!script.ok) return null;
   const stageEnds = mark.stageEnds.filter((end) => end <= world.events);

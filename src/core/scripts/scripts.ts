@@ -3,6 +3,8 @@ import type { AnyWorld } from '../sim/index.ts';
 import { errorResult, ok, type Result } from '../../base/index.ts';
 import type { ScriptName } from '../sim/script-mark.ts';
 import { protocolStepsOf } from '../steps/step-context.ts';
+import { needsMoreNodes } from '../steps/story/chapters.ts';
+import { TOO_FEW_NODES_MESSAGE } from '../view/board/story-frame.ts';
 import { CHECKPOINT_SCRIPT, LOCAL_CHECKPOINT_SCRIPT } from './checkpoint-script.ts';
 import { explainMissingLeader, isUserWaiting, toleratesCrash } from './cluster-state.ts';
 import { GAP_SCRIPT, OVERWRITE_SCRIPT } from './gap-script.ts';
@@ -64,6 +66,7 @@ export function selectScript(name: ScriptName, world: AnyWorld, isChapter: boole
   if (world.config.oneValue) return errorResult('This needs a log, and this run decides only one value.');
   const protocol = protocolStepsOf(world.config);
   if (protocol.modes(world.config).isBasic) return errorResult('This needs a lasting leader, and Basic Paxos has none.');
+  if (isChapter && needsMoreNodes(name, world.nodes.length)) return errorResult(TOO_FEW_NODES_MESSAGE);
   switch (name) {
     case 'election':
       return ok(ELECTION_SCRIPT);

@@ -15,7 +15,7 @@ import { handleEngineStart } from './runs/open-run.ts';
 import { handleSave } from './runs/export-trace.ts';
 import { playbackHandlers } from './playback/playback-handlers.ts';
 import { Playhead } from './playback/playhead.ts';
-import { scriptHandlers } from './actions/script-handlers.ts';
+import { playNextChapter, scriptHandlers } from './actions/script-handlers.ts';
 
 /** The requests of the first steps. Saving a run is among them, because it must work even if the second stage cannot be loaded. */
 const FIRST_STAGE_HANDLERS = { ...playbackHandlers, ...boardHandlers, ...scriptHandlers, start: handleEngineStart, save: handleSave };
@@ -89,6 +89,7 @@ function makeContext(deps: EngineHostDeps): HandlerContext {
     sender,
     sleep: deps.sleep,
     run: () => context.run,
+    playNextChapter: (run) => playNextChapter(context, run),
     now: deps.now,
     failed: deps.failed,
   });

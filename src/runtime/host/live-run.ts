@@ -91,6 +91,8 @@ export class LiveRun {
   readonly steps: StepCursor;
   /** The most recently removed branches, kept so that they can be restored. `actsAfter` is the number of user actions left. */
   lastDeletedBranches: (DeletedBranches & { readonly actsAfter: number }) | null = null;
+  /** The number of inputs that playback has recorded by itself since the run was opened. */
+  playedInputCount = 0;
 
   constructor(timeline: Timeline, runObserver: RunObserver, recorder: RunPersister) {
     this.timeline = timeline;
@@ -106,6 +108,11 @@ export class LiveRun {
   /** Whether an earlier engine replays the run, because its events differ on the current one. */
   get isOld(): boolean {
     return isOldEngine(this.timeline.header.config.engine);
+  }
+
+  /** A run that has only played has none, so nothing asks the user to keep it. */
+  get userInputCount(): number {
+    return Math.max(0, this.timeline.userInputCount - this.playedInputCount);
   }
 
   /** Why the run takes no input, or null. */

@@ -260,7 +260,7 @@ function runFrame(run: LiveRun): RunViewModel {
     ...(deleted && { deletedBranch: { name: deleted.branches[0]!.name, isLatest: deleted.actsAfter === t.userInputCount } }),
     ...(t.header.storyId && { storyId: t.header.storyId }),
     isStory,
-    acts: t.userInputCount,
+    acts: run.userInputCount,
     halted: t.current.halt === null ? null : t.stopped(),
     ...(t.current.halt?.ruleFailure && { ruleFailure: t.current.halt.ruleFailure }),
   };

@@ -103,7 +103,9 @@ class Student {
     if (choice === 1) return this.act(() => page.request('show-step', { to: 'previous' }), { goesBack: true });
     if (choice === 2 && page.frame.frame.board!.story !== undefined)
       return this.act(() =>
-        page.request('run-script', { script: pickRandom(stream, ['send', 'crash-leader', 'gap', 'checkpoint'] as const), asChapter: true }),
+        page
+          .request('run-script', { script: pickRandom(stream, ['send', 'crash-leader', 'gap', 'checkpoint'] as const), asChapter: true })
+          .catch((error: Error) => expect(error.message).toContain('already under way')),
       );
     if (choice === 3) {
       const command = { to: 1 + randomBelow(stream, 3), kind: pickRandom(stream, ['write', 'read'] as const) };
@@ -125,7 +127,9 @@ class Student {
     const { page } = this;
     const hasLeader = page.frame.frame.nodes.some(({ role, status }) => role === 'leader' && status === 'up');
     const press = (): Promise<unknown> =>
-      page.request('run-script', { script }).catch((error: Error) => expect(error.message).toMatch(/^There is no leader|already cut off/));
+      page
+        .request('run-script', { script })
+        .catch((error: Error) => expect(error.message).toMatch(/^There is no leader|already (cut off|under way)/));
     // A paused leader that is crashed is no longer paused.
     await this.act(press, {
       causesFaults: script === 'crash-leader' || script === 'partition',

@@ -38,6 +38,9 @@ function measureState(moment: Moment, { journal }: StepSource): ScreenTime {
 
 const unhurried = ({ busy, waiting }: ScreenTime): number => Math.max(busy, waiting);
 
+/** Returns the least screen time of a step's caption. */
+export const captionSeconds = (step: Step): number => READING_SHARE * stepSeconds(step);
+
 /** Returns the screen time of a state after the run's last step. */
 export const idleSeconds = (moment: Moment, source: StepSource): number => unhurried(measureState(moment, source));
 
@@ -46,7 +49,7 @@ export const idleSeconds = (moment: Moment, source: StepSource): number => unhur
  * clock stands still only if no virtual time passes while the caption holds.
  */
 export function planScreenSecondsPerState(source: StepSource, step: Step, next: Step): number[] {
-  const reading = READING_SHARE * stepSeconds(step);
+  const reading = captionSeconds(step);
   if (next.at === step.at) return [reading];
   const moment = source.momentAt(step.event);
   const needs = [measureState(moment, source)];

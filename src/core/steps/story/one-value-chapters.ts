@@ -11,7 +11,7 @@ import type { StoryChapter } from '../../view/board/story-frame.ts';
 
 type ChapterText = Pick<Step, 'headline' | 'sentences' | 'asserts'>;
 
-export interface OneValueChapter extends Required<Pick<StoryChapter, 'title' | 'action' | 'scenario'>> {
+export interface OneValueChapter extends Required<Pick<StoryChapter, 'title' | 'scenario'>> {
   readonly introduce: () => ChapterText;
   /** Replaces the text of a step that makes the chapter's point. It may state only what these steps establish. */
   readonly caption: (step: Step, earlier: readonly Step[]) => Partial<ChapterText> | null;
@@ -106,7 +106,6 @@ export const ONE_VALUE_CHAPTERS: readonly OneValueChapter[] = [
   {
     scenario: 'one-phase',
     title: 'One phase is not enough',
-    action: 'Try one phase',
     introduce: () => ({
       headline: 'Tea or milk? The acceptors must choose exactly one value.',
       sentences: [
@@ -128,7 +127,6 @@ export const ONE_VALUE_CHAPTERS: readonly OneValueChapter[] = [
   {
     scenario: 'late-proposer',
     title: 'A late proposer',
-    action: 'Add Phase 1',
     introduce: () => ({
       headline: 'The same proposers start again, now with both phases.',
       sentences: [`In Phase 1, a proposer asks a majority what they have ${phrase('voted for')}.`, 'Only in Phase 2 does it send a value.'],
@@ -157,7 +155,6 @@ export const ONE_VALUE_CHAPTERS: readonly OneValueChapter[] = [
   {
     scenario: 'livelock',
     title: 'A livelock',
-    action: 'Let both compete',
     introduce: () => ({
       headline: 'Paxos never chooses two values. Does it always choose one?',
       sentences: [

@@ -83,9 +83,8 @@ export function buildOneValueStoryFrame(
     );
   const closing = closingSteps.get(index);
   const current = ONE_VALUE_CHAPTERS.indexOf(chapter);
-  const chapters = ONE_VALUE_CHAPTERS.map(({ title, action, scenario }, i) => ({
+  const chapters = ONE_VALUE_CHAPTERS.map(({ title, scenario }, i) => ({
     title,
-    action,
     scenario,
     first: i === current ? START : null,
     end: i === current ? Number.MAX_SAFE_INTEGER : null,

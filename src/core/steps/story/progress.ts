@@ -2,10 +2,11 @@
 import type { EventNumber } from '../../../base/index.ts';
 import type { Moment } from '../../history/moment.ts';
 import { hasScriptBegun } from '../../history/running-script.ts';
+import { isUnsafeConfig } from '../../sim/index.ts';
 import { scriptEndOf, scriptGoalOf, type ScriptMark, type ScriptName } from '../../sim/script-mark.ts';
 import type { InputJournalEntry } from '../../sim/types.ts';
 import type { StoryFrame } from '../../view/board/story-frame.ts';
-import { CHAPTER_SCRIPTS, isSettingInput } from './chapters.ts';
+import { CHAPTER_SCRIPTS, isSettingInput, needsMoreNodes } from './chapters.ts';
 
 /** One execution of a script on a branch. */
 export interface ScriptSpan {
@@ -37,6 +38,10 @@ export function listUnfinishedChapters(journal: readonly InputJournalEntry[], ev
 
 const chapterIndexOf = (name: ScriptName | undefined): number | null => (name === undefined ? null : CHAPTER_SCRIPTS.indexOf(name));
 
+/** The log is still empty after the election, so a visitor who has at most changed a setting gets the write without a press. */
+const isOpeningInput = ({ input, script }: InputJournalEntry): boolean =>
+  isSettingInput(input) || (script?.name === 'election' && script.role !== 'touch');
+
 export function findStoryProgress(
   journal: readonly InputJournalEntry[],
   { event, violation, world }: Moment,
@@ -54,6 +59,12 @@ export function findStoryProgress(
   const hasLaterFault = journal.some(
     ({ input, event: at }) => at >= chapter.end && at < event && input.kind !== 'command' && !isSettingInput(input),
   );
-  const isDetour = !hasReachedGoal(chapter, event) || hasOtherScript || hasLaterFault || violation !== null || world.config.clients > 0;
-  return { current, status: isDetour ? 'detour' : 'waiting', next };
+  const suitsStory =
+    violation === null &&
+    world.config.clients === 0 &&
+    !isUnsafeConfig(world.config) &&
+    !needsMoreNodes(unfinished[0]!, world.nodes.length);
+  if (!hasReachedGoal(chapter, event) || hasOtherScript || hasLaterFault || !suitsStory) return { current, status: 'detour', next };
+  const playsOn = chapter.mark.name === 'election' && event === chapter.end && journal.every(isOpeningInput);
+  return { current, status: 'waiting', next, ...(playsOn && { playsOn }) };
 }

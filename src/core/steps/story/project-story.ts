@@ -3,7 +3,7 @@ import type { InputJournalEntry, WorldConfig } from '../../sim/types.ts';
 import { LAST_STEP_INDEX, type StepPosition } from '../../view/board/step.ts';
 import type { StoryChapter, StoryFrame } from '../../view/board/story-frame.ts';
 import type { StepIndex } from '../step-index.ts';
-import { CHAPTER_SCRIPTS, nameChapters } from './chapters.ts';
+import { CHAPTER_SCRIPTS, listChapterTitles } from './chapters.ts';
 import { findStoryProgress, listScriptSpans } from './progress.ts';
 
 /** The chapters change only with the journal, and so does the index. */
@@ -11,19 +11,18 @@ const chaptersByIndex = new WeakMap<StepIndex, readonly StoryChapter[]>();
 
 function listChapters(journal: readonly InputJournalEntry[], steps: StepIndex, config: WorldConfig): StoryChapter[] {
   const spans = listScriptSpans(journal);
-  return nameChapters(config).map((names, i) => {
+  return listChapterTitles(config).map((title, i) => {
     const script = CHAPTER_SCRIPTS[i]!;
     const span = spans.findLast(({ mark }) => mark.isChapter && mark.name === script);
-    if (span === undefined) return { ...names, script, first: null, end: null };
+    if (span === undefined) return { title, script, first: null, end: null };
     const start: StepPosition = { event: span.mark.start, index: i === 0 ? 0 : LAST_STEP_INDEX };
     const { event, index } = i === 0 ? start : (steps.after(start, 1)[0] ?? start);
-    return { ...names, script, first: { event, index }, end: span.end };
+    return { title, script, first: { event, index }, end: span.end };
   });
 }
 
 export function buildStoryFrame(moment: Moment, journal: readonly InputJournalEntry[], steps: StepIndex): StoryFrame {
   const chapters = chaptersByIndex.get(steps) ?? listChapters(journal, steps, moment.world.config);
   chaptersByIndex.set(steps, chapters);
-  const { current, status, next } = findStoryProgress(journal, moment);
-  return { chapters, current, status, next };
+  return { chapters, ...findStoryProgress(journal, moment) };
 }

@@ -1,4 +1,4 @@
-// The captions that both protocols use.
+// The captions that both protocols use. The length of a caption decides how long it plays, so those before the first chosen value are short.
 import { IDEAS } from '../../claims/ideas.ts';
 import { nameEntries } from '../../claims/parts.ts';
 import { defineCaption, findClaim, hasClaim, DEFAULT_STEP_CAPTION, type Caption } from './caption.ts';
@@ -9,39 +9,40 @@ import type { WriteComparison } from './slow-write.ts';
 import { articleAOr, verbatim } from '../../../base/index.ts';
 import { BARE_VALUE_KEY } from '../../../consensus/index.ts';
 
-export const START_CAPTION = defineCaption(
-  'start',
-  (_claim, { terms }) =>
-    `${articleAOr('Each')} node is a server. The nodes must agree on one log, a numbered list with one command per ${terms.slot.singular}.`,
-);
+export const START_CAPTION = defineCaption('start', ({ nodes }) => ({
+  headline: nodes === 1 ? '1 node keeps a log alone.' : `${nodes} nodes must agree on one log.`,
+  text: 'Nodes are servers, and a log lists commands.',
+}));
 
 export const ELECTION_END_CAPTION = defineCaption('summary', ({ leader }, context) =>
   leader === null || hasClaim(context, 'not-current') || findClaim(context.claims, 'agreed')?.nodes.length === 1
     ? null
     : {
         headline: `n${leader.node} leads, and waits for commands.`,
-        text: 'It sends heartbeats, small messages that reset each node’s timer, the ring. If a timer runs out, its node starts an election.',
+        text: `It will give each command ${context.terms.slot.withArticle}, a numbered place in the log.`,
         asserts: 'all-follow',
       },
 );
 
 export const REQUEST_CAPTION = defineCaption('request', (_claim, context) =>
-  hasClaim(context, 'unanswered')
-    ? DEFAULT_STEP_CAPTION
-    : 'You are the client, the program that uses these nodes. Your command sets a variable.',
+  hasClaim(context, 'unanswered') ? DEFAULT_STEP_CAPTION : 'You are the client, which uses these nodes. Your command sets a variable.',
 );
 
 export const captionFsync = (reply: AnyMessageType): Caption =>
   defineCaption('vote', ({ waits }) =>
-    waits ? `Until fsync ends, a crash could erase the write. So the reply, ${reply}, must wait.` : DEFAULT_STEP_CAPTION,
+    waits ? `Until then, a crash could erase it. So the reply, ${reply}, must wait.` : DEFAULT_STEP_CAPTION,
   );
 
 export const ACKNOWLEDGMENT_CAPTION = defineCaption(
   'acknowledgment-sent',
-  ({ message: { type, from } }) => `${type} tells the leader that n${from} has the command on its disk.`,
+  ({ message }) => `n${message.from} now has the command safely on disk.`,
 );
 
-export const FOLLOWER_LEARNS_CAPTION = defineCaption('follower-learned', (_claim, { terms }) => IDEAS['commit-index'](terms));
+export const FOLLOWER_LEARNS_CAPTION = defineCaption('follower-learned', ({ message }, { terms }) =>
+  message.type === 'Heartbeat'
+    ? `Only the leader counts the replies. Its Heartbeat, a message sent at regular intervals, says how far the log is ${terms.choose.participle}.`
+    : IDEAS['commit-index'](terms),
+);
 
 export const CLIENT_REPLY_CAPTION = defineCaption('answered', ({ message, operation }) => {
   if (operation.op !== 'put') return null;
@@ -68,7 +69,9 @@ export const LEADER_CRASH_CAPTION = defineCaption('crash', ({ wasLeader, lostRec
 );
 
 export const TIMEOUT_CAPTION = defineCaption('campaign', ({ trigger }, { terms }) =>
-  trigger === 'timeout' ? `${IDEAS.timeout()} The node picks a higher ${terms.ballot.singular}.` : DEFAULT_STEP_CAPTION,
+  trigger === 'timeout'
+    ? `Heartbeats reset each node’s timer, the ring. Without them, it runs out after a random time, and the node picks a higher ${terms.ballot.singular}.`
+    : DEFAULT_STEP_CAPTION,
 );
 
 export const FAILOVER_END_CAPTION = defineCaption('summary', ({ leader }, { terms }) =>

@@ -147,6 +147,9 @@ export function drawCell(box: CellBox, cell: DiskCell, options: CellOptions = {}
   return cell.state === 'gap' ? ringed(c.warn, drawPlaceholder(box, ['gap'], options.isFaded)) : [];
 }
 
+/** Outlines a slot that has no entry yet. The line is solid, because a dashed cell is an unsynced entry. */
+export const drawEmptyCell = (box: CellBox): ImageShape => drawBox(box, { stroke: box.colors.line });
+
 /** Marks a slot in which an entry is missing. */
 export function drawPlaceholder(box: CellBox, wordings: readonly string[], isFaded = false): ImageShape[] {
   const { fontSize, colors: c } = box;

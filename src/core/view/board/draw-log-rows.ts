@@ -12,6 +12,7 @@ import {
   drawCell,
   drawCheckpointBand,
   drawCheckpointBlock,
+  drawEmptyCell,
   drawGlobalCell,
   drawLabel,
   drawLabels,
@@ -43,6 +44,14 @@ function inColumn(scene: BoardScene, layout: LogLayout, column: Column, draw: (b
   const { cellGap, rowHeight, cellHeight } = layout;
   const shapes = column.width <= 0 ? [] : draw(cellBoxOf(scene, layout, column.width - cellGap));
   return shapes.length === 0 ? [] : [makeGroupShape(column.left + cellGap / 2, (rowHeight - cellHeight) / 2, shapes)];
+}
+
+function drawEmptyCells(scene: BoardScene, layout: LogLayout, slots: readonly Slot[]): ImageShape {
+  return makeGroupShape(
+    0,
+    0,
+    slots.flatMap((slot) => inColumn(scene, layout, slotColumn(layout, slot), (box) => [drawEmptyCell(box)])),
+  );
 }
 
 /** A checkpoint's block also spans the first columns, if their entries have been truncated. */
@@ -95,7 +104,7 @@ export function drawNodeRow(scene: BoardScene, layout: LogLayout, row: number): 
   const hasReported = takeover?.reports.some((report) => report.node === node.id) === true;
   const cells = slots.map((slot) => shownCellAt(scene, log, node.id, slot));
 
-  const entries = slots.flatMap((slot, i) =>
+  const drawnCells = slots.map((slot, i) =>
     place(slotColumn(layout, slot), (box) => {
       const cell = cells[i]!;
       if (hasReported && cell.state === 'empty' && isInReportedRange(takeover, slot))
@@ -105,6 +114,7 @@ export function drawNodeRow(scene: BoardScene, layout: LogLayout, row: number): 
       return drawCell(box, cell, { hidesBallot: scene.hidesBallots === true, hidesKnowledge: isNodeDown(node), isFaded, hasRing });
     }),
   );
+  const entries = drawnCells.flat();
   const endsEarlier = (disk.firstSlot ?? Infinity) < slots[0]! && entries.length === 0 && cells[0]!.state === 'empty';
   const endLabel = { wordings: ['‹ ends earlier', '‹'], color: scene.colors.ink2 };
   const index = disk.checkpoint?.index ?? 0;
@@ -119,6 +129,7 @@ export function drawNodeRow(scene: BoardScene, layout: LogLayout, row: number): 
     drawNodeName(scene, layout, node),
     ...(subject.disks.includes(node.id) ? drawDiskRing(scene, layout) : []),
     ...(disk.checkpoint?.isUnsynced === true ? [drawCoveredSlots(scene, layout, index)] : []),
+    drawEmptyCells(scene, layout, endsEarlier ? [] : slots.filter((slot, i) => slot > index && drawnCells[i]!.length === 0)),
     makeGroupShape(0, 0, entries),
     ...place({ ...columns.memory, width: columns.memory.width && columns.memory.width + cellGap }, (box) =>
       drawStateMachineValues(box, scene, node, disk, log.first),
@@ -168,11 +179,17 @@ export function drawChosenRow(scene: BoardScene, layout: LogLayout): ImageShape[
     isFaded: isFadedSlot(subject, slot),
     hasRing: isRingedCell(subject, null, slot),
   });
+  const drawnCells = slots.map((slot, i) =>
+    inColumn(scene, layout, slotColumn(layout, slot), (box) => drawGlobalCell(box, cells[i]!, optionsOf(slot))),
+  );
   return [
     drawLastRowTitle(scene, layout, title, c.ink, 'global view'),
-    ...slots.flatMap((slot, i) =>
-      inColumn(scene, layout, slotColumn(layout, slot), (box) => drawGlobalCell(box, cells[i]!, optionsOf(slot))),
+    drawEmptyCells(
+      scene,
+      layout,
+      slots.filter((slot, i) => slot > truncated && drawnCells[i]!.length === 0),
     ),
+    ...drawnCells.flat(),
     ...(truncated === 0 ? [] : inColumn(scene, layout, checkpointSpan(layout, cells), (box) => drawCheckpointBlock(box, titles, null))),
   ];
 }

@@ -29,6 +29,14 @@ const textsOf = (scene: BoardScene, area: BoardArea = LAPTOP): string[] =>
 
 const writes = (commands: readonly string[]): string => commands.map((command) => `command ${command} to n1\nrun 100ms`).join('\n');
 
+it('outlines every slot that has no entry, on each disk and in the global view', () => {
+  const scenes = scenesOf(`cluster 3 clients=0\ntimeout n1\nrun until leader\n${writes(['a=1'])}`);
+  const countOutlines = (scene: BoardScene): number =>
+    flatten(drawBoardLog(scene, LAPTOP).shapes).filter((s) => s.kind === 'rect' && s.stroke === scene.colors.line).length;
+  const columns = drawBoardLog(scenes[0]!, LAPTOP).log.slots.length;
+  expect([scenes[0]!, scenes.at(-1)!].map(countOutlines)).toEqual([4 * columns, 4 * (columns - 1)]);
+});
+
 eachByTier(
   describe,
   { quick: 1, slow: (cluster) => cluster === '9 protocol=raft' },
@@ -115,7 +123,7 @@ describe('a row', () => {
     const scene = scenes.findLast(({ step }) => step!.kind === 'propose' && step!.nodes.includes(1))!;
     const shapes = flatten(drawBoardLog(scene, LAPTOP).shapes);
     const weightsOf = (value: string): unknown[] => shapes.flatMap((s) => (s.kind === 'text' && s.text === value ? s.weight : []));
-    expect(shapes.filter((s) => s.kind === 'rect' && s.fill === undefined)).toHaveLength(1);
+    expect(shapes.filter((s) => s.kind === 'rect' && s.fill === undefined && s.stroke !== scene.colors.line)).toHaveLength(1);
     expect(weightsOf('y=2')).toEqual([600]);
     expect(new Set(weightsOf('x=1'))).toEqual(new Set([400]));
   });
@@ -134,7 +142,7 @@ describe('a row', () => {
     const scene = { ...scenes.at(-1)!, step: null };
     const { shapes, log } = drawBoardLog(scene, LAPTOP);
     const fills = flatten(shapes).flatMap((s) =>
-      s.kind === 'rect' && s.h === log.cellHeight && s.fill !== scene.colors.badSoft ? s.fill : [],
+      s.kind === 'rect' && s.h === log.cellHeight && s.fill !== scene.colors.badSoft ? (s.fill ?? []) : [],
     );
     const ballots = [1, 2, 3].flatMap((node) => [1, 2].flatMap((slot) => shownCellAt(scene, log.log, node, slot).ballot ?? []));
     expect(shownCellAt(scene, log.log, 2, 2)).toMatchObject({ state: 'applied', ballot: { round: 2 } });

@@ -99,4 +99,4 @@ export function sequenceUpToQuestion<S extends Stop>(
 
 /** False only if the frame lists its steps, and neither a step nor a chapter follows. */
 export const mayHaveNextStep = (board: BoardFrame | undefined): boolean =>
-  !board?.recentStep || board.omitsLaterSteps === true || board.later.length > 0 || typeof board.story?.next === 'number';
+  !board?.recentStep || board.omitsLaterSteps === true || board.later.length > 0 || board.story?.status === 'waiting';

@@ -5,8 +5,6 @@ import type { ScriptMark } from '../../sim/script-mark.ts';
 
 export interface StoryChapter {
   readonly title: string;
-  /** The label of the button that starts the chapter. */
-  readonly action: string;
   /** A chapter is either a script that continues this run, or a built-in scenario that opens as a new run. */
   readonly script?: ScriptMark['name'];
   readonly scenario?: string;
@@ -19,11 +17,20 @@ export interface StoryFrame {
   readonly chapters: readonly StoryChapter[];
   /** The index of the last chapter that has begun. */
   readonly current: number;
-  /** `waiting` is the time between two chapters. In a `detour`, the user has ended a chapter early or has started something else. */
+  /**
+   * `waiting` is the time between two chapters, in which Next and Play start the next one. In a `detour`, the user has ended a chapter early
+   * or has started something else, and the story continues only on request.
+   */
   readonly status: 'playing' | 'waiting' | 'detour' | 'finished';
   /** The index of the chapter that comes next, or null if none remains. */
   readonly next: number | null;
+  /** Set at a closing step from which the automatic speed goes on into the next chapter, instead of pausing. */
+  readonly playsOn?: true;
 }
+
+export const nameChapter = ({ chapters }: StoryFrame, index: number): string => `chapter ${index + 1}: ${chapters[index]!.title}`;
 
 /** A smaller cluster cannot replace a crashed leader. */
 export const MIN_STORY_NODES = 3;
+
+export const TOO_FEW_NODES_MESSAGE = `The story needs ${MIN_STORY_NODES} nodes: with fewer, one crash leaves no majority.`;

@@ -1,6 +1,6 @@
 // The story's captions for Multi-Paxos.
 import { formatBallot } from '../../../consensus/index.ts';
-import { explainAccept, explainBallot, explainPrepare, IDEAS } from '../../../core/claims/ideas.ts';
+import { explainPrepare, IDEAS } from '../../../core/claims/ideas.ts';
 import { defineCaption, DEFAULT_STEP_CAPTION, type Caption, type StoryCaptions } from '../../../core/steps/story/caption.ts';
 import {
   CLIENT_REPLY_CAPTION,
@@ -19,13 +19,13 @@ import {
   TIMEOUT_CAPTION,
   WRITE_END_CAPTION,
 } from '../../../core/steps/story/shared-captions.ts';
-import { phrase, articleAOr } from '../../../base/index.ts';
+import { articleAOr, explainSingleNumberBallots } from '../../../base/index.ts';
 
 const ELECTION: readonly Caption[] = [
   START_CAPTION,
   defineCaption('campaign', ({ node, ballot }, { terms }) => ({
-    headline: `n${node} starts an election ${terms.ballotPreposition} ${terms.ballot.singular} ${formatBallot(ballot)}.`,
-    text: `${explainBallot(ballot)} Before Prepare asks for support, fsync makes the ${phrase('ballot')} safe on disk.`,
+    headline: `n${node} starts ${terms.ballot.singular} ${formatBallot(ballot)}, an attempt to lead.`,
+    text: 'fsync saves it on disk before Prepare asks for support.',
   })),
   defineCaption('election-request', ({ node }, { terms }) => ({
     headline: `n${node} sends Prepare.`,
@@ -35,20 +35,19 @@ const ELECTION: readonly Caption[] = [
     outcome === 'promised' && ballot !== null
       ? {
           headline: `n${to} promises ${terms.ballot.singular} ${formatBallot(ballot)}.`,
-          text: 'It saves the promise on its disk, and then replies with a Promise message.',
+          text: `It saves the promise on disk, and then replies with Promise. ${explainSingleNumberBallots() ?? `${formatBallot(ballot)} is round ${ballot.round}, by n${ballot.node}.`}`,
         }
       : null,
   ),
-  defineCaption(
-    'elected',
-    ({ leader, tally }) => `${tally.nodes.includes(leader) ? 'Its own promise counts too. ' : ''}${IDEAS['leader-orders']()}`,
+  defineCaption('elected', ({ leader, tally }) =>
+    tally.nodes.includes(leader) ? 'Its own promise counts too.' : IDEAS['leader-orders'](),
   ),
 ];
 
 const WRITE: readonly Caption[] = [
   REQUEST_CAPTION,
   defineCaption('propose', ({ isRecovery }, { terms }) =>
-    isRecovery ? null : `${explainAccept(terms)} To do so, a node stores the command on its disk.`,
+    isRecovery ? null : `Accept asks each node to ${terms.voteFor.base} the command by storing it on disk.`,
   ),
   captionFsync('Accepted'),
   ACKNOWLEDGMENT_CAPTION,

@@ -26,12 +26,12 @@ import { formatBallot } from '../../../consensus/index.ts';
 const ELECTION: readonly Caption[] = [
   START_CAPTION,
   defineCaption('campaign', ({ node, ballot }) => ({
-    headline: `n${node} starts an election in term ${ballot.round}.`,
-    text: `${articleAOr('Each')} term is a period with at most one leader: ${formatBallot(ballot)} is term ${ballot.round}. Before RequestVote asks for votes, fsync makes the term safe on disk.`,
+    headline: `n${node} starts term ${formatBallot(ballot)}, an attempt to lead.`,
+    text: 'fsync saves it on disk before RequestVote asks for votes.',
   })),
   defineCaption('election-request', ({ node }) => ({
     headline: `n${node} sends RequestVote.`,
-    text: `RequestVote asks each node to vote for n${node} as the leader of this term.`,
+    text: `It asks for each node’s vote. ${articleAOr('Each')} term is a period with at most one leader.`,
   })),
   defineCaption('handled', ({ message: { from, to }, outcome }) =>
     outcome === 'promised'
@@ -41,17 +41,12 @@ const ELECTION: readonly Caption[] = [
         }
       : null,
   ),
-  defineCaption(
-    'elected',
-    () => `${IDEAS['leader-orders']()} Its first AppendEntries asks each node to store a no-op, a log entry that does nothing.`,
-  ),
+  defineCaption('elected', () => 'Its AppendEntries asks each node to store a no-op, an entry that does nothing.'),
 ];
 
 const WRITE: readonly Caption[] = [
   REQUEST_CAPTION,
-  defineCaption('propose', ({ isRecovery }) =>
-    isRecovery ? null : 'AppendEntries asks each node to store the command at the same index.',
-  ),
+  defineCaption('propose', ({ isRecovery }) => (isRecovery ? null : 'AppendEntries asks each node to store it too.')),
   captionFsync('AppendReply'),
   ACKNOWLEDGMENT_CAPTION,
   defineCaption('learned', ({ leader, entries }, { terms }) =>

@@ -8,6 +8,7 @@ import { listRepairs, type Repair } from '../../../core/scripts/user-faults.ts';
 import { isUnsafeConfig } from '../../../core/sim/index.ts';
 import { scriptGoalOf } from '../../../core/sim/script-mark.ts';
 import { protocolStepsOf } from '../../../core/steps/step-context.ts';
+import { isSettingInput } from '../../../core/steps/story/chapters.ts';
 import { findStoryProgress, listChapterEnds, listUnfinishedChapters } from '../../../core/steps/story/progress.ts';
 import { LAST_STEP_INDEX } from '../../../core/view/board/step.ts';
 import { applyInputs, scriptOriginOf } from './apply-action.ts';
@@ -19,6 +20,9 @@ import type { EngineReplies, EngineRequest } from '../protocol.ts';
 
 type ScriptRequest = Extract<EngineRequest, { type: 'run-script' }>;
 type ScriptReply = EngineReplies['run-script'];
+
+const NO_LEADER_YET_MESSAGE = 'There is no leader to crash yet. Press Next or Play to see the election.';
+const UNDER_WAY_MESSAGE = 'This is already under way. Press Next or Play to continue it.';
 
 export const scriptHandlers = {
   'run-script': (context, request) => queueMutation(context, (run) => runScript(context, run, request)),
@@ -36,8 +40,14 @@ async function runScript(context: HandlerContext, run: LiveRun, request: ScriptR
   const { journal, world, at } = origin;
   const allowsChapter = run.isStory && !isUnsafeConfig(world.config) && world.config.clients === 0;
   const isNextChapter = allowsChapter && listUnfinishedChapters(journal, world.events)[0] === script;
-  const demonstrate = (isChapter: boolean): Promise<ScriptReply> =>
-    startWithConsent(context, run, { origin, plan: unwrapOrReject(planScript(script, origin, isChapter)) }, approved);
+  const running = findRunningScript(journal, world.events);
+  const interruptsScript = running !== undefined && world.events < scriptGoalOf(running);
+  const demonstrate = (isChapter: boolean): Promise<ScriptReply> => {
+    const plan = unwrapOrReject(planScript(script, origin, isChapter));
+    if (script === 'crash-leader' && !isChapter && isAfterCrash(origin)) throw new UserFacingError(NO_LEADER_YET_MESSAGE);
+    if (interruptsScript && running.name === script) throw new UserFacingError(UNDER_WAY_MESSAGE);
+    return startWithConsent(context, run, { origin, plan }, approved);
+  };
   if (asChapter && run.isStory) return demonstrate(true);
 
   const isManual = run.isAssignment || world.config.byHand || protocolStepsOf(world.config).modes(world.config).isBasic;
@@ -45,8 +55,6 @@ async function runScript(context: HandlerContext, run: LiveRun, request: ScriptR
   const inputs = findSingleAction(script, origin, command);
   if (script === 'crash-leader' && !inputs.ok && !isManual) return demonstrate(false);
 
-  const running = findRunningScript(journal, world.events);
-  const interruptsScript = running !== undefined && world.events < scriptGoalOf(running);
   const chapter = isNextChapter && !isManual && !interruptsScript && command === undefined ? planChapterFromAction(script, origin) : null;
   if (chapter !== null) return startPlan(context, run, chapter);
   const action = applyInputs(run, unwrapOrReject(inputs), { at, event: world.events });
@@ -59,6 +67,10 @@ async function runScript(context: HandlerContext, run: LiveRun, request: ScriptR
   run.recorder.commit(timeline).catch(context.deps.failed);
   return { forked: action.forked, keptBranch: action.keptBranch };
 }
+
+/** Whether the latest fault is a crash. A second crash that waited for the election would look like a consequence of the first. */
+const isAfterCrash = (origin: ScriptOrigin): boolean =>
+  appliedInputsOf(origin).findLast(({ input }) => input.kind !== 'command' && !isSettingInput(input))?.input.kind === 'crash';
 
 interface Demonstration {
   readonly origin: ScriptOrigin;
@@ -116,6 +128,16 @@ function planChapterAt(run: LiveRun, event: EventNumber, at: Micros): Result<Dem
   const origin = scriptOriginOf(run, at, moment);
   const plan = planScript(listUnfinishedChapters(origin.journal, event)[0]!, origin, true);
   return plan.ok ? ok({ origin, plan: plan.value }) : plan;
+}
+
+/** Starts the next chapter for the playback loop. Resolves to false if the chapter is impossible or needs the user's consent. */
+export async function playNextChapter(context: HandlerContext, run: LiveRun): Promise<boolean> {
+  if (run.readOnlyReason !== null) return false;
+  const chapter = planChapterAt(run, findScriptStart(run), context.playhead.at());
+  if (!chapter.ok || listRepairs(chapter.value.plan, appliedInputsOf(chapter.value.origin)).length > 0) return false;
+  run.playedInputCount += chapter.value.plan.length;
+  await startPlan(context, run, chapter.value.plan);
+  return true;
 }
 
 /** Starts the next chapter. If the cluster is beyond repair, the story continues on a new branch from the end of an earlier chapter. */

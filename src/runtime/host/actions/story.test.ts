@@ -213,7 +213,7 @@ it.each(['intro', 'raft-intro'])(
     const steps = await readAll(page);
     expect(storyOf(page)).toBeUndefined();
     expect(steps.length).toBeLessThanOrEqual(20);
-    expect(steps.map(textOf).join(' ')).toMatch(/^3 nodes start.*A node is a server.*fsync makes.*apply it only once.*has settled/);
+    expect(steps.map(textOf).join(' ')).toMatch(/^3 nodes must agree.*Nodes are servers.*fsync saves.*apply it only once.*has settled/);
   },
 );
 

@@ -42,11 +42,11 @@ describe.each(['story', 'raft-story'])('in %s', (id) => {
   });
 
   it('Crash the leader waits for an election that can succeed, even if the user sends meanwhile', async () => {
-    const page = await openWith(id, crash(1));
-    expect((await page.request('run-script', { script: 'crash-leader' })).preparation?.kind).toBe('election');
+    const page = await openWith(id, crash(1), restart(1));
+    expect((await page.request('run-script', { script: 'crash-leader' })).preparation?.kind).toBe('waiting-crash');
     await page.request('run-script', { script: 'send' });
     expect(kindsOf(await pressNextUntil(page)).join()).toMatch(/elected.*crash/);
-    expect(listDown(page)).toHaveLength(2);
+    expect(listDown(page)).toHaveLength(1);
   });
 
   it('a chapter that continues after a fault says which command it sends itself', async () => {
@@ -66,8 +66,7 @@ describe.each(['story', 'raft-story'])('in %s', (id) => {
     const { unapproved } = await page.request('run-script', { script });
     expect([unapproved, await page.request('digest')]).toEqual([[restart(3)], before]);
     await page.request('run-script', { script, approved: unapproved });
-    await goTo(page, 'restart');
-    expect(listDown(page)).toEqual([]);
+    expect([stepOf(page).kind, listDown(page)]).toEqual(['restart', []]);
   });
 
   it('consent covers no later fault', async () => {

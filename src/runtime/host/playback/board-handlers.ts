@@ -58,8 +58,7 @@ export const boardHandlers = {
       if (run.isOld && target !== undefined && target.event > storedEndOf(timeline.current)) return { moved: false };
       if (target === undefined) {
         const { shown, current } = timeline;
-        const startsChapter =
-          to === 'next' && run.isStory && shown.violation === null && findStoryProgress(current.journal, shown).next !== null;
+        const startsChapter = to === 'next' && run.isStory && findStoryProgress(current.journal, shown).status === 'waiting';
         if (!startsChapter) return { moved: false };
         const chapter = await continueStory(context, run);
         return { moved: chapter.unapproved === undefined, chapter };

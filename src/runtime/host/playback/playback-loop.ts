@@ -29,6 +29,8 @@ export interface PlaybackStopCondition {
 
 interface PlaybackLoopDeps extends Pick<HandlerContext, 'queue' | 'playhead' | 'sender'>, Pick<EngineHostDeps, 'sleep' | 'now' | 'failed'> {
   readonly run: () => LiveRun | null;
+  /** Starts the story's next chapter, and resolves to false if that is impossible or needs the user's consent. */
+  readonly playNextChapter: (run: LiveRun) => Promise<boolean>;
 }
 
 export class PlaybackLoop {
@@ -184,18 +186,22 @@ export class PlaybackLoop {
       if (steps.overviewRate(sender.board?.view) !== null) return 0;
       const sibling = steps.nextOfSameEvent();
       if (sibling === undefined && run.blockedReason() !== null) break;
+      // The clock waits for the next chapter, so that the run is the same as with Next.
+      const startsChapter = steps.playsOnIntoChapter();
       const { event, index } = steps.position;
       const key = [timeline.current.id, event, index].join();
       if (key !== this.pacedStateKey || !playhead.isInterpolating) {
         this.pacedStateKey = key;
         const { at } = timeline.shown;
-        playhead.interpolateTo(at, sibling === undefined ? timeline.nextAt()! : at, steps.screenSeconds());
+        playhead.interpolateTo(at, sibling === undefined && !startsChapter ? timeline.nextAt()! : at, steps.screenSeconds());
         sender.scheduleUpdate(true);
       }
       const millis = playhead.interpolationMillisLeft();
       if (millis > 0 || clock.over()) return millis;
       if (sibling !== undefined) steps.select({ event, index: sibling.index });
-      else if (run.forward() === null) break;
+      else if (startsChapter) {
+        if (!(await this.deps.playNextChapter(run))) break;
+      } else if (run.forward() === null) break;
       else steps.select({ event: event + 1, index: 0 });
       if (this.stopCondition?.holds() === true) await this.finishRunUntil(run, true);
     }

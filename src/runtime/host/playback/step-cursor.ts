@@ -16,9 +16,10 @@ import { buildBoardFrame, buildMotion, toMarker, type BoardRequest } from '../..
 import { canZoomOut, overviewRate } from '../../../core/steps/load/overview.ts';
 import { PlayingOverview } from '../../../core/steps/load/playing-overview.ts';
 import { isSplitView, type BoardView } from '../../../core/history/run-annotations.ts';
-import { idleSeconds, planScreenSecondsPerState } from '../../../core/steps/display/pace.ts';
+import { captionSeconds, idleSeconds, planScreenSecondsPerState } from '../../../core/steps/display/pace.ts';
 import type { InputJournalEntry } from '../../../core/sim/types.ts';
 import { rewordViolation } from '../queries/reword-violations.ts';
+import { findStoryProgress } from '../../../core/steps/story/progress.ts';
 import { findBranchStory, findTimelineStory, type Story } from '../../../core/steps/story/stories.ts';
 import { isOldEngine } from '../../../core/sim/engines.ts';
 
@@ -157,10 +158,18 @@ export class StepCursor {
     return next?.event === this.position.event ? next : undefined;
   }
 
+  /** Whether the automatic speed starts the story's next chapter after the displayed step. It adds no chapter to a lecture. */
+  playsOnIntoChapter(): boolean {
+    const { shown, current, annotations } = this.timeline;
+    if (this.steps().story?.usesScripts !== true || findStoryProgress(current.journal, shown).playsOn !== true) return false;
+    return annotations.bookmarks().length === 0 && this.next() === undefined;
+  }
+
   /** Returns how long the automatic speed shows the displayed state. */
   screenSeconds(): number {
     const { source, index } = this.steps();
     const [[step], next] = [index.upTo(this.position, 1, Infinity, 'all'), this.next('all')];
+    if (step !== undefined && this.playsOnIntoChapter()) return captionSeconds(step);
     if (step === undefined || next === undefined) return idleSeconds(this.timeline.shown, source);
     if (this.screenTimePlan?.step !== step) this.screenTimePlan = { step, seconds: planScreenSecondsPerState(source, step, next) };
     return this.screenTimePlan.seconds[this.position.event - step.event] ?? 0;

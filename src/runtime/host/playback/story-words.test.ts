@@ -11,11 +11,11 @@ import type { HostTestPage } from '../testing.ts';
 type Glossary = Readonly<Record<string, string>>;
 
 const LOG_TERMS: Glossary = {
-  nodes: 'A node is',
-  log: 'one log, a numbered list',
-  fsync: 'fsync makes',
+  nodes: 'Nodes are servers',
+  log: 'a log lists commands',
+  fsync: 'fsync saves it on disk',
   'timers?': 'timer, the ring',
-  'heartbeats?': 'heartbeats, small messages',
+  'heartbeats?': 'Heartbeat, a message',
   client: 'You are the client',
   'appl(y|ies|ied)': 'has applied the command: ',
   'no-op': 'that does nothing',
@@ -24,13 +24,13 @@ const LOG_TERMS: Glossary = {
 
 const PAXOS_TERMS: Glossary = {
   ...LOG_TERMS,
-  'slots?': 'one command per slot',
-  'ballots?': 'A ballot is',
-  '\\d\\.n\\d': '1.n1 is round 1, by n1',
+  'slots?': 'a slot, a numbered place',
+  'ballots?': 'ballot 1.n1, an attempt',
+  '\\d\\.n\\d': 'ballot 1.n1, an attempt',
   Prepare: 'Prepare asks',
   'promise[sd]?': 'a promise to reject',
   Accept: 'Accept asks',
-  'vote[sd]?': 'To do so, a node stores',
+  'vote[sd]?': 'by storing it',
   Accepted: 'the reply, Accepted',
   chosen: 'chosen, which means',
   gap: 'is a gap that blocks',
@@ -39,10 +39,10 @@ const PAXOS_TERMS: Glossary = {
 
 const RAFT_TERMS: Glossary = {
   ...LOG_TERMS,
-  index: 'one command per index',
-  term: 'A term is',
-  't\\d': 't1 is term 1',
-  RequestVote: 'RequestVote asks',
+  index: 'an index, a numbered place',
+  term: 'term t1, an attempt',
+  't\\d': 'term t1, an attempt',
+  RequestVote: 'RequestVote asks for votes',
   AppendEntries: 'AppendEntries asks',
   AppendReply: 'the reply, AppendReply',
   committed: 'committed, which means',

@@ -148,7 +148,7 @@ export async function updateRunListEntry({ run, library }: HandlerContext): Prom
   const { timeline: t, recorder } = run;
   const { title, author, notes, privateNotes, bookmarks } = t.annotations.toAnnotations();
   const touched =
-    t.userInputCount > 0 || t.branches.size > 1 || author !== '' || notes !== '' || privateNotes !== undefined || bookmarks.length > 0;
+    run.userInputCount > 0 || t.branches.size > 1 || author !== '' || notes !== '' || privateNotes !== undefined || bookmarks.length > 0;
   await library?.note(recorder.id, { title, events: t.tipEvent, at: t.live.at, bytes: recorder.store.bytes(), touched });
 }
 

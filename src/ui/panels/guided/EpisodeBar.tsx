@@ -15,6 +15,7 @@ import {
   foldFinishedStory,
   groupByEpisode,
   itemKeyOf,
+  sharesOneTitle,
   withChapters,
   type Episode,
   type PlacedEpisode,
@@ -77,6 +78,7 @@ export function EpisodeBar({ sequence, chapters, isTimed, isOpenEnded }: Episode
       className="step-markers"
       aria-label="Steps"
       data-title={notate(shown[currentIndex]?.title ?? '')}
+      data-one-title={sharesOneTitle(shown, width / rem) || undefined}
       onPointerDown={({ clientX }) => (pressedAt.current = clientX)}
       onPointerMove={drag}
       onPointerUp={endDrag}
@@ -143,13 +145,11 @@ function EpisodeButton({ episode, isCurrent }: { readonly episode: Episode; read
 
 /** Starts the chapter, even out of order. The action bar has the same actions for the keyboard. */
 function UpcomingChapterButton({ chapter }: { readonly chapter: StoryChapter }): ReactNode {
-  const { title, action, script, scenario } = chapter;
+  const { title, script, scenario } = chapter;
   if (scenario !== undefined)
     return <button type="button" aria-label={`Go to: ${title}`} onClick={() => void openChapterScenario(scenario)} />;
   if (script === undefined || script === 'election') return null;
-  return (
-    <button type="button" tabIndex={-1} aria-label={`Skip to: ${title}`} title={action} onClick={() => void runScript(script, true)} />
-  );
+  return <button type="button" tabIndex={-1} aria-label={`Skip to: ${title}`} onClick={() => void runScript(script, true)} />;
 }
 
 /** Returns the step under the pointer, or a time between two steps. */

@@ -34,7 +34,6 @@ export function Explanation() {
   const why = useWhyQuestion((s) => s.open);
   const isEditing = useIsEditingCaption();
   const isFollowing = useIsFollowingSelection();
-  const isOnDetour = useDetour() !== undefined;
   if (why?.isVisitingCause === false) return <WhyCard answer={why.answer} />;
   if (isEditing && !playing && why === null)
     return (
@@ -44,7 +43,7 @@ export function Explanation() {
     );
   const Caption = (embed ? undefined : panel?.Caption) ?? Fragment;
   const isAtEnd = !playing && !isHidden && !isFollowing && frame?.board?.later.every(({ kind }) => kind === 'summary') === true;
-  const offersStory = why === null && !isHidden && !isOnDetour && panel === null && !isFollowing;
+  const offersStory = why === null && !isHidden && panel === null && !isFollowing;
   return (
     <section className="explanation" aria-label="Explanation" data-part="now">
       <Suspense>

@@ -4,6 +4,8 @@ import { assignedBookmark } from '../../state/lecture/bookmark-queries.ts';
 import { lazyComponent } from '../../state/page/lazy-component.ts';
 import { selectOriginalRun, useRunState, isOldRun } from '../../state/engine/run-state.ts';
 import { useSequenceGuide } from '../../state/playback/sequence-guide.ts';
+import { selectStoryHint } from '../../state/playback/story-hint.ts';
+import { useDetour } from '../../state/runs/detour.ts';
 import { CommandButton } from '../../kit/CommandButton.tsx';
 import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 
@@ -11,23 +13,18 @@ const ThingsToTry = lazyComponent(async () => (await import('./ThingsToTry.tsx')
 
 export function StoryControls() {
   const frame = useRunState((state) => state.frame);
+  const hint = useRunState(selectStoryHint);
   const isAssignment = useRunState((state) => assignedBookmark(state.run) !== undefined);
   const hasGuide = useSequenceGuide((state) => state.guide !== null);
   const canReturnToOriginal = useRunState((state) => selectOriginalRun(state) !== undefined);
   const isOld = useRunState(isOldRun);
+  const isOnDetour = useDetour() !== undefined;
   if (frame?.board === undefined || isOld || isAssignment || hasGuide) return null;
-  const { story, step, recentStep, later, omitsLaterSteps } = frame.board;
-  const { hasScriptedStory } = modeOf(frame.config);
-  if (story?.status === 'playing') return null;
-  // After “Break this line”, the story continues in the original run, to which the banner leads.
-  if (story !== undefined && story.next !== null && !canReturnToOriginal)
-    return (
-      later.length === 0 &&
-      omitsLaterSteps !== true && (
-        <p className="story-next">{`Next starts chapter ${story.next + 1}: ${story.chapters[story.next]!.action}`}</p>
-      )
-    );
-  if (!hasScriptedStory)
+  if (hint !== undefined) return <p className="story-next">{hint}</p>;
+  const { story, step, recentStep } = frame.board;
+  const hasChaptersLeft = story !== undefined && story.next !== null && !canReturnToOriginal;
+  if (isOnDetour || hasChaptersLeft || story?.status === 'playing') return null;
+  if (!modeOf(frame.config).hasScriptedStory)
     return (
       story?.status === 'finished' && (
         <div className="story-controls" role="group" aria-label="Story">

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { attachStops } from '../../../core/view/board/sequence.ts';
 import type { StoryChapter } from '../../../core/view/board/story-frame.ts';
-import { fitEpisodes, foldFinishedStory, groupByEpisode, withChapters } from './episode-layout.ts';
+import { fitEpisodes, foldFinishedStory, groupByEpisode, sharesOneTitle, withChapters } from './episode-layout.ts';
 
 const STEPS = Array.from({ length: 30 }, (_, event) => {
   const episode = event < 4 ? 'Election' : event < 22 ? 'Failover' : 'Recovery';
@@ -10,7 +10,7 @@ const STEPS = Array.from({ length: 30 }, (_, event) => {
 const ITEMS = attachStops(STEPS, [{ event: 25, title: 'Why?' }]);
 
 function makeChapter(title: string, event: number | null, end: number | null): StoryChapter {
-  return { title, action: '', script: 'send', first: event === null ? null : { event, index: 0 }, end };
+  return { title, script: 'send', first: event === null ? null : { event, index: 0 }, end };
 }
 
 const CHAPTERS = [
@@ -32,8 +32,8 @@ it('adds the chapters that are far from the playhead, in order', () => {
 });
 
 it.each([
-  [60, 'full full full full compact'],
-  [30, 'compact compact full sliver compact'],
+  [60, 'full compact full full compact'],
+  [25, 'compact compact full sliver compact'],
   [9, 'sliver compact sliver sliver sliver'],
 ])('gives up the buttons of steps before the titles of chapters in %i rem', (room, forms) => {
   expect(fitEpisodes(EPISODES, ITEMS[10], room).map(({ form }) => form)).toEqual(forms.split(' '));
@@ -46,6 +46,19 @@ it.each([7, 12, 30])('always shows every chapter and the current step within %i 
     expect(shown.flatMap(({ items, form }) => (form === 'sliver' ? [] : items))).toContain(current);
     expect(shown.reduce((sum, { width }) => sum + width, 0)).toBeLessThan(room + 0.001);
   }
+});
+
+it.each([8, 20, 80])('keeps the widths of the chapters while the story plays in %i rem', (room) => {
+  const widthsAt = (event: number): number[] => {
+    const known = CHAPTERS.map((chapter) =>
+      chapter.first !== null && chapter.first.event <= event ? chapter : { ...chapter, first: null },
+    );
+    const items = attachStops(STEPS.slice(0, event + 1), []);
+    const episodes = withChapters(groupByEpisode(items), known);
+    expect(sharesOneTitle(episodes, room)).toBe(room < 80);
+    return fitEpisodes(episodes, items.at(-1), room).map(({ width }) => width);
+  };
+  for (const { event } of STEPS) expect(widthsAt(event)).toEqual(widthsAt(0));
 });
 
 it('does not list a skipped election among the chapters to come', () => {

@@ -105,14 +105,37 @@ export function foldFinishedStory(episodes: readonly Episode[], current: Sequenc
   return [{ title: 'The story', items: [], chapter: chapters[0]! }, ...episodes.filter(({ chapter }) => chapter === undefined)];
 }
 
+/** Whether the episodes are the story's chapters alone, and each can be a target. */
+const isPlainStory = (episodes: readonly Episode[], room: number): boolean =>
+  episodes.every(({ chapter }) => chapter !== undefined) && room >= episodes.length * (GAP + ITEM_WIDTH) - GAP;
+
+const sumTitleWidths = (episodes: readonly Episode[]): number => episodes.reduce((sum, episode) => sum + titleWidthOf(episode), 0);
+
+/** Whether the chapters have no room for their own titles, so that the bar shows only the current one. */
+export const sharesOneTitle = (episodes: readonly Episode[], room: number): boolean =>
+  isPlainStory(episodes, room) && sumTitleWidths(episodes) > room;
+
+const place = (episode: Episode, width: number): PlacedEpisode => ({
+  ...episode,
+  width,
+  form: episode.items.length > 0 && width >= itemsWidthOf(episode) ? 'full' : 'compact',
+});
+
+/** The widths depend neither on the steps nor on the playhead, so they stay while the story plays. */
+function fitChapters(episodes: readonly Episode[], room: number): PlacedEpisode[] {
+  const spare = room - sumTitleWidths(episodes);
+  return episodes.map((episode) => place(episode, spare < 0 ? room / episodes.length : titleWidthOf(episode) + spare / episodes.length));
+}
+
 /**
- * Gives room to the current episode's title, the main titles, the current episode's steps, the other titles and the other steps, in this
+ * Outside the story's chapters, gives room to the current episode's title, the main titles, the current episode's steps, the other titles and the other steps, in this
  * order. The main titles are those of the chapters and, outside a chapter, first those of the nearest other episodes. Nearer episodes come
  * first. The first episodes without room for a title become slivers, and the rest are left out.
  */
 export function fitEpisodes(episodes: readonly Episode[], current: SequenceItem | undefined, room: number): PlacedEpisode[] {
   const own = episodes.find(({ items }) => current !== undefined && items.includes(current)) ?? episodes[0];
   if (own === undefined) return [];
+  if (isPlainStory(episodes, room) || (own.chapter !== undefined && sumTitleWidths(episodes) <= room)) return fitChapters(episodes, room);
   const distanceOf = (episode: Episode): number => Math.abs(episodes.indexOf(episode) - episodes.indexOf(own));
   const nearestFirst = episodes.filter((episode) => episode !== own).sort((a, b) => distanceOf(a) - distanceOf(b));
   const chapters = nearestFirst.filter(({ chapter }) => chapter !== undefined);
@@ -133,7 +156,7 @@ export function fitEpisodes(episodes: readonly Episode[], current: SequenceItem 
   return episodes.flatMap((episode): PlacedEpisode[] => {
     const width = budget.widths.get(episode);
     if (width === undefined) return slivers.includes(episode) ? [{ ...episode, width: SLIVER_WIDTH, form: 'sliver' }] : [];
-    return [{ ...episode, width, form: episode.items.length > 0 && width >= itemsWidthOf(episode) ? 'full' : 'compact' }];
+    return [place(episode, width)];
   });
 }
 

@@ -6,6 +6,7 @@ import type { Repair } from '../../../core/scripts/user-faults.ts';
 import type { EngineReplies, EngineRequest } from '../../../runtime/host/protocol.ts';
 import type { ScriptId } from '../../../core/sim/script-mark.ts';
 import { notifyForked, refuseAction, requestOrShowError } from './actions.ts';
+import { isDoublePress } from './double-press.ts';
 import { refuseDuringQuestion } from '../lecture/question-guard.ts';
 import { engine } from '../engine/engine-client.ts';
 import { latestSimFrame } from '../engine/frame-source.ts';
@@ -15,13 +16,18 @@ import { useRunState } from '../engine/run-state.ts';
 import { afterTransitions } from '../playback/transitions.ts';
 import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import { findChapterScenario, openChapterScenario } from '../playback/chapter-scenarios.ts';
+import { useUiState } from '../ui-state.ts';
+import { nameChapter, type StoryFrame } from '../../../core/view/board/story-frame.ts';
 import { offerToContinueOldRun } from '../runs/old-run.ts';
 
 export type { ScriptId };
 
 const FAILURE_TITLE = 'That is not possible here';
 
-export const runScript = (script: ScriptId, asChapter = false): Promise<void> => requestScript({ script, asChapter });
+/** Every press sends a write. All other scripts cause faults. */
+export async function runScript(script: ScriptId, asChapter = false): Promise<void> {
+  if ((script === 'send' && !asChapter) || !isDoublePress(script)) await requestScript({ script, asChapter });
+}
 
 export const sendToNode = (command: DirectedCommand): Promise<void> => requestScript({ script: 'send', command });
 
@@ -46,19 +52,25 @@ export const useRepairPrompt = create<{ readonly prompt: RepairPrompt | null }>(
 export const closeRepairPrompt = (): void => useRepairPrompt.setState({ prompt: null });
 scopeToRun(closeRepairPrompt);
 
-export function showScriptReply(
-  { unapproved, keptBranch, preparation }: EngineReplies['run-script'],
-  approve: RepairPrompt['approve'],
-): void {
+function showScriptReply({ unapproved, keptBranch, preparation }: EngineReplies['run-script'], approve: RepairPrompt['approve']): void {
   if (unapproved !== undefined) return useRepairPrompt.setState({ prompt: { repairs: unapproved, approve } });
   notifyForked(keptBranch);
   dismissNotice(`refused:${FAILURE_TITLE}`);
   if (preparation !== undefined) notifyPreparation(preparation);
 }
 
+/** `story` is the progress before the request. */
+export function showChapterReply(reply: EngineReplies['continue-story'], story: StoryFrame | undefined): void {
+  showScriptReply(reply, continueStory);
+  // All panels has no line that announces a chapter, whose first action could be taken for a consequence of the user's own.
+  if (reply.unapproved !== undefined || typeof story?.next !== 'number' || useUiState.getState().view === 'guided') return;
+  showNotice({ id: 'chapter', title: 'The story continues', text: `This is ${nameChapter(story, story.next)}.` });
+}
+
 /** A notice stays until the action begins, so it must be true at every step of the preparation. */
 const PREPARATION_NOTICES = {
   election: { title: 'An election comes first', text: 'Your action needs a leader.' },
+  'waiting-crash': { title: 'An election comes first', text: 'The node that wins it then crashes.' },
   'crash-follower': { title: 'A follower crashes first', text: 'Only a node that is behind needs a transfer.' },
   'repeated-chapter': { title: 'The chapter starts again', text: 'Your experiment ended it before its result.' },
 } as const;
@@ -90,8 +102,9 @@ export function continueStory(approved: Repair[] = []): Promise<void> {
       return;
     }
     if (offerToContinueOldRun()) return;
+    const story = latestSimFrame()?.board?.story;
     const reply = await requestOrShowError('The story cannot continue here', () => engine.request('continue-story', { approved }), 'info');
-    if (reply !== null) showScriptReply(reply, continueStory);
+    if (reply !== null) showChapterReply(reply, story);
   });
 }
 

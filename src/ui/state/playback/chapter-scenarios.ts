@@ -23,4 +23,7 @@ export function isAtChapterEnd(frame: Frame | null): boolean {
 }
 
 /** Returns the chapter that Next or Play opens at the end of this run. */
-export const findFollowingChapter = (): string | undefined => (isAtChapterEnd(latestSimFrame()) ? findChapterScenario('next') : undefined);
+export function findFollowingChapter(): string | undefined {
+  const frame = latestSimFrame();
+  return frame?.board?.story?.status === 'waiting' && isAtChapterEnd(frame) ? findChapterScenario('next') : undefined;
+}

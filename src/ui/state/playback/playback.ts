@@ -62,7 +62,8 @@ const waitsForChapter = ({ frame, tempo }: Pick<RunState, 'frame' | 'tempo'>): b
   tempo !== null && frame?.board?.story?.status === 'waiting' && isAtChapterEnd(frame);
 
 useRunState.subscribe((state, before) => {
-  if (state.playing && state.frame !== before.frame && waitsForChapter(state)) void pausePlayback();
+  const playsOn = state.frame?.board?.story?.playsOn === true;
+  if (state.playing && state.frame !== before.frame && waitsForChapter(state) && !playsOn) void pausePlayback();
 });
 
 /** Does what the Play button does. At an open question, it reveals the answer instead. At the end of a chapter, it plays the next one. */
@@ -71,7 +72,7 @@ export function togglePlay(): Promise<void> {
   return afterTransitions(async () => {
     if (revealAnswer()) return;
     const frame = latestSimFrame();
-    const scenario = frame?.board?.story?.status === 'waiting' ? findFollowingChapter() : undefined;
+    const scenario = findFollowingChapter();
     if (scenario !== undefined) return void (await openChapterScenario(scenario, { paused: false }));
     if (waitsForChapter({ frame, tempo: useRunState.getState().tempo })) await continueStory();
     await (useSequenceGuide.getState().guide?.play ?? startPlayback)();

@@ -18,7 +18,7 @@ import { engine } from '../engine/engine-client.ts';
 import { frameSource, latestSimFrame } from '../engine/frame-source.ts';
 import { showNotice, dismissNotice } from '../page/notices.ts';
 import { revealAnswer } from '../lecture/open-question.ts';
-import { continueStory, showScriptReply } from '../controls/scripts.ts';
+import { showChapterReply } from '../controls/scripts.ts';
 import { scopeToRun } from '../runs/run-scope.ts';
 import { useRunState } from '../engine/run-state.ts';
 import { useSequenceGuide, type StepTarget } from './sequence-guide.ts';
@@ -79,8 +79,9 @@ function notifyLectureEnd(): void {
 }
 
 async function moveTo(to: StepTarget): Promise<boolean> {
+  const story = latestSimFrame()?.board?.story;
   const reply = await requestOrShowError('Could not show that step', () => engine.request('show-step', { to }), 'info');
-  if (reply?.chapter !== undefined) showScriptReply(reply.chapter, continueStory);
+  if (reply?.chapter !== undefined) showChapterReply(reply.chapter, story);
   if (to !== 'next' || reply?.moved !== false) return reply?.moved === true;
   const chapter = findFollowingChapter();
   if (chapter !== undefined) return openChapterScenario(chapter, { paused: true });

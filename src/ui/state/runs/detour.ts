@@ -1,7 +1,6 @@
 // The way back after the user has left a story, a lesson, an assignment, a lecture or a recorded run.
 import { branchPathOf } from '../../../core/history/lecture.ts';
 import type { BookmarkLocation, BranchPoint } from '../../../core/history/run-annotations.ts';
-import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import { MIN_STORY_NODES } from '../../../core/view/board/story-frame.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
@@ -10,6 +9,7 @@ import { scopeToRun } from './run-scope.ts';
 import { selectOriginalRun, useRunState, type RunState } from '../engine/run-state.ts';
 import { continueStory, restartStory } from '../controls/scripts.ts';
 import { useSequenceGuide, type Detour } from '../playback/sequence-guide.ts';
+import { hasTooFewNodes } from '../playback/story-hint.ts';
 import { goToBookmark } from '../playback/step-playback.ts';
 import { useUiState } from '../ui-state.ts';
 
@@ -62,9 +62,10 @@ function findFork(run: RunViewModel, other: number): BookmarkLocation {
   return { branch, event: Math.min(event, otherPath.get(branch)!) };
 }
 
-function findStoryDetour(state: RunState, { board, config }: Frame): Detour | undefined {
-  if (modeOf(config).hasScriptedStory && config.nodes < MIN_STORY_NODES)
-    return { from: 'story', goBack: () => restartStory(MIN_STORY_NODES) };
+function findStoryDetour(state: RunState, frame: Frame): Detour | undefined {
+  const { board } = frame;
+  if (hasTooFewNodes(frame))
+    return { from: 'story', goBack: () => restartStory(MIN_STORY_NODES), tooltip: `Starts the story again with ${MIN_STORY_NODES} nodes.` };
   // After “Break this line”, the story continues in the original run, to which the banner leads.
   if (board?.story?.status !== 'detour' || board.story.next === null || selectOriginalRun(state) !== undefined) return undefined;
   return { from: 'story', goBack: continueStory };
