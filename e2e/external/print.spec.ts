@@ -99,7 +99,7 @@ test('a TikZ figure of each view compiles in a plain article', () => {
   const walk = makeRunCursor({ name: 'test', text: 'cluster 5 clients=2\nrun until acknowledged 8\ncrash n2\nrun 20ms' });
   walk.to(walk.end, () => undefined);
   const figures = BOARD_VIEWS.map((view) =>
-    toTikz(drawRunFigure({ ...walk.frame(), board: walk.board(view, 0) }, { view, answers: 'all', title: `${view} <&>` })),
+    toTikz(drawRunFigure({ ...walk.frame(), board: walk.board(view, { index: 0 }) }, { view, answers: 'all', title: `${view} <&>` })),
   );
   const source = `\\documentclass[11pt]{article}\\usepackage{tikz,amssymb}\\begin{document}\n${figures.join('\\clearpage\n')}\\end{document}`;
   const pages = readPdfPages(compileLatex(source, test.info().outputPath()));

@@ -11,7 +11,7 @@ import { useOpeningLink } from './opening-link.ts';
 import { formatPageAddress, formatPageHash, OPENING_PAGE_TITLE, updatePageTitle } from './url-sync.ts';
 import { useEditorNavigation } from '../addons/build-paxos/state/editor-navigation.ts';
 import { useOpenCourseItem } from '../addons/classroom/learn/state/open-item.ts';
-import { displayedStepIndex } from '../core/view/board/sequence.ts';
+import { hasPlayheadMoved } from '../core/view/board/sequence.ts';
 
 /** Browsers reject more than 100 URL updates in 30 seconds. */
 const PLAYBACK_UPDATE_INTERVAL_MS = 700;
@@ -132,8 +132,7 @@ export function startPageHistory(handlers: NavigationHandlers): Promise<boolean>
   useRunState.subscribe((now, before) => {
     if (now.run?.id !== before.run?.id || now.pendingOpens !== before.pendingOpens) recordSoon();
     else if (now.playing !== before.playing || now.live !== before.live || now.run?.title !== before.run?.title) recordLater();
-    else if (now.frame?.event !== before.frame?.event || displayedStepIndex(now.frame) !== displayedStepIndex(before.frame))
-      (now.playing ? recordPlayback : recordLater)();
+    else if (hasPlayheadMoved(before.frame, now.frame)) (now.playing ? recordPlayback : recordLater)();
   });
   return pageHistory.enqueue(() => handlers.load(hash, stored));
 }

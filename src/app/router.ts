@@ -29,6 +29,8 @@ import type { BuiltInScenario } from '../core/scenario/built-in-scenarios.ts';
 import { runTransition } from '../ui/state/playback/transitions.ts';
 import { announcedCourse } from '../addons/classroom/learn/state/announced-course.ts';
 import { latestSimFrame } from '../ui/state/engine/frame-source.ts';
+import { parseStepParams } from '../ui/state/sharing/step-address.ts';
+import { isSamePosition } from '../core/view/board/step.ts';
 
 /** Navigates to the page's URL, then keeps the URL in sync. Returns true if the URL selected a different run or event. */
 export const startRouter = (): Promise<boolean> => keepDialogDuring(() => startPageHistory({ load, followLink, restore }));
@@ -145,10 +147,10 @@ async function openRunAndRoutes(params: FragmentParams, keepsOpenRun: boolean): 
 
 /** An event can have several steps, such as a decision and the summary. */
 async function showLinkedStep(params: FragmentParams): Promise<void> {
-  const index = parseEventNumber(params.get('step-index'));
+  const step = parseStepParams(params);
   const event = latestSimFrame()?.event;
-  if (index === null || event === undefined || event !== (parseEventNumber(params.get('event')) ?? event)) return;
-  await engine.request('show-step', { to: { event, index } }).catch(() => undefined);
+  if (step === undefined || event === undefined || event !== (parseEventNumber(params.get('event')) ?? event)) return;
+  await engine.request('show-step', { to: { ...step, event } }).catch(() => undefined);
 }
 
 async function openFeatureRoutes(params: FragmentParams): Promise<boolean> {
@@ -182,9 +184,9 @@ async function openPosition(params: FragmentParams, keepsOpenRun: boolean): Prom
     await engine.request('run-until', { condition: `event ${event}`, speed: null }).catch(() => undefined);
   if (event > tipEvent()) notifyEventOutOfRange(event, tipEvent());
   await seekToEvent(Math.min(event, tipEvent()));
-  // A run that was left at a later step of this event stays there after a seek.
+  // A run that was left at another step of this event stays there after a seek.
   const step = latestSimFrame()?.board?.step;
-  if (!params.has('step-index') && step?.event === event && step.index > 0)
+  if (parseStepParams(params) === undefined && step?.event === event && !isSamePosition(step, { event, index: 0 }))
     await engine.request('show-step', { to: { event, index: 0 } }).catch(() => undefined);
   return true;
 }

@@ -9,7 +9,8 @@ import { useUiState } from '../ui/state/ui-state.ts';
 import { useDialogFragments, useUrlParams } from '../ui/state/sharing/url-params.ts';
 import { useEditorNavigation } from '../addons/build-paxos/state/editor-navigation.ts';
 import { useOpenCourseItem } from '../addons/classroom/learn/state/open-item.ts';
-import { displayedStepIndex } from '../core/view/board/sequence.ts';
+import { findDisplayedPosition } from '../core/view/board/sequence.ts';
+import { toStepParams } from '../ui/state/sharing/step-address.ts';
 
 /** Page title in the audience view, where the run's title could reveal the outcome. */
 export const AUDIENCE_PAGE_TITLE = 'Synod, for the class';
@@ -35,7 +36,7 @@ export function formatPageHash(): string | null {
   const world = titleToUrlSlug(run.title) || null;
   // A built-in assignment may have the title of a built-in scenario.
   const assignment = assignedBookmark(run) !== undefined;
-  const position = { event: frame.event, 'step-index': displayedStepIndex(frame) || null, now: live };
+  const position = { event: frame.event, ...toStepParams(findDisplayedPosition(frame)), now: live };
   const key = run.storage.kind === 'indexeddb' ? runAddressKeyOf(run.id) : null;
   return `#${formatFragment({ world, run: key, assignment, ...position, embed: useUiState.getState().embed, ...useUrlParams.getState() })}`;
 }

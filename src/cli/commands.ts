@@ -181,6 +181,8 @@ export const COMMANDS = {
       branch,
       every: withDefault('100ms', durationOption('the interval covered by each csv row', 1)),
       event: integerOption('the event that an image shows (default: the last event), or at which html opens'),
+      stepIndex: integerOption('the step of that event that an image shows, counted from 0 (default: 0)'),
+      substep: integerOption('the substep of that step, counted from 1 (default: the whole step)'),
       ...FIGURE_OPTIONS,
       notation,
       studentCopy: flagOption('omit private notes and the work on an assignment (the default)'),

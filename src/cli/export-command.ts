@@ -37,6 +37,8 @@ import {
 import type { VectorImage } from '../core/view/drawing/shapes.ts';
 import { findDiagramWarning } from '../core/view/row-diagram/selection.ts';
 import type { DiagramExtent } from '../core/view/row-diagram/model.ts';
+import { FIRST_STEP, type PositionInEvent } from '../core/view/board/step.ts';
+import { positionOfStop } from '../core/view/board/sequence.ts';
 
 const FIGURE_FORMATS = ['svg', 'pdf', 'tikz'];
 const LOAD_FIGURE_HINT = 'For a figure of the load, use --format pdf --figure chart.';
@@ -50,6 +52,8 @@ export async function exportCommand(options: CommandOptions<'export'>): Promise<
     throw new UsageError('--branch cannot be used with lesson, which uses the bookmarks of the current branch.');
   if (hasFigureOptions(options) && !FIGURE_FORMATS.includes(format))
     throw new UsageError(`The figure options cannot be used with ${format}; expected one of ${FIGURE_FORMATS.join(', ')}.`);
+  if ((options.stepIndex ?? options.substep) !== null && !FIGURE_FORMATS.includes(format))
+    throw new UsageError(`--step-index and --substep cannot be used with ${format}; expected one of ${FIGURE_FORMATS.join(', ')}.`);
   if (question && caption) throw new UsageError('--caption cannot be used with --question, because a caption gives the answer.');
   if (options.studentCopy && options.teacherCopy) throw new UsageError('--student-copy cannot be used with --teacher-copy.');
   await withProgress('export', progress, async (reporter) => {
@@ -136,16 +140,44 @@ async function renderRunImage(
   const from = lecture?.stops.find(({ event }) => event < to)?.event;
   if (to > cursor.end) throw new UserFacingError(`--event is ${to}; expected at most ${cursor.end}, where the branch ends.`);
   cursor.to(to, (_, done, total) => reporter.report(done, total));
-  const pages = drawPages(cursor, options, from, stop?.step ?? 0);
+  const pages = drawPages(cursor, options, from, choosePosition(cursor, options, stop ?? (lecture?.end && lecture.stops.at(-1))));
   if (options.format === 'pdf') return (await import('./pdf.ts')).createImagesPdf(pages[0]!.title, pages);
   return options.format === 'svg' ? toSvg(pages[0]!) : toTikz(...pages);
 }
 
-function drawPages(cursor: RunCursor, options: CommandOptions<'export'>, from: DiagramExtent['from'], stepIndex: number): VectorImage[] {
+/** Returns the step that the options name at the cursor's event. Without any, an image shows `stop`. */
+function choosePosition(
+  cursor: RunCursor,
+  { event, stepIndex, substep }: CommandOptions<'export'>,
+  stop: Bookmark | undefined,
+): PositionInEvent {
+  if (stepIndex === null && substep === null) return event === null && stop !== undefined ? positionOfStop(stop) : FIRST_STEP;
+  const index = stepIndex ?? 0;
+  const steps = [...cursor.steps(cursor.event, cursor.event)].filter((step) => step.substep === undefined);
+  if (steps.length === 0) throw new UserFacingError(`Event ${cursor.event} has no step. Choose an event that show --steps lists.`);
+  const whole = steps.find((step) => step.index === index);
+  if (whole === undefined)
+    throw new UserFacingError(
+      `--step-index is ${index}; expected ${steps.map((step) => step.index).join(' or ')} at event ${cursor.event}.`,
+    );
+  const count = whole.substeps?.length ?? 0;
+  if (substep !== null && (substep < 1 || substep > count))
+    throw new UserFacingError(
+      `--substep is ${substep}; that step of event ${cursor.event} has ${count === 0 ? 'no substeps' : `substeps 1 to ${count}`}.`,
+    );
+  return { index, substep: substep ?? undefined };
+}
+
+function drawPages(
+  cursor: RunCursor,
+  options: CommandOptions<'export'>,
+  from: DiagramExtent['from'],
+  position: PositionInEvent,
+): VectorImage[] {
   const { format, figure, question, title, caption, logSlots: slots } = options;
   const isSlide = format === 'svg' && !hasFigureOptions(options);
   const view = isSlide ? 'both' : figure;
-  const board = cursor.board(view, stepIndex, slots === null ? undefined : { firstSlot: slots.first, slots: slots.last - slots.first + 1 });
+  const board = cursor.board(view, position, slots === null ? undefined : { firstSlot: slots.first, slots: slots.last - slots.first + 1 });
   const history = view === 'space-time' && cursor.diagram({ from });
   const frame = { ...cursor.frame(), board: { ...board, ...(history && { history }) } };
   if (isSlide) return [drawPicture(frame, { title: cursor.title, theme: 'light', view })];

@@ -15,7 +15,7 @@ import { termsOf } from '../../core/sim/protocol/protocol-catalog.ts';
 import { capitalize, pluralize, verbatim } from '../../base/index.ts';
 import { formatSpeedChoice } from '../../ui/state/playback/speed.ts';
 import { selectStoryHint } from '../../ui/state/playback/story-hint.ts';
-import { displayedStepIndex, captionOf } from '../../core/view/board/sequence.ts';
+import { captionOf, hasPlayheadMoved } from '../../core/view/board/sequence.ts';
 
 export type AnnouncedRunState = Pick<RunState, 'frame' | 'run' | 'playing' | 'speed' | 'tempo'>;
 
@@ -46,7 +46,7 @@ export function announceRunChange(now: AnnouncedRunState, before: AnnouncedRunSt
   }
   if (frame === null) return;
   const branchKey = `${run?.session ?? ''} ${run?.branches.find((b) => b.current)?.id ?? ''}`;
-  const moved = frame.event !== before.frame?.event || displayedStepIndex(frame) !== displayedStepIndex(before.frame);
+  const moved = hasPlayheadMoved(before.frame, frame);
   const isNewOpening = frame.openingCaption !== undefined && before.frame?.openingCaption?.title !== frame.openingCaption.title;
   if (branchKey !== announced.branch || (moved && !playing && !before.playing))
     Object.assign(announced, { branch: branchKey, headline: '', step: '', mark: frame.event - 1 });

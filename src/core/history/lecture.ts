@@ -3,7 +3,7 @@ import type { EventNumber } from '../../base/index.ts';
 import { compareBookmarkPositions, type Bookmark, type BranchPoint, type RunAnnotations } from './run-annotations.ts';
 import type { RunBranch } from './run.ts';
 
-type BranchLink = Pick<RunBranch, 'id' | 'parent' | 'forkEvent'>;
+export type BranchLink = Pick<RunBranch, 'id' | 'parent' | 'forkEvent'>;
 
 export interface LectureRun<B extends Bookmark = Bookmark> extends Pick<RunAnnotations, 'lecture' | 'lectureEnd'> {
   readonly bookmarks: readonly B[];

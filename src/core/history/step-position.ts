@@ -9,6 +9,9 @@ export interface StepPosition {
   readonly substep?: number | undefined;
 }
 
+/** A position within an event that is known from elsewhere. */
+export type PositionInEvent = Omit<StepPosition, 'event'>;
+
 /** The highest substep that a bookmark or a lesson can store. A step has no more than this. */
 export const MAX_SUBSTEPS = 99;
 
@@ -19,10 +22,15 @@ export const positionOf = ({ event, index, substep }: StepPosition): StepPositio
   ...(substep !== undefined && { substep }),
 });
 
+/** Identifies a position, as in a React key. */
+export const positionKeyOf = (position: StepPosition): string => Object.values(positionOf(position)).join(' ');
+
 const substepRankOf = ({ substep }: StepPosition): number => substep ?? Number.MAX_SAFE_INTEGER;
 
 export const compareStepPositions = (a: StepPosition, b: StepPosition): number =>
   a.event - b.event || a.index - b.index || substepRankOf(a) - substepRankOf(b);
+
+export const isSamePosition = (a: StepPosition, b: StepPosition): boolean => compareStepPositions(a, b) === 0;
 
 /** A position as bookmarks store it. */
 export interface StopPosition {
@@ -33,3 +41,10 @@ export interface StopPosition {
 }
 
 export const positionOfStop = ({ event, step = 0, substep }: StopPosition): StepPosition => positionOf({ event, index: step, substep });
+
+export function toStopPosition({ event, index, substep }: StepPosition): StopPosition & { readonly step: number } {
+  return { event, step: index, ...(substep !== undefined && { substep }) };
+}
+
+/** A stop that names neither a step nor a substep shows the state after its event. */
+export const showsPlainState = ({ step, substep }: StopPosition): boolean => step === undefined && substep === undefined;

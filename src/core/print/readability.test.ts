@@ -36,7 +36,7 @@ function sampleFrames(scenario: string, seed: number): Frame[] {
       const step = index.upTo({ event, index: 0 }, 1)[0]!;
       const moment = source.momentAt(step.event);
       const frame = buildViewFrame(moment.world, { firstSlot: null, slots: 12 }, moment.checks, '');
-      const boardOf = (view: BoardView): BoardFrame => buildBoardFrame(moment, source, null, { view, stepIndex: 0 });
+      const boardOf = (view: BoardView): BoardFrame => buildBoardFrame(moment, source, null, { view });
       const zoomedIn = { ...frame, board: { ...boardOf('space-time'), step } };
       const board = event === events[0] ? boardOf('chart') : undefined;
       return board?.load === undefined ? [zoomedIn] : [zoomedIn, { ...frame, board }];

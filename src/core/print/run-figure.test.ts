@@ -16,7 +16,7 @@ function frameOf(text: string, view: BoardView, kind?: ClaimKind): Frame {
   const { event, index } =
     kind === undefined ? { event: walk.end, index: 0 } : [...walk.steps(0, walk.end)].findLast((s) => s.kind === kind)!;
   walk.to(event, () => undefined);
-  return { ...walk.frame(), board: walk.board(view, index) };
+  return { ...walk.frame(), board: walk.board(view, { index }) };
 }
 
 describe.each(['multi-paxos', 'raft'])('figures of %s', (protocol) => {

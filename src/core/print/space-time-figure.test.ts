@@ -17,7 +17,10 @@ const ELECTION = 'timeout n1\nrun until leader n1';
 function frameOf(text: string, extent: DiagramExtent = { from: 0 }, end?: StepPosition): Frame {
   const cursor = makeRunCursor({ name: 'test', text });
   cursor.to(end?.event ?? cursor.end, () => undefined);
-  return { ...cursor.frame(), board: { ...cursor.board('space-time', end?.index ?? LAST_STEP_INDEX), history: cursor.diagram(extent) } };
+  return {
+    ...cursor.frame(),
+    board: { ...cursor.board('space-time', end ?? { index: LAST_STEP_INDEX }), history: cursor.diagram(extent) },
+  };
 }
 
 const rowsOf = ({ description }: VectorImage): string[] => /Events: (.*?)\. (Page|Time)/.exec(description)![1]!.split('; ');

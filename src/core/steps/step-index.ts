@@ -3,7 +3,7 @@
 import type { EventNumber } from '../../base/index.ts';
 import type { Moment } from '../history/moment.ts';
 import type { InputJournalEntry } from '../sim/index.ts';
-import { compareStepPositions, isSteppedStep, type Step, type StepPosition } from '../view/board/step.ts';
+import { compareStepPositions, isSteppedStep, listWithSubsteps, type Step, type StepPosition } from '../view/board/step.ts';
 import { BLOCK_EVENTS } from './step-detector.ts';
 import type { Story } from './story/stories.ts';
 import { countAppliedInputs, findRunningScript } from '../history/running-script.ts';
@@ -25,18 +25,32 @@ export interface StepSource {
   readonly scenarioInputCount?: number;
   /** Set if the run cannot go beyond this event. The board lists no later step. */
   readonly endEvent?: EventNumber;
+  /** Whether a lecture has a question at this whole step, so that Next, Back and Play skip its substeps. */
+  isAskedAsWhole?(position: StepPosition): boolean;
   /** Returns a private copy of the state after `event` events, or of the last executed state if the run has not come that far. */
   momentAt(event: EventNumber): Moment;
   /** Returns the state after `event` events if it needs no replay. The state is shared, so do not mutate it. */
   keyframeStateAt?(event: EventNumber): Moment | undefined;
 }
 
-/** The `main` steps are those that are not folded. The `stepped` ones, at which Next and Back stop, also include every step of a write. */
-export type StepDetail = 'main' | 'stepped' | 'all';
+/**
+ * The `main` steps are the whole steps that are not folded. The `stepped` ones, at which Next and Back stop, also include every step of a
+ * write, and substeps. `whole` has every step but no substep, `played` adds the substeps that Play shows, and `all` adds the others.
+ */
+export type StepDetail = 'main' | 'stepped' | 'whole' | 'played' | 'all';
+
+const listsEveryStep = (detail: StepDetail): boolean => detail !== 'main' && detail !== 'stepped';
 
 /** A list that ends before a routine write does shows the write's parts. */
-const isListed = (step: Step, detail: StepDetail, end: EventNumber = Infinity): boolean =>
-  detail === 'all' || step.foldedInto === undefined || step.foldedInto > end || (detail === 'stepped' && isSteppedStep(step));
+function isListed(step: Step, detail: StepDetail, end: EventNumber): boolean {
+  if (listsEveryStep(detail)) return true;
+  return step.foldedInto === undefined || step.foldedInto > end || (detail === 'stepped' && isSteppedStep(step));
+}
+
+function listsSubsteps(step: Step, detail: StepDetail, source: StepSource): boolean {
+  if (detail === 'all') return true;
+  return (detail === 'stepped' || (detail === 'played' && step.playsSubsteps === true)) && source.isAskedAsWhole?.(step) !== true;
+}
 
 /** Returns the reminder or update of a block, if a search for a main step that has found none within `distance` blocks ends there. */
 function findSearchEnd({ steps }: StepBlock, distance: number): Step | undefined {
@@ -102,7 +116,7 @@ export class StepIndex {
     const steps: Step[] = [];
     for (let n = blockIndexOfEvent(position.event); steps.length < count; n = this.nextBlock(n)) {
       const block = this.block(n);
-      steps.push(...block.steps.filter((step) => compareStepPositions(step, position) > 0 && isListed(step, detail)));
+      steps.push(...this.list(block.steps, detail).filter((step) => compareStepPositions(step, position) > 0));
       const end = findSearchEnd(block, n - blockIndexOfEvent((steps.at(-1) ?? position).event));
       if (end !== undefined) steps.push(end);
       if (block.isLast || block.isSettled || (steps.length > 0 && n >= blockIndexOfEvent(position.event + maxEvents))) break;
@@ -115,12 +129,14 @@ export class StepIndex {
    * meets no such scan.
    */
   partlyAfter(position: StepPosition, detail: StepDetail = 'main'): Step[] | null {
-    const isLater = (step: Step): boolean => compareStepPositions(step, position) > 0 && isListed(step, detail);
+    const listLater = (steps: readonly Step[]): Step[] =>
+      this.list(steps, detail).filter((step) => compareStepPositions(step, position) > 0);
     const n = blockIndexOfEvent(position.event);
     const prefix = this.scanPast(n, position.event);
-    if (prefix !== null) return prefix.filter(isLater);
+    if (prefix !== null) return listLater(prefix);
     const { steps, isFinal } = this.block(n);
-    return isFinal && !steps.some(isLater) ? (this.scanPast(n + 1, position.event)?.filter(isLater) ?? null) : null;
+    const next = isFinal && listLater(steps).length === 0 ? this.scanPast(n + 1, position.event) : null;
+    return next && listLater(next);
   }
 
   /** Returns the last `count` steps at or before the position, in order. `maxEvents` limits the search as in `after`. */
@@ -128,7 +144,7 @@ export class StepIndex {
     const steps: Step[] = [];
     for (let n = blockIndexOfEvent(position.event), distance = 0; n >= 0 && steps.length < count; distance++) {
       const inBlock = this.scanPast(n, position.event) ?? this.block(n).steps;
-      steps.unshift(...inBlock.filter((step) => compareStepPositions(step, position) <= 0 && isListed(step, detail)));
+      steps.unshift(...this.list(inBlock, detail).filter((step) => compareStepPositions(step, position) <= 0));
       const hasEarlier = steps.some(({ event }) => event < position.event);
       const end = hasEarlier || distance === 0 ? undefined : findSearchEnd(this.block(n), distance);
       if (end !== undefined) return [end, ...steps].slice(-count);
@@ -139,19 +155,25 @@ export class StepIndex {
     return steps.slice(-count);
   }
 
-  /** Returns all steps of one event. */
-  at(event: EventNumber): readonly Step[] {
+  /** Returns the steps of one event. */
+  at(event: EventNumber, detail: StepDetail = 'whole'): readonly Step[] {
     const n = blockIndexOfEvent(event);
-    return (this.scanPast(n, event) ?? this.block(n).steps).filter((step) => step.event === event);
+    return this.list(this.scanPast(n, event) ?? this.block(n).steps, detail).filter((step) => step.event === event);
   }
 
   /** Yields the steps from event `from` through event `to`. */
   *between(from: EventNumber, to: EventNumber, detail: StepDetail = 'main'): Generator<Step> {
     for (let n = blockIndexOfEvent(from); n <= blockIndexOfEvent(to); n++) {
       const block = this.block(n);
-      yield* block.steps.filter((step) => step.event >= from && step.event <= to && isListed(step, detail, to));
+      yield* this.list(block.steps, detail, to).filter((step) => step.event >= from && step.event <= to);
       if (block.isLast) return;
     }
+  }
+
+  private list(steps: readonly Step[], detail: StepDetail, end: EventNumber = Infinity): Step[] {
+    return steps
+      .filter((step) => isListed(step, detail, end))
+      .flatMap((step) => (step.substeps !== undefined && listsSubsteps(step, detail, this.source) ? listWithSubsteps(step) : step));
   }
 
   /** Whether the story only waits during the block. It can wait for any number of blocks, until the next input. */
@@ -169,7 +191,7 @@ export class StepIndex {
 
   // A settled run can idle for any number of blocks, none of which has a step.
   private previousBlock(n: number, detail: StepDetail): number {
-    const quietStart = detail === 'all' ? undefined : this.blocks.get(n)?.quietStart;
+    const quietStart = listsEveryStep(detail) ? undefined : this.blocks.get(n)?.quietStart;
     if (quietStart !== undefined) return Math.min(blockIndexOfEvent(quietStart), n - 1);
     if (this.isBetweenChapters(n)) {
       const { journal } = this.source;

@@ -1,7 +1,7 @@
 // Declares the page's requests to the engine worker. The schema defines their types, and validates each request before its handler runs.
 // The page imports only types from this file. The replies are in protocol.ts.
 import * as v from 'valibot';
-import { lastViewedPositionSchema } from './position-schema.ts';
+import { lastViewedPositionSchema, stepPositionSchema } from './position-schema.ts';
 import { USER_CLIENT_ID, type Result, type Slot } from '../../base/index.ts';
 import {
   boundedStringSchema as text,
@@ -27,7 +27,6 @@ import type { EventFilterCategory } from '../../core/narration/described-event.t
 import { BOARD_VIEWS } from '../../core/history/run-annotations.ts';
 import { SCRIPT_IDS } from '../../core/sim/script-mark.ts';
 import { STORY_IDS } from '../../core/sim/story-id.ts';
-import { LAST_STEP_INDEX } from '../../core/view/board/step.ts';
 
 /**
  * `lecture`: the run's lecture. `branch`: the listed steps of the current branch, whatever is selected. `played`: only the executed events
@@ -133,14 +132,13 @@ const requestSchema = v.variant('type', [
   withFields('shared-extent', { scope: shareScopeSchema }),
   withFields('shared-steps', { scope: shareScopeSchema }),
   withFields('shared-trace', { scope: shareScopeSchema, isForLink: v.optional(v.boolean()) }),
-  // Starts playback. `toTip`: if starting in the past, pause at the branch's last event. `until`: pause at this event number, at its step
-  // `untilStep`. `mayStand`: do not fail if the run cannot advance. `pastSummary`: do not pause at the end of a diagram on the board.
+  // Starts playback. `toTip`: if starting in the past, pause at the branch's last event. `until`: pause at this position.
+  // `mayStand`: do not fail if the run cannot advance. `pastSummary`: do not pause at the end of a diagram on the board.
   withFields('play', {
     speed,
     tempo,
     toTip: v.optional(v.boolean()),
-    until: v.optional(eventNumberSchema),
-    untilStep: v.optional(integer(0, LAST_STEP_INDEX)),
+    until: v.optional(stepPositionSchema),
     mayStand: v.optional(v.boolean()),
     pastSummary: v.optional(v.boolean()),
   }),
@@ -160,17 +158,16 @@ const requestSchema = v.variant('type', [
   }),
   // Under load, shows the single messages and the log's cells, or the load as a whole.
   withFields('zoom', { to: v.picklist(['in', 'out']) }),
-  // Returns the frame and its board at an event of a branch, by default the current one, for an export.
+  // Returns the frame and its board at a position of a branch, by default the current one, for an export.
   withFields('frame-at', {
     branch: v.optional(branch),
-    event: eventNumberSchema,
+    position: stepPositionSchema,
     view: v.picklist(BOARD_VIEWS),
-    stepIndex: integer(0, LAST_STEP_INDEX),
     log: v.optional(v.strictObject({ firstSlot: v.nullable(slot), slots: integer(1, REQUEST_LIMITS.slots) })),
   }),
   // Pauses and moves to a step (src/core/steps), executing new events if necessary.
   withFields('show-step', {
-    to: v.union([v.picklist(['next', 'previous', 'last']), v.object({ event: eventNumberSchema, index: integer(0, LAST_STEP_INDEX) })]),
+    to: v.union([v.picklist(['next', 'previous', 'last']), stepPositionSchema]),
   }),
   // Lists the steps from event `from` through event `to`, up to a limit.
   withFields('steps-between', { from: eventNumberSchema, to: eventNumberSchema }),
@@ -268,7 +265,7 @@ const requestSchema = v.variant('type', [
   withoutFields('move-lecture'),
   // Adds a bookmark, or replaces the bookmark at that step.
   withFields('put-bookmark', { bookmark: bookmarkSchema }),
-  withFields('remove-bookmark', { branch, event: eventNumberSchema, step: bookmarkSchema.entries.step }),
+  withFields('remove-bookmark', { ...v.pick(bookmarkSchema, ['step', 'substep']).entries, branch, event: eventNumberSchema }),
   // Checks whether the client history up to the displayed event is linearizable (invariant I10).
   withoutFields('check-history'),
   // Returns the current branch's metrics over time, up to its last event.

@@ -42,7 +42,7 @@ export function collectTexts(text: string): string[] {
       prose.push(state.headline, ...state.sentences, ...causes.map((cause) => cause.text));
     }
     for (const view of BOARD_VIEWS) {
-      const frame = { ...cursor.frame(), board: cursor.board!(view, step.index) };
+      const frame = { ...cursor.frame(), board: cursor.board!(view, step) };
       drawn.push(...textsOfSvg(toSvg(drawPicture(frame, { title: '', theme: 'light', view }))));
       if (!hasFigureData(frame, view)) continue;
       const figure = drawRunFigure(frame, { view, answers: 'all', caption: explainMoment(frame).reason });

@@ -57,18 +57,13 @@ function makeCursorAt(title: string, course: FlattenedRun, moment: Moment): RunC
       const { world, checks, violation } = moment;
       const frame = buildViewFrame(world, { firstSlot: null, slots: MAX_LOG_SLOTS }, checks, describeLatestEvent(moment), { violation });
       // The usual picture of Paxos for one value includes the diagram, whose data is part of the board.
-      const board = world.config.oneValue && buildBoardFrame(moment, loadSteps().source, null, { view: 'both', stepIndex: 0 });
+      const board = world.config.oneValue && buildBoardFrame(moment, loadSteps().source, null, { view: 'both' });
       return { ...frame, ...(board && { board }), nextAt: moment.nextAt(journal) };
     },
     steps: (from, to) => loadSteps().index.between(from, Math.min(to, end), 'all'),
-    board(view, stepIndex, log) {
+    board(view, position, log) {
       const { source, index } = loadSteps();
-      return buildBoardFrame(moment, source, stepIndex === null ? null : index, {
-        view,
-        stepIndex: stepIndex ?? 0,
-        log,
-        diagramSteps: index,
-      });
+      return buildBoardFrame(moment, source, position && index, { view, position: position ?? undefined, log, diagramSteps: index });
     },
     diagram(extent) {
       const { source, index } = loadSteps();

@@ -6,7 +6,7 @@ import type { DescribedEvent } from '../../core/narration/described-event.ts';
 import type { FlattenedRun } from '../../core/trace/exports/replay-events.ts';
 import type { Frame } from '../../core/view/frame.ts';
 import type { ExportChunk } from '../../core/trace/exports/exports.ts';
-import type { Step } from '../../core/view/board/step.ts';
+import type { PositionInEvent, Step } from '../../core/view/board/step.ts';
 import type { BoardView } from '../../core/history/run-annotations.ts';
 import type { BoardFrame } from '../../core/view/board/board-frame.ts';
 import type { Motion } from '../../core/view/board/motion.ts';
@@ -80,10 +80,10 @@ export interface RunCursor {
   readonly said: () => DescribedEvent | null;
   readonly nextAt: () => Micros | null;
   readonly frame: () => Frame;
-  /** Yields the steps of an event range, wherever the cursor is. */
+  /** Yields the steps and substeps of an event range, wherever the cursor is. */
   readonly steps: (from: EventNumber, to: EventNumber) => Iterable<Step>;
   /** Returns the board's data at the cursor, with one of the event's steps or, for null, without a step. */
-  readonly board: (view: BoardView, stepIndex: number | null, log?: LogViewport) => BoardFrame;
+  readonly board: (view: BoardView, position: PositionInEvent | null, log?: LogViewport) => BoardFrame;
   /** Returns the rows of a figure's space-time diagram, up to the cursor. They reach further back than those of `board`. */
   readonly diagram: (extent: DiagramExtent) => DiagramHistory;
   /** Returns the motion from an earlier event to `board`, which is the board at the cursor. */

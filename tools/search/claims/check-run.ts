@@ -98,7 +98,7 @@ export const isInFirstBlock = (event: EventNumber): boolean => event < BLOCK_EVE
 export function checkRun({ header, journal, events }: RunToCheck): RunResult {
   const record = new RunRecord(header, journal, events);
   const run = makeSteppedRun(header, journal);
-  const steps = run.index.upTo({ event: record.events.length, index: Infinity }, Infinity, Infinity, 'all');
+  const steps = run.index.upTo({ event: record.events.length, index: Infinity }, Infinity, Infinity, 'whole');
   const answers = askWhy(record, run, steps, makeRandomStream(header.config.seed, 'questions'));
   const explanations = [...steps.flatMap(listWithSubsteps).map((step) => explanationOf(step)), ...answers];
   const rejected = explanations.flatMap((explanation) =>

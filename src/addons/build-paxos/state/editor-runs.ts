@@ -17,6 +17,7 @@ import { useEditorNavigation } from './editor-navigation.ts';
 import { currentDocument, editorScope, sourceOf, useEditor, type RunPositions } from './editor-store.ts';
 import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import type { ModeId } from '../../../core/sim/protocol/mode.ts';
+import { toStopPosition } from '../../../core/view/board/sequence.ts';
 
 const CLUSTERS: Readonly<Record<ModeId, string>> = {
   log: 'cluster 3\ntimeout n1',
@@ -66,8 +67,8 @@ export async function openCheckedRun(
 }
 
 /** The user's own actions may have started another branch. */
-export const goToPosition = ({ branch }: RunPositions, { event, index }: StepPosition): Promise<void> =>
-  goToBookmark({ branch, event, step: index });
+export const goToPosition = ({ branch }: RunPositions, position: StepPosition): Promise<void> =>
+  goToBookmark({ branch, ...toStopPosition(position) });
 
 /** On a phone, the board takes the editor's place. */
 export function showOnBoard(positions: RunPositions, position: StepPosition): Promise<void> {

@@ -30,7 +30,7 @@ describe.each([
     const { index, source } = open(write('b=2'));
     const parts = stepsAbout('b', index.between(0, END, 'all')).filter(({ kind }) => PARTS.includes(kind));
     expect(parts.map(({ kind }) => kind)).toEqual(PARTS);
-    const { step, earlier, later } = buildBoardFrame(source.momentAt(parts[1]!.event), source, index, { view: 'both', stepIndex: 0 });
+    const { step, earlier, later } = buildBoardFrame(source.momentAt(parts[1]!.event), source, index, { view: 'both' });
     expect([earlier.at(-1)!.label, step, later[0]!.label]).toEqual(['Request', parts[1], 'fsync']);
     expect(stepsAbout('b', index.between(0, parts[1]!.event))).toEqual(parts.slice(0, 2));
   });

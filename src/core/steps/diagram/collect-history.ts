@@ -19,7 +19,7 @@ export function collectHistory(source: StepSource, index: StepIndex | null, requ
   const { from = 0, to, maxEvents, includesBackground = false } = request;
   const start = Math.max(0, Math.min(from, to) - LEAD_IN_EVENTS, to - maxEvents);
   const moment = source.momentAt(start);
-  const steps = [...(index?.between(start, to, 'all') ?? [])];
+  const steps = [...(index?.between(start, to, 'whole') ?? [])];
   const filter = new TrafficFilter(steps, includesBackground);
   const collector = new RowCollector(moment, filter);
   let hasHeavyLoad = false;

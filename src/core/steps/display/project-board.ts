@@ -15,12 +15,16 @@ import {
 } from '../../view/board/board-frame.ts';
 import type { Motion } from '../../view/board/motion.ts';
 import {
+  FIRST_STEP,
   isOverviewStep,
   isRoutineStep,
+  isSamePosition,
   LAST_STEP_INDEX,
   operationsOf,
+  positionOf,
   selectsStep,
   wordBesideChart,
+  type PositionInEvent,
   type Step,
 } from '../../view/board/step.ts';
 import type { Frame } from '../../view/frame.ts';
@@ -49,8 +53,8 @@ const DIAGRAM_EVENTS = { log: 1024, oneValue: 256 } as const;
 
 export interface BoardRequest {
   readonly view: BoardView;
-  /** Which of the event's steps to show. If the event has no such step, the board has none. */
-  readonly stepIndex: number;
+  /** Which of the event's steps to show. The default is the first. If the event has no such step, the board has none. */
+  readonly position?: PositionInEvent | undefined;
   /** Slots to keep in view instead of the step's. */
   readonly slots?: readonly Slot[];
   /** The rows of Records that the user has scrolled. */
@@ -75,10 +79,20 @@ export function buildBoardFrame(
   moment: Moment,
   source: StepSource,
   steps: StepIndex | null,
-  { view, stepIndex, slots = [], recordAnchors = [], log, columns: keptColumns, allowsPartial, zoom, diagramSteps }: BoardRequest,
+  {
+    view,
+    position: wanted = FIRST_STEP,
+    slots = [],
+    recordAnchors = [],
+    log,
+    columns: keptColumns,
+    allowsPartial,
+    zoom,
+    diagramSteps,
+  }: BoardRequest,
 ): BoardFrame {
   const { world, checks, event } = moment;
-  const position = { event, index: stepIndex };
+  const position = positionOf({ ...wanted, event });
   const searchEvents = world.config.clients > 0 || moment.load.isHeavy ? 0 : NEIGHBOR_SEARCH_EVENTS;
   const earlier = steps?.upTo(position, MAX_NEIGHBORS + 1, searchEvents, 'stepped') ?? [];
   const latest = steps?.upTo(position, 1, searchEvents, 'all')[0] ?? null;
@@ -89,7 +103,7 @@ export function buildBoardFrame(
   const keepsStep = !isZoomedOut || (selected !== null && zoom === undefined);
   const recentStep = keepsStep || steps === null ? latest : findOverviewStep(moment, source.journal, steps);
   const step = recentStep === selected ? selected : null;
-  if (earlier.at(-1)?.event === event && earlier.at(-1)!.index === step?.index) earlier.pop();
+  if (step !== null && earlier.length > 0 && isSamePosition(earlier.at(-1)!, step)) earlier.pop();
   if (steps !== null && moment.load.isHeavy) earlier.unshift(...listLoadChanges(moment, earlier[0]?.event ?? event, LAST_STEP_INDEX));
   const partial = allowsPartial === true ? steps?.partlyAfter(position, 'stepped')?.slice(0, MAX_NEIGHBORS) : undefined;
   const ahead = partial ?? steps?.after(position, MAX_NEIGHBORS, searchEvents, 'stepped') ?? [];
@@ -109,7 +123,7 @@ export function buildBoardFrame(
   return {
     view,
     step: showsChart ? wordBesideChart(step) : step,
-    ...(steps !== null && step === null && { missingStepIndex: stepIndex === LAST_STEP_INDEX ? 0 : stepIndex }),
+    ...(steps !== null && step === null && { missingStep: position.index === LAST_STEP_INDEX ? { event, index: 0 } : position }),
     ...(step && { headlineInOtherVocabulary: wordHeadlineInOtherVocabulary(step.claims, world.config) }),
     recentStep: showsChart ? wordBesideChart(recentStep) : recentStep,
     ...(recentStep !== null && !isCaptionStillTrue(recentStep, moment, source) && { isCaptionPast: true }),
@@ -148,10 +162,11 @@ function collectPast(
   return view === 'space-time' ? { history: collectHistory(source, steps, { to, maxEvents: DIAGRAM_EVENTS.log }) } : {};
 }
 
-export function toMarker({ event, index, at, kind, label, headline, episode, foldedInto, claims }: Step): StepMarker {
+export function toMarker(step: Step): StepMarker {
+  const { at, kind, label, headline, episode, foldedInto, claims } = step;
   const claim = claims[0]!;
   const [operation, ...others] = operationsOf(claim);
-  const marker = { event, index, at, kind, label, headline, episode, ...(foldedInto !== undefined && { foldedInto }) };
+  const marker = { ...positionOf(step), at, kind, label, headline, episode, ...(foldedInto !== undefined && { foldedInto }) };
   if (claims.some((c) => c.kind === 'load' && c.setup.isBackground)) return { ...marker, isBackground: true };
   if (claim.kind === 'input' && isSettingInput(claim.input)) return { ...marker, changesSetting: true };
   return operation === undefined || others.length > 0 ? marker : { ...marker, command: formatShortOperation(operation) };
@@ -188,7 +203,7 @@ export function buildMotion(source: StepSource, from: EventNumber, to: EventNumb
     hasWaitingMessage ||= world.flights().some(({ waits }) => waits === true);
     if (nextAt === moment.at && !hasWaitingMessage) continue;
     const records = destination.records && { records: projectRecords(moment, [], null) };
-    const board = { ...buildBoardFrame(moment, source, null, { view: 'cluster', stepIndex: 0, columns }), ...past, ...records, view };
+    const board = { ...buildBoardFrame(moment, source, null, { view: 'cluster', columns }), ...past, ...records, view };
     frames.push({ ...buildPictureFrame(world, board.log, checks, { violation }), board, nextAt });
   }
   return { from, to, frames };

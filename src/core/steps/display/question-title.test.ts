@@ -9,7 +9,7 @@ const QUESTION = { ask: 'Who wins?', answers: [], why: '' };
 
 function electionFrame(rest = ''): Frame {
   const { source, index, start } = openSteppedScenario(`cluster 3 exact\ntimeout n1\n${rest}`);
-  return { sentence: '', board: buildBoardFrame(source.momentAt(start), source, index, { view: 'both', stepIndex: 0 }) } as Frame;
+  return { sentence: '', board: buildBoardFrame(source.momentAt(start), source, index, { view: 'both' }) } as Frame;
 }
 
 it.each<[Notation, Notation]>([

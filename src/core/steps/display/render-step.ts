@@ -9,6 +9,7 @@ import type { WorldConfig } from '../../sim/config/config.ts';
 import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import { ONE_VALUE_STEPS } from '../consensus/one-value-steps.ts';
 import { ruleCodeSupport } from '../../../consensus/rule-sandbox.ts';
+import { MAX_SUBSTEPS } from '../../history/step-position.ts';
 
 export const vocabularyOf = (config: WorldConfig): RunVocabulary => ({
   ...termsOf(config),
@@ -22,7 +23,10 @@ export function renderStep(claims: readonly Claim[], t: Vocabulary): StepContent
   const ownClaims = claims.map(({ substeps: _substeps, ...claim }) => claim as Claim);
   return {
     ...renderClaims(ownClaims, t),
-    substeps: divisions.flatMap(({ parts }) => parts.map((part) => renderClaims(part, t))),
+    substeps: divisions
+      .flatMap(({ parts }) => parts)
+      .slice(0, MAX_SUBSTEPS)
+      .map((part) => renderClaims(part, t)),
     ...(divisions.some(({ isPlayed }) => isPlayed) && { playsSubsteps: true }),
   };
 }

@@ -2,14 +2,14 @@
 import type { NodeId, Slot } from '../../../base/units.ts';
 import type { BoardView } from '../../history/run-annotations.ts';
 import type { LoadFrame } from '../load/load-frame.ts';
-import { isRoutineStep, type Step } from './step.ts';
+import { isRoutineStep, type Step, type StepPosition } from './step.ts';
 import type { BallotViewModel, Frame, LogViewModel } from '../frame.ts';
 import type { LogViewport } from '../project-log.ts';
 import type { DiskRecords } from '../records/model.ts';
 import type { StoryFrame } from './story-frame.ts';
 import type { DiagramHistory } from '../row-diagram/model.ts';
 
-export type StepMarker = Pick<Step, 'event' | 'index' | 'at' | 'kind' | 'label' | 'headline' | 'episode' | 'foldedInto'> & {
+export type StepMarker = Pick<Step, keyof StepPosition | 'at' | 'kind' | 'label' | 'headline' | 'episode' | 'foldedInto'> & {
   /** The command that the step is about, such as `x=1`, if there is exactly one. It tells apart steps with the same label. */
   readonly command?: string;
   /** Set if the step only changes a setting. */
@@ -36,8 +36,8 @@ export interface BoardFrame {
   readonly view: BoardView;
   /** The step that the frame shows, or null if the frame lies between two steps. */
   readonly step: Step | null;
-  /** The selected index, if the event has no such step. It tells apart the stops of one event whose steps no longer exist. */
-  readonly missingStepIndex?: number;
+  /** The selected position, if the event has no such step. It tells apart the stops of one event whose steps no longer exist. */
+  readonly missingStep?: StepPosition;
   /** Identifies a bookmark's title as the step's headline, even if the notation has changed since. */
   readonly headlineInOtherVocabulary?: string;
   /** The last step at or before the displayed position. Its caption stays while the clock runs on. Null in a frame without steps. */

@@ -21,7 +21,7 @@ const PHONE = { width: 364, height: 340, fontSize: 14 };
 
 function sceneAt({ source, index }: SteppedRun, step: Step, view: BoardView = 'both'): BoardScene {
   const moment = source.momentAt(step.event);
-  const board = buildBoardFrame(moment, source, index, { view, stepIndex: step.index });
+  const board = buildBoardFrame(moment, source, index, { view, position: step });
   const frame = {
     ...buildViewFrame(moment.world, { firstSlot: null, slots: 16 }, moment.checks, '', { violation: moment.violation }),
     board,

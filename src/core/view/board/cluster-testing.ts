@@ -14,7 +14,7 @@ export function sceneAtPosition(
   position: StepPosition,
 ): BoardScene {
   const moment = source.momentAt(position.event);
-  const board = buildBoardFrame(moment, source, index, { view: 'both', stepIndex: position.index });
+  const board = buildBoardFrame(moment, source, index, { view: 'both', position });
   const frame = { ...buildViewFrame(moment.world, { firstSlot: null, slots: 16 }, moment.checks, ''), board };
   return { frame, step: board.step, timeMicros: frame.at, progress: 1, colors: THEME_COLORS.light };
 }

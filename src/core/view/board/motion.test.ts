@@ -13,9 +13,9 @@ import type { StepPosition } from './step.ts';
 const LAPTOP = { width: 1318, height: 360, fontSize: 14 };
 const FPS = 30;
 
-function sceneAt({ source, index }: SteppedRun, { event, index: stepIndex }: StepPosition): BoardScene {
-  const moment = source.momentAt(event);
-  const board = buildBoardFrame(moment, source, index, { view: 'both', stepIndex });
+function sceneAt({ source, index }: SteppedRun, position: StepPosition): BoardScene {
+  const moment = source.momentAt(position.event);
+  const board = buildBoardFrame(moment, source, index, { view: 'both', position });
   const frame = { ...buildViewFrame(moment.world, { firstSlot: null, slots: 16 }, moment.checks, ''), board };
   return { frame, step: board.step, timeMicros: frame.at, progress: 1, colors: THEME_COLORS.light };
 }

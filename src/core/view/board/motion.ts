@@ -97,7 +97,10 @@ export function scheduleMotion({ from, to, frames, fromTime = 0 }: Motion, desti
 /** Returns the scene after `elapsed` seconds of a motion from the frame `origin` to the scene `destination`. */
 export function sceneDuringMotion(schedule: MotionSchedule, origin: Frame, destination: BoardScene, elapsed: number): BoardScene {
   const picture = schedule.pictureAt(elapsed);
-  if (picture === null && destination.step?.takeover === undefined) return destination;
+  // Within one event, the proposals that the previous step has shown stay in place.
+  const hadProposals =
+    origin !== destination.frame && origin.event === destination.frame.event && origin.board?.step?.takeover !== undefined;
+  if (picture === null && (destination.step?.takeover === undefined || hadProposals)) return destination;
   if (picture === null) return { ...destination, progress: Math.min(1, (elapsed - schedule.seconds) / ENTRY_SECONDS) };
   return {
     ...destination,

@@ -34,7 +34,7 @@ it('shows a stop only at its own step of an event, or at the event if the frame 
 it('tells apart the stops of an event that has no steps', () => {
   const stops = [0, 1, 2].map((step) => ({ event: 4, step, title: `s${step}` }));
   const { earlier, current, later } = sequenceAround(
-    { event: 4, board: { earlier: [], step: null, missingStepIndex: 1, later: [] } },
+    { event: 4, board: { earlier: [], step: null, missingStep: { event: 4, index: 1 }, later: [] } },
     stops,
   );
   expect([earlier, [current], later].map(names)).toEqual([['s0'], ['s1'], ['s2']]);

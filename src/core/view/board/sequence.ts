@@ -1,15 +1,17 @@
 // The sequence of a run: its steps, with a teacher's stops attached. The step bar, lectures, lessons and exports all move through it.
-import { verbatim, type EventNumber } from '../../../base/index.ts';
+import { sameJson, verbatim, type EventNumber } from '../../../base/index.ts';
 import type { BoardFrame, StepMarker } from './board-frame.ts';
-import { compareStepPositions, isSteppedStep, type StepPosition } from './step.ts';
+import { compareStepPositions, isSamePosition, isSteppedStep, positionOf, type StepPosition } from './step.ts';
 import { positionOfStop, type StopPosition } from '../../history/step-position.ts';
 
-export { positionOfStop };
+export { positionOfStop, toStopPosition } from '../../history/step-position.ts';
 
 /** A place in the sequence with a teacher's caption or question, such as a bookmark or a page of a lesson. */
 export interface Stop extends StopPosition {
   readonly title: string;
   readonly generatedTitle?: true | undefined;
+  readonly question?: unknown;
+  readonly skipped?: true;
 }
 
 /** Takes the place of a caption that could answer an open question. */
@@ -28,15 +30,19 @@ export interface SequenceItem<S extends Stop = Stop, T extends StepPosition = St
 
 /** Merges steps and stops in order. A stop never moves to another step, where it could hide that step's own stop. */
 export function attachStops<S extends Stop, T extends StepPosition>(steps: readonly T[], stops: readonly S[]): SequenceItem<S, T>[] {
-  const items = steps.map((step): SequenceItem<S, T> => ({ event: step.event, index: step.index, step, stop: null }));
+  const items = steps.map((step): SequenceItem<S, T> => ({ ...positionOf(step), step, stop: null }));
   for (const stop of stops) {
     const position = positionOfStop(stop);
-    const at = items.findIndex((item) => compareStepPositions(item, position) === 0);
+    const at = items.findIndex((item) => isSamePosition(item, position));
     if (at >= 0) items[at] = { ...items[at]!, stop };
     else items.push({ ...position, step: null, stop });
   }
   return items.sort(compareStepPositions);
 }
+
+/** Whether the whole step at `position` has a question. Its substeps come first and would give the answer away, so they are skipped. */
+export const isAskedAsWhole = ({ event, index }: StepPosition, stops: readonly Stop[]): boolean =>
+  stops.some((stop) => stop.question !== undefined && !stop.skipped && isSamePosition(positionOfStop(stop), { event, index }));
 
 /**
  * The steps of a lecture, which every list, count and export uses: the stops, the steps at which Next stops, and the `last` position,
@@ -48,7 +54,8 @@ export function listLectureSteps<S extends Stop, T extends StepMarker>(
   last?: StepPosition,
 ): SequenceItem<S, T>[] {
   const items = attachStops(steps, stops);
-  return items.filter((item) => item.stop !== null || isSteppedStep(item.step!) || compareStepPositions(item, last ?? items.at(-1)!) === 0);
+  const isStepped = (step: T): boolean => isSteppedStep(step) && (step.substep === undefined || !isAskedAsWhole(step, stops));
+  return items.filter((item) => item.stop !== null || isStepped(item.step!) || isSamePosition(item, last ?? items.at(-1)!));
 }
 
 /** The part of the sequence around the playhead. `current` is null between two items. */
@@ -61,16 +68,25 @@ export interface NearbySequence<S extends Stop = Stop> {
 export interface SequenceFrame {
   readonly event: EventNumber;
   /** Absent in All panels. The sequence then has only the stops. */
-  readonly board?: Pick<BoardFrame, 'earlier' | 'later' | 'missingStepIndex'> & { readonly step: StepMarker | null };
+  readonly board?: Pick<BoardFrame, 'earlier' | 'later' | 'missingStep'> & { readonly step: StepMarker | null };
 }
 
-/** Returns the playhead's index within its event, or undefined in a frame without steps. */
-export const displayedStepIndex = (frame: SequenceFrame | null): number | undefined =>
-  frame?.board?.step?.index ?? frame?.board?.missingStepIndex;
+/** Returns the playhead's position, or undefined in a frame without steps. */
+export function findDisplayedPosition(frame: SequenceFrame | null): StepPosition | undefined {
+  const position = frame?.board?.step ?? frame?.board?.missingStep;
+  return position && positionOf(position);
+}
+
+/** Returns the playhead's position. In a frame without steps, that is the event's first step. */
+export const displayedPositionOf = (frame: SequenceFrame): StepPosition => findDisplayedPosition(frame) ?? { event: frame.event, index: 0 };
+
+/** Whether two frames have the playhead at different positions. */
+export const hasPlayheadMoved = (before: SequenceFrame | null, now: SequenceFrame | null): boolean =>
+  before?.event !== now?.event || !sameJson(findDisplayedPosition(before), findDisplayedPosition(now));
 
 /** Orders a position relative to the playhead. In a frame without steps, only the events count. */
-export const compareToPlayhead = ({ event, index }: StepPosition, frame: SequenceFrame): number =>
-  event - frame.event || index - (displayedStepIndex(frame) ?? index);
+export const compareToPlayhead = (position: StepPosition, frame: SequenceFrame): number =>
+  compareStepPositions(position, findDisplayedPosition(frame) ?? { ...position, event: frame.event });
 
 export function sequenceAround<S extends Stop>(frame: SequenceFrame, stops: readonly S[]): NearbySequence<S> {
   const { earlier = [], step = null, later = [] } = frame.board ?? {};

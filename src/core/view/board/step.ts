@@ -7,9 +7,16 @@ import type { MessageContent } from '../../sim/messages/content.ts';
 import type { Entry, Operation } from '../../../consensus/index.ts';
 import type { ReplayProgress } from '../../claims/replay-progress.ts';
 import type { StepCall } from '../../claims/rule-code-claims.ts';
-import type { StepPosition } from '../../history/step-position.ts';
+import { isSamePosition, type PositionInEvent, type StepPosition } from '../../history/step-position.ts';
 
-export { compareStepPositions, positionOf, type StepPosition } from '../../history/step-position.ts';
+export {
+  compareStepPositions,
+  isSamePosition,
+  positionKeyOf,
+  positionOf,
+  type PositionInEvent,
+  type StepPosition,
+} from '../../history/step-position.ts';
 
 /** A message that a step is about. */
 export interface StepMessage
@@ -93,11 +100,17 @@ export interface Step extends StepContent, StepPosition {
   readonly substepCount?: number;
 }
 
+/** Callers compare steps by identity, so a whole step always has the same substeps. */
+const listsWithSubsteps = new WeakMap<Step, readonly Step[]>();
+
 /** Returns the substeps of a whole step as steps of their own, and then the whole step. */
-export function listWithSubsteps(whole: Step): Step[] {
-  const { substeps = [], event, index, at, episode, foldedInto, playsSubsteps } = whole;
+export function listWithSubsteps(whole: Step): readonly Step[] {
+  const { substeps, event, index, at, episode, foldedInto, playsSubsteps } = whole;
+  if (substeps === undefined) return [whole];
   const shared = { event, index, at, episode, ...(foldedInto !== undefined && { foldedInto }), ...(playsSubsteps && { playsSubsteps }) };
-  return [...substeps.map((content, i) => ({ ...content, ...shared, substep: i + 1, substepCount: substeps.length })), whole];
+  const toStep = (content: StepContent, i: number): Step => ({ ...content, ...shared, substep: i + 1, substepCount: substeps.length });
+  if (!listsWithSubsteps.has(whole)) listsWithSubsteps.set(whole, [...substeps.map(toStep), whole]);
+  return listsWithSubsteps.get(whole)!;
 }
 
 const OVERVIEW_KINDS: readonly ClaimKind[] = [
@@ -141,12 +154,14 @@ export function operationsOf(claim: Claim): readonly Operation[] {
   return slotEntriesOf(claim).flatMap(({ entry }) => (entry.type === 'commands' ? entry.commands.map((c) => c.operation) : []));
 }
 
+export const FIRST_STEP: PositionInEvent = { index: 0 };
+
 /** Selects an event's last step. It is above every index that a bookmark or a lesson can store. */
 export const LAST_STEP_INDEX = 100;
 
-/** Whether `position` selects `latest`, the last step at or before it. An index that the event does not have selects no step. */
-export const selectsStep = ({ event, index }: StepPosition, latest: StepPosition): boolean =>
-  event === latest.event && (index === latest.index || index === LAST_STEP_INDEX);
+/** Whether `position` selects `latest`, the last step at or before it. An index or a substep that does not exist selects no step. */
+export const selectsStep = (position: StepPosition, latest: StepPosition): boolean =>
+  isSamePosition(position, latest) || (position.event === latest.event && position.index === LAST_STEP_INDEX);
 
 const MIN_READING_SECONDS = 3;
 const MAX_READING_SECONDS = 14;

@@ -15,7 +15,7 @@ export function loadScenesAt(scenario: string, millis: readonly number[]): LoadS
   const moment = source.momentAt(0);
   return millis.map((time) => {
     while ((moment.nextAt(source.journal) ?? Infinity) <= time * 1000) moment.step(source.journal);
-    const board = buildBoardFrame(moment, source, null, { view: 'chart', stepIndex: 0 });
+    const board = buildBoardFrame(moment, source, null, { view: 'chart' });
     const frame = { ...buildViewFrame(moment.world, { firstSlot: null, slots: 1 }, moment.checks, ''), board };
     return {
       frame,

@@ -15,7 +15,7 @@ eachByTier(it, { slow: ([protocol]) => protocol === 'multi-paxos' }, [
   const { source, index } = run;
   const scenes = [...index.between(0, run.start)].map((step) => {
     const scene = sceneAtPosition(run, step);
-    const board = buildBoardFrame(source.momentAt(step.event), source, index, { view: 'space-time', stepIndex: step.index });
+    const board = buildBoardFrame(source.momentAt(step.event), source, index, { view: 'space-time', position: step });
     return { ...scene, frame: { ...scene.frame, board } };
   });
   for (const [title, area] of Object.entries(SCREENS)) {

@@ -8,13 +8,13 @@ import {
   type BookmarkQuestion,
 } from '../../../core/history/run-annotations.ts';
 import type { StepMarker } from '../../../core/view/board/board-frame.ts';
+import { toStopPosition } from '../../../core/view/board/sequence.ts';
 
-export const makeStepBookmark = (branch: number, { event, index, headline }: StepMarker): Bookmark => ({
+export const makeStepBookmark = (branch: number, step: StepMarker): Bookmark => ({
   branch,
-  event,
-  title: suggestBookmarkTitle(notate(headline)),
+  ...toStopPosition(step),
+  title: suggestBookmarkTitle(notate(step.headline)),
   text: '',
-  step: index,
   generatedTitle: true,
 });
 
@@ -43,7 +43,7 @@ export interface BookmarkEdits {
 /** An empty title restores that of `blank`, the step's unedited bookmark. A question without text is omitted. */
 export function applyBookmarkEdits(bookmark: Bookmark, edits: BookmarkEdits, blank: Bookmark): Bookmark {
   const { question, view = 'both', explanation, text } = { ...bookmark, ...edits };
-  const { branch, event, step, skipped } = bookmark;
+  const { branch, event, step, substep, skipped } = bookmark;
   const { title, generatedTitle } = edits.title === undefined ? bookmark : readTitle(edits.title, blank);
   const normalized = question && normalizeQuestion(question);
   return pickBookmarkFields({
@@ -60,6 +60,7 @@ export function applyBookmarkEdits(bookmark: Bookmark, edits: BookmarkEdits, bla
     ...(normalized && { question: normalized }),
     ...(view !== 'both' && { view }),
     ...(step !== undefined && { step }),
+    ...(substep !== undefined && { substep }),
     ...(generatedTitle && { generatedTitle }),
     ...(explanation !== undefined && { explanation: toSingleLine(explanation.slice(0, ANNOTATION_LIMITS.explanation)) }),
     ...(skipped && { skipped }),

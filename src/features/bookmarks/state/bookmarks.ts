@@ -9,8 +9,8 @@ import {
   type BookmarkLocation,
   type LectureContent,
 } from '../../../core/history/run-annotations.ts';
-import { sequenceAround, type SequenceItem } from '../../../core/view/board/sequence.ts';
-import type { StepPosition } from '../../../core/view/board/step.ts';
+import { sequenceAround, toStopPosition, type SequenceItem } from '../../../core/view/board/sequence.ts';
+import { isSamePosition, positionOf, type StepPosition } from '../../../core/view/board/step.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { RunViewModel, BookmarkViewModel } from '../../../runtime/host/protocol.ts';
 import { requestOrShowError, seekToEvent } from '../../../ui/state/controls/actions.ts';
@@ -59,10 +59,11 @@ export const findDisplayedBookmark = (run: RunViewModel, frame: Frame): Bookmark
 /** Returns an unedited bookmark for the displayed step or state. */
 export function makeDisplayedBookmark(run: RunViewModel, { event, board, sentence }: Frame): Bookmark {
   const branch = branchOfEvent(run, event);
-  const step = board?.missingStepIndex ?? 0;
+  const missing = board?.missingStep;
+  const position = missing === undefined || isSamePosition(missing, { event, index: 0 }) ? { event } : toStopPosition(missing);
   const bookmark = board?.step
     ? makeStepBookmark(branch, board.step)
-    : { branch, event, title: suggestBookmarkTitle(notate(sentence)), text: '', ...(step > 0 && { step }) };
+    : { branch, ...position, title: suggestBookmarkTitle(notate(sentence)), text: '' };
   return { ...bookmark, ...(board && board.view !== 'both' && { view: board.view }) };
 }
 
@@ -111,14 +112,15 @@ export async function setLectureContent(lecture: LectureContent): Promise<void> 
 /** While the board is on its way to another step, the editor accepts no text, which would end up at the wrong step. */
 export const usePendingMoves = create<number>()(() => 0);
 
-export async function showListedStep({ event, index }: StepPosition): Promise<boolean> {
+export async function showListedStep(position: StepPosition): Promise<boolean> {
   usePendingMoves.setState((count) => count + 1);
-  return moveInSequence({ event, index }).finally(() => usePendingMoves.setState((count) => count - 1));
+  return moveInSequence(positionOf(position)).finally(() => usePendingMoves.setState((count) => count - 1));
 }
 
 /** Adds a step to the lecture, and shows it. A step ahead of the run is executed first. A step of a detour moves the lecture there. */
-export async function selectStep({ event, index, step, stop }: SequenceItem<Bookmark>): Promise<void> {
-  if (!(await showListedStep({ event, index }))) return;
+export async function selectStep(item: SequenceItem<Bookmark>): Promise<void> {
+  const { event, step, stop } = item;
+  if (!(await showListedStep(item))) return;
   await pendingSave;
   const run = useRunState.getState().run!;
   const { boardView: view } = useUiState.getState();
@@ -142,8 +144,8 @@ export async function deselectStep(location: BookmarkLocation): Promise<void> {
   await (canBeSkipped && hasTeacherContent(bookmark) ? putBookmark({ ...bookmark, skipped: true }) : removeBookmark(bookmark));
 }
 
-export async function removeBookmark({ branch, event, step }: BookmarkLocation): Promise<void> {
-  const location = { branch, event, ...(step !== undefined && { step }) };
+export async function removeBookmark({ branch, event, step, substep }: BookmarkLocation): Promise<void> {
+  const location = { branch, event, ...(step !== undefined && { step }), ...(substep !== undefined && { substep }) };
   // Without the bookmark, a solver would start unrecorded, and the submission would lack its assignment.
   if (findStoredBookmark(location)?.assignment !== undefined)
     return showNotice({ id: 'bookmark', title: 'This step cannot be removed', text: 'It holds the run’s assignment.' });

@@ -4,7 +4,13 @@ import { Lock, MessageCircleQuestionMark } from 'lucide-react';
 import { formatInteger, verbatim, type EventNumber } from '../../../base/index.ts';
 import { bookmarkKeyOf } from '../../../core/history/run-annotations.ts';
 import type { StepMarker } from '../../../core/view/board/board-frame.ts';
-import { displayedStepIndex, captionOf, listLectureSteps, QUESTION_CAPTION, type SequenceItem } from '../../../core/view/board/sequence.ts';
+import {
+  captionOf,
+  displayedPositionOf,
+  listLectureSteps,
+  QUESTION_CAPTION,
+  type SequenceItem,
+} from '../../../core/view/board/sequence.ts';
 import type { RunViewModel, BookmarkViewModel } from '../../../runtime/host/protocol.ts';
 import type { SharedExtent } from '../../../core/view/board/shared-steps.ts';
 import { ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
@@ -31,7 +37,7 @@ import { LectureSummary, OtherBranchWarning } from '../../../ui/panels/LectureSu
 import { ConcealmentNote } from '../../../ui/panels/ConcealmentNote.tsx';
 import { DetourButton } from '../../../ui/panels/DetourButton.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { compareStepPositions } from '../../../core/view/board/step.ts';
+import { compareStepPositions, isSamePosition, positionKeyOf } from '../../../core/view/board/step.ts';
 
 /** The list has the steps of the playhead's block of events and of its two neighbors. */
 const BLOCK_EVENTS = 1024;
@@ -87,7 +93,7 @@ export function StepSelection({ run }: { readonly run: RunViewModel }): ReactNod
       {items.length > 0 && (
         <ol className="notes-steps" aria-label="Steps of the lecture">
           {items.map((item, i) => (
-            <li key={`${item.event} ${item.index}`}>
+            <li key={positionKeyOf(item)}>
               {item === firstUnplayed && <p className="notes-group notes-end">End of the lecture. Click a later step to extend it.</p>}
               {item.step !== null && item.step.episode !== items[i - 1]?.step?.episode && (
                 <p className="notes-group">{item.step.episode}</p>
@@ -163,8 +169,8 @@ interface StepRowProps {
 }
 
 function StepRow({ item, isConcealed, readOnly }: StepRowProps): ReactNode {
-  const { event, index, step, stop } = item;
-  const isCurrent = useRunState(({ frame }) => frame?.event === event && (displayedStepIndex(frame) ?? 0) === index);
+  const { step, stop } = item;
+  const isCurrent = useRunState(({ frame }) => frame !== null && isSamePosition(displayedPositionOf(frame), item));
   const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {
     // Scrolling must not move the list under the pointer.

@@ -9,6 +9,7 @@ import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
 import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
 import type { LogViewport } from '../../../core/view/project-log.ts';
 import type { DiagramExtent, DiagramSelection } from '../../../core/view/row-diagram/model.ts';
+import type { PositionInEvent } from '../../../core/view/board/step.ts';
 
 /** Each bound is the number of events executed so far. */
 export interface EventRange {
@@ -41,7 +42,7 @@ export interface ImageExportJob {
 export interface DiagramRequest extends DiagramExtent {
   readonly text: string;
   readonly to: EventNumber;
-  readonly stepIndex?: number;
+  readonly position?: PositionInEvent;
 }
 
 export interface MessagePicturesJob extends ExportImageStyle, EventRange {

@@ -62,10 +62,10 @@ async function createFile({ job, title, trace, fonts }: ExportRequest, report: P
 }
 
 /** Returns the frame at the end of a range, with the rows of its space-time diagram. */
-export function replayDiagram({ text, to, stepIndex = LAST_STEP_INDEX, ...extent }: DiagramRequest): Frame {
+export function replayDiagram({ text, to, position = { index: LAST_STEP_INDEX }, ...extent }: DiagramRequest): Frame {
   const cursor = makeRunCursor({ name: 'The run', text });
   cursor.to(to, () => undefined);
-  return { ...cursor.frame(), board: { ...cursor.board('space-time', stepIndex), history: cursor.diagram(extent) } };
+  return { ...cursor.frame(), board: { ...cursor.board('space-time', position), history: cursor.diagram(extent) } };
 }
 
 export function exportFileName({ job, title }: ExportRequest): string {

@@ -12,10 +12,9 @@ import { isInRange, type StepRange } from '../../../core/view/board/shared-steps
 import { positionOfStop } from '../../../core/view/board/sequence.ts';
 import { MAX_EXPORTED_STEPS, TOO_MANY_STEPS_MESSAGE } from '../model/video-timing.ts';
 import type { LectureSource } from './export-types.ts';
+import { showsPlainState } from '../../../core/history/step-position.ts';
 
 interface PauseOnBoard extends LecturePause {
-  /** Which of the event's steps to draw, or null for the plain state. */
-  readonly stepIndex: number | null;
   readonly view: BoardView;
   readonly slots: LogViewport | undefined;
 }
@@ -29,7 +28,6 @@ export function listPauses(source: LectureSource, cursor: RunCursor, audience: A
   if (pauses.length === 0) throw new UserFacingError('bookmarks' in source ? 'No step is selected.' : 'This range has no steps.');
   return pauses.map((pause) => ({
     ...pause,
-    stepIndex: pause.stop === null ? pause.index : (pause.stop.step ?? null),
     view: viewOf(pause.stop),
     slots: source.slots ?? undefined,
   }));
@@ -42,7 +40,7 @@ function wordForView(step: Step, view: BoardView): Step {
 }
 
 function readBookmarkedSteps(cursor: RunCursor, bookmarks: readonly Bookmark[]): Step[] {
-  const events = new Set(bookmarks.filter(({ step }) => step !== undefined).map(({ event }) => event));
+  const events = new Set(bookmarks.filter((bookmark) => !showsPlainState(bookmark)).map(({ event }) => event));
   return [...events].flatMap((event) => [...cursor.steps(event, event)]);
 }
 
@@ -58,10 +56,10 @@ function readSteps(cursor: RunCursor, range: StepRange): Step[] {
 }
 
 /** Advances the cursor to the pause, and returns its frame. As on the projector, the plain state keeps the event's step as `recentStep`. */
-export function seekToPause(cursor: RunCursor, { event, stepIndex, view, slots }: PauseOnBoard, report: ProgressCallback): Frame {
-  cursor.to(event, report);
-  const board = cursor.board(view, stepIndex ?? 0, slots);
-  return { ...cursor.frame(), board: stepIndex === null ? { ...board, step: null } : board };
+export function seekToPause(cursor: RunCursor, pause: PauseOnBoard, report: ProgressCallback): Frame {
+  cursor.to(pause.event, report);
+  const board = cursor.board(pause.view, pause, pause.slots);
+  return { ...cursor.frame(), board: pause.stop !== null && showsPlainState(pause.stop) ? { ...board, step: null } : board };
 }
 
 export const describePauses = (pauses: readonly LecturePause[]): string => pluralize(pauses.length, 'step');

@@ -9,6 +9,7 @@ import { makeRunCursor } from '../../../runtime/traces/run-walker.ts';
 import type { StepRange } from '../../../core/view/board/shared-steps.ts';
 import { describeUnaskedQuestions } from '../model/lesson-questions.ts';
 import { selectAllSteps } from '../model/select-all-steps.ts';
+import { positionOfStop } from '../../../core/view/board/sequence.ts';
 
 const findLessonBranch = (run: Run): number => (run.lectureEnd === undefined ? run.current : findLecture(run).branch);
 
@@ -25,9 +26,9 @@ export function traceToLessonText(source: TraceOperationInput, range: StepRange 
   const cursor = makeRunCursor({ ...source, branch });
   const lecture = { ...run, current: branch };
   const selected = range === null ? lecture : selectAllSteps(lecture, range, [...cursor.steps(range.first.event, range.last.event)]);
-  const text = convertRunToLessonText(selected, ({ event, step = 0 }) => {
-    cursor.to(event, () => undefined);
-    return { ...cursor.frame(), board: cursor.board('log', step) };
+  const text = convertRunToLessonText(selected, (bookmark) => {
+    cursor.to(bookmark.event, () => undefined);
+    return { ...cursor.frame(), board: cursor.board('log', positionOfStop(bookmark)) };
   });
   if (!text.ok) throw new UserFacingError(text.error);
   return text.value;

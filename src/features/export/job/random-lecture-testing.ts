@@ -9,7 +9,7 @@ import { toStudentTrace } from '../../../core/scenario/student-copy.ts';
 import { writeTrace } from '../../../core/trace/trace-file.ts';
 import { compareStepPositions, isSteppedStep, type Step } from '../../../core/view/board/step.ts';
 import { makeRunCursor } from '../../../runtime/traces/run-walker.ts';
-import { positionOfStop } from '../../../core/view/board/sequence.ts';
+import { positionOfStop, toStopPosition } from '../../../core/view/board/sequence.ts';
 
 export interface AskedQuestion {
   readonly stop: Bookmark;
@@ -67,7 +67,7 @@ const SCENARIO_WRITERS: readonly ((stream: RandomStream) => string[])[] = [
 
 /** Each text is a word that occurs nowhere else. */
 function writeStop(stream: RandomStream, step: Step, number: string, asks: boolean): Bookmark {
-  const isPlain = step.index === 0 && randomBelow(stream, 4) === 0;
+  const isPlain = step.index === 0 && step.substep === undefined && randomBelow(stream, 4) === 0;
   const isGenerated = !isPlain && randomBelow(stream, 2) === 0;
   const right = randomBelow(stream, 2);
   const answers = ['A', 'B'].map((letter, i) => ({ text: `Option${number}${letter}`, right: i === right }));
@@ -76,7 +76,7 @@ function writeStop(stream: RandomStream, step: Step, number: string, asks: boole
     event: step.event,
     text: `Note${number}`,
     view: pickRandom(stream, ['both', 'both', 'cluster', 'log', 'space-time'] as const),
-    ...(!isPlain && { step: step.index }),
+    ...(!isPlain && toStopPosition(step)),
     ...(isGenerated ? { title: step.headline.slice(0, 120), generatedTitle: true } : { title: `Caption${number}` }),
     ...(randomBelow(stream, 2) === 0 && { explanation: `Explanation${number}` }),
     ...(asks && { question: { ask: `Ask${number}?`, answers, why: `Why${number}` } }),

@@ -11,7 +11,7 @@ it('a video shows the queue grow on its way to the overload, and never passes th
   cursor.to(steps.findLast(({ kind, event }) => kind === 'input' && event < overload.event)!.event, () => undefined);
   const start = cursor.fork();
   cursor.to(overload.event, () => undefined);
-  const destination = { ...cursor.frame(), board: cursor.board('both', overload.index) };
+  const destination = { ...cursor.frame(), board: cursor.board('both', overload) };
   expect(timeLapseSeconds(start.at, destination)).toBeCloseTo((overload.at - 2_000_000) / 1_000_000);
   expect(timeLapseSeconds(-60_000_000, destination)).toBe(4);
   expect(timeLapseSeconds(start.at, cursor.frame())).toBeNull();

@@ -161,7 +161,7 @@ async function exportLecture(
 }
 
 function skipsSteps({ board }: Frame, destination: StepPosition): boolean {
-  const next = board?.later.find(({ foldedInto }) => foldedInto === undefined);
+  const next = board?.later.find(({ foldedInto, substep }) => foldedInto === undefined && substep === undefined);
   return next === undefined || compareStepPositions(next, destination) < 0;
 }
 

@@ -121,13 +121,13 @@ interface StopOptions {
 
 /** Returns the blocks below a stop's scenario. The playback is faster if the stops are far apart. */
 function writeStop(
-  { text, question, view = 'both', step = 0 }: Bookmark,
+  { text, question, view = 'both', step = 0, substep }: Bookmark,
   { micros, isAnsweredAtOnce, worksheetText }: StopOptions,
 ): readonly string[] {
   const speedMillis = 10 * Math.ceil(micros / MAX_SEGMENT_SECONDS / 10_000);
   const fields = [
     ...(speedMillis > DEFAULT_SPEED_MILLIS ? [writeSpeed(speedMillis)] : []),
-    `- Board: step ${step + 1} of this event`,
+    `- Board: step ${step + 1} of this event${substep === undefined ? '' : `, substep ${substep}`}`,
     ...(question?.hide === undefined ? [] : [`- Hide: ${question.hide.join(', ') || 'nothing'}`]),
     ...(view === 'both' ? [] : [`- Look at only ${view}: the ${view === 'space-time' ? 'space-time diagram' : view}`]),
     ...(worksheetText === null ? [] : [wrap(`- Worksheet text: ${escapeParagraph(oneLine(worksheetText))}`, '  ')]),

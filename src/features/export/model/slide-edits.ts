@@ -4,7 +4,7 @@ import { ANNOTATION_LIMITS, type Bookmark } from '../../../core/history/run-anno
 import { parseAssignment } from '../../../core/scenario/assignment.ts';
 import type { StepMarker } from '../../../core/view/board/board-frame.ts';
 import { attachStops } from '../../../core/view/board/sequence.ts';
-import type { StepPosition } from '../../../core/view/board/step.ts';
+import { positionKeyOf, type StepPosition } from '../../../core/view/board/step.ts';
 import { applyBookmarkEdits, makeStepBookmark } from '../../bookmarks/model/edit-bookmark.ts';
 
 /** A key is an event, the index of its step, and the step's kind, separated by spaces. */
@@ -25,17 +25,17 @@ export function slideEditsToBookmarks(
   bookmarks: readonly Bookmark[],
   branchOf: (event: EventNumber) => number,
 ): Bookmark[] {
-  const idOf = ({ event, index }: StepPosition): string => `${event} ${index}`;
-  const skippedIds = new Set(skipped.map(parseSlideKey).map(idOf));
+  const skippedIds = new Set(skipped.map(parseSlideKey).map(positionKeyOf));
   const converted = new Map<string, Bookmark>();
   for (const { step, stop, ...position } of attachStops(steps, bookmarks)) {
-    const isSelected = skipped.length > 0 && !skippedIds.has(idOf(position)) && step?.foldedInto === undefined;
-    if (stop !== null || isSelected) converted.set(idOf(position), stop ?? makeStepBookmark(branchOf(position.event), step!));
+    const isSelected =
+      skipped.length > 0 && !skippedIds.has(positionKeyOf(position)) && step?.foldedInto === undefined && position.substep === undefined;
+    if (stop !== null || isSelected) converted.set(positionKeyOf(position), stop ?? makeStepBookmark(branchOf(position.event), step!));
   }
   for (const [key, title] of Object.entries(captions).filter(([, caption]) => caption.trim() !== '')) {
     const { event, index } = parseSlideKey(key);
-    const bookmark = converted.get(idOf({ event, index })) ?? { branch: branchOf(event), event, step: index, title, text: '' };
-    converted.set(idOf({ event, index }), withCaption(bookmark, title));
+    const bookmark = converted.get(positionKeyOf({ event, index })) ?? { branch: branchOf(event), event, step: index, title, text: '' };
+    converted.set(positionKeyOf({ event, index }), withCaption(bookmark, title));
   }
   return [...converted].map(([id, bookmark]) =>
     skippedIds.has(id) && parseAssignment(bookmark.text) === null ? { ...bookmark, skipped: true } : bookmark,

@@ -50,8 +50,8 @@ import { FigureFields, ImageFormatFields, PictureFields, StillPreview, ThemeAndL
 import { StepRangeFields } from './RangeFields.tsx';
 import { useExportImage, type ExportImage, type FigureMoment } from './use-export-image.ts';
 import { findFirstQuestion } from '../../../core/history/lecture.ts';
-import { compareToPlayhead, displayedStepIndex, positionOfStop } from '../../../core/view/board/sequence.ts';
-import type { StepPosition } from '../../../core/view/board/step.ts';
+import { compareToPlayhead, displayedPositionOf, positionOfStop } from '../../../core/view/board/sequence.ts';
+import { positionOf, type StepPosition } from '../../../core/view/board/step.ts';
 import type { StepRange } from '../../../core/view/board/shared-steps.ts';
 import { endRangeAt, findDefaultRange, findRangeWithoutAnswers, type RangeKind } from '../model/step-range.ts';
 import { useExportedRun, type ExportedRun } from './use-exported-run.ts';
@@ -83,7 +83,6 @@ function rangeKindOf(settings: ContentSettings): RangeKind {
 const hidesFigureAnswers = ({ options }: ContentSettings): boolean => options.format === 'figure' && options.figure.question;
 const hidesAnswers = (settings: ContentSettings): boolean => hidesFigureAnswers(settings) || answerAudienceOf(settings) === 'students';
 const isDiagramOfSteps = ({ options }: ContentSettings): boolean => options.figureView === 'space-time' && options.span === null;
-const positionOfFrame = (frame: Frame): StepPosition => ({ event: frame.event, index: displayedStepIndex(frame) ?? 0 });
 
 /** Returns the lecture's first question if the displayed moment is later, and may therefore show its answer. */
 function findPassedQuestion({ stops, extent }: ExportedRun, frame: Frame): FigureMoment | undefined {
@@ -112,7 +111,7 @@ function ExportForm({ frame }: { readonly frame: Frame }) {
   const rangeKey = `${exported?.scope} ${rangeKindOf(content)} ${hidesAnswers(content) && options.format}`;
   const passedQuestion = exported && hidesFigureAnswers(content) ? findPassedQuestion(exported, frame) : undefined;
   const question = options.figureMoment === 'question' || isDiagramOfSteps(content) ? passedQuestion : undefined;
-  const steps = exported && (chosenRanges[rangeKey] ?? findInitialRange(content, exported, question ?? positionOfFrame(frame)));
+  const steps = exported && (chosenRanges[rangeKey] ?? findInitialRange(content, exported, question ?? displayedPositionOf(frame)));
   const setRange = (range: StepRange): void => setChosenRanges({ ...chosenRanges, [rangeKey]: range });
   const pageTheme = usePageTheme();
   const theme = options.theme ?? pageTheme;
@@ -171,7 +170,7 @@ function ExportForm({ frame }: { readonly frame: Frame }) {
 const toDiagramSource = ({ text }: ExportedRun, { first, last }: StepRange): DiagramSource => ({
   from: first.event,
   to: last.event,
-  stepIndex: last.index,
+  position: positionOf(last),
   readTrace: () => Promise.resolve(text),
 });
 

@@ -23,6 +23,7 @@ import { MoreOptions } from './MoreOptions.tsx';
 import { closeDialog, openDrawer } from '../../../ui/state/ui-state.ts';
 import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import { useTerms } from '../../../ui/state/engine/run-mode.ts';
+import { positionOf, showsPlainState } from '../../../core/history/step-position.ts';
 
 const DEFAULT_SLOTS = 6;
 
@@ -140,7 +141,7 @@ export function SlidePreview({ settings }: { readonly settings: ExportSettings }
 function ItemPreview({ item, stillIndex, settings }: PreviewedSlide & { readonly settings: ExportSettings }) {
   const { slots, options, theme, exported } = settings;
   const view = item.stop?.view ?? options.slidesView;
-  const request = { branch: exported.extent.branch, event: item.event, stepIndex: item.index, view, ...(slots && { log: slots }) };
+  const request = { branch: exported.extent.branch, position: positionOf(item), view, ...(slots && { log: slots }) };
   const { reply } = useLatestReply(JSON.stringify([request, item.stop, stillIndex]), async () => ({
     item,
     stillIndex,
@@ -152,10 +153,11 @@ function ItemPreview({ item, stillIndex, settings }: PreviewedSlide & { readonly
     if (reply === null) return null;
     const { frame, item: loaded } = reply;
     const [{ board }, { stop }] = [frame, loaded];
-    const { shown } = listStills({ ...loaded, step: loaded.step !== null || stop?.step !== undefined ? board!.step : null })[
-      reply.stillIndex
-    ]!;
-    const hidesStep = board && stop !== null && stop.step === undefined;
+    const { shown } = listStills({
+      ...loaded,
+      step: loaded.step !== null || (stop !== null && !showsPlainState(stop)) ? board!.step : null,
+    })[reply.stillIndex]!;
+    const hidesStep = board && stop !== null && showsPlainState(stop);
     const shownFrame = hidesStep ? { ...frame, board: { ...board, step: null } } : frame;
     return drawLectureSlide(shownFrame, shown, { theme, view: reply.view, isBoardOnly });
   }, [reply, theme, isBoardOnly]);

@@ -93,7 +93,7 @@ export function VideoFields({ settings, children }: { readonly settings: ExportS
 
 /** Returns the virtual time after `event` events. */
 async function timeOf(event: number, { exported }: ExportSettings): Promise<Micros> {
-  return (await engine.request('frame-at', { branch: exported.extent.branch, event, stepIndex: 0, view: 'log' })).at;
+  return (await engine.request('frame-at', { branch: exported.extent.branch, position: { event, index: 0 }, view: 'log' })).at;
 }
 
 /** Describes the video's duration and frame count, with a warning if it exceeds the limit. */

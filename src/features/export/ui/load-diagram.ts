@@ -5,6 +5,7 @@ import type { SpaceTimeData } from '../../../core/view/space-time/model.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { engine } from '../../../ui/state/engine/engine-client.ts';
 import type { ExportDialogOptions } from '../state/export-state.ts';
+import type { PositionInEvent } from '../../../core/view/board/step.ts';
 
 /** The steps that a figure's diagram covers. */
 export interface DiagramSource {
@@ -12,8 +13,8 @@ export interface DiagramSource {
   readonly from?: EventNumber | undefined;
   /** The `event` of the last step. */
   readonly to: EventNumber;
-  /** The last step's index within its event. The default is the event's last step. */
-  readonly stepIndex?: number;
+  /** The last step's position within its event. The default is the event's last step. */
+  readonly position?: PositionInEvent;
   /** Returns a trace whose current branch reaches `to`. The default is the open run. */
   readonly readTrace?: () => Promise<string>;
 }

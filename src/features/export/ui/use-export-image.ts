@@ -17,10 +17,10 @@ import type { Frame } from '../../../core/view/frame.ts';
 import { useLatestReply } from '../../../ui/state/engine/use-reply.ts';
 import { engine } from '../../../ui/state/engine/engine-client.ts';
 import { useCurrentBookmark } from '../../../ui/state/lecture/open-question.ts';
-import type { StepPosition } from '../../../core/view/board/step.ts';
+import { positionOf, type StepPosition } from '../../../core/view/board/step.ts';
 import { useExportState } from '../state/export-state.ts';
 import type { SlotRange } from '../../../core/print/figure-style.ts';
-import { displayedStepIndex } from '../../../core/view/board/sequence.ts';
+import { displayedPositionOf } from '../../../core/view/board/sequence.ts';
 import type { DiagramSelection } from '../../../core/view/row-diagram/model.ts';
 import { findDiagramWarning, selectDiagramRows, type DiagramWarning } from '../../../core/view/row-diagram/selection.ts';
 import { loadDiagramOfSpan, loadDiagramOfSteps, type DiagramSource } from './load-diagram.ts';
@@ -105,19 +105,14 @@ export function useExportImage(
 
 /** A question at the lecture's first step gets the rows that lead to it. */
 function selectDiagramSteps(shown: Frame, lecture: DiagramSource | undefined, isQuestion: boolean): DiagramSource {
-  if (lecture === undefined) return { to: shown.event, stepIndex: displayedStepIndex(shown) ?? 0 };
+  if (lecture === undefined) return { to: shown.event, position: displayedPositionOf(shown) };
   return isQuestion && lecture.from === lecture.to ? { ...lecture, from: undefined } : lecture;
 }
 
 async function loadBoard(frame: Frame, view: BoardView, slots: SlotRange | null, moment?: FigureMoment): Promise<Frame> {
   const log = slots && { firstSlot: slots.first, slots: slots.last - slots.first + 1 };
   if (moment !== undefined)
-    return engine.request('frame-at', { branch: moment.branch, event: moment.event, stepIndex: moment.index, view, ...(log && { log }) });
-  const { board } = await engine.request('frame-at', {
-    event: frame.event,
-    view,
-    stepIndex: displayedStepIndex(frame) ?? 0,
-    ...(log && { log }),
-  });
+    return engine.request('frame-at', { branch: moment.branch, position: positionOf(moment), view, ...(log && { log }) });
+  const { board } = await engine.request('frame-at', { position: displayedPositionOf(frame), view, ...(log && { log }) });
   return { ...frame, board: board! };
 }

@@ -43,6 +43,7 @@ export const actionHandlers = {
       const refusal = record && describeNodeRefusal(record, world);
       if (refusal !== null) context.sender.sendNotice({ id: 'refused', tone: 'info', title: 'The node refused the action', text: refusal });
       retryProposers(run, action.at);
+      run.steps.enterShownEvent(playhead.playing);
       if (settles && !playhead.playing) await settleInput(run, playhead, input);
       return { forked: action.forked, keptBranch: action.keptBranch };
     }),

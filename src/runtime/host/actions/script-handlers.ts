@@ -60,7 +60,7 @@ async function runScript(context: HandlerContext, run: LiveRun, request: ScriptR
   const action = applyInputs(run, unwrapOrReject(inputs), { at, event: world.events });
   // A command that the script sends at the same instant shares a step with the user's.
   if (interruptsScript && script === 'send')
-    run.advanceTo(run.steps.index.after({ event: world.events, index: LAST_STEP_INDEX }, 1, 0, 'all')[0]!.event);
+    run.advanceTo(run.steps.index.after({ event: world.events, index: LAST_STEP_INDEX }, 1, 0, 'whole')[0]!.event);
   run.steps.select({ event: timeline.shown.event, index: 0 });
   context.playhead.set(action.at);
   // The database stores the action while this thread builds the frame, which is sent only afterwards.
@@ -117,7 +117,7 @@ async function showCause(context: HandlerContext, run: LiveRun): Promise<void> {
   steps.select({ event: start, index: LAST_STEP_INDEX });
   const first = context.playhead.playing ? undefined : steps.next('all');
   run.advanceTo(first?.event ?? start + 1);
-  steps.select(first === undefined ? null : { event: first.event, index: first.index }, start);
+  steps.select(first ?? null, start);
   context.playhead.set(timeline.shown.at);
   await run.recorder.commitAtTip(timeline);
 }

@@ -15,7 +15,7 @@ function hasPendingWork(world: AnyWorld, address: Address | undefined): boolean 
   return node.disk.held.length > 0 || node.inbox.length > 0 || world.agenda.localMessages().some(({ to }) => to === address);
 }
 
-/** Continues after `input`, which is the last event, until the node that it reaches has sent its messages. */
+/** Continues after `input`, which is the last event, until the node that it reaches has sent its messages. Stops at a substep. */
 export async function settleInput(run: LiveRun, playhead: Playhead, input: SimulationInput): Promise<void> {
   const { timeline, steps } = run;
   const start = timeline.shown.event - 1;
@@ -24,7 +24,8 @@ export async function settleInput(run: LiveRun, playhead: Playhead, input: Simul
   while (findDelivered() !== undefined || hasPendingWork(timeline.shown.world, receiver)) {
     if (timeline.shown.event - start >= MAX_EVENTS || run.forward() === null) break;
   }
-  steps.select({ event: timeline.shown.event, index: LAST_STEP_INDEX }, start);
+  const { event } = timeline.shown;
+  steps.select(steps.index.at(event, 'stepped').find(({ substep }) => substep !== undefined) ?? { event, index: LAST_STEP_INDEX }, start);
   playhead.set(timeline.shown.at);
   await run.recorder.commitAtTip(timeline);
 }

@@ -29,7 +29,7 @@ const openText = (scenario: string): Promise<HostTestPage> => HostTestPage.open(
 
 /** The text of the first slide. */
 function firstCaptionOf(text: string): string {
-  const { headline, sentences } = makeRunCursor({ name: 'run', text }).board!('both', 0).step!;
+  const { headline, sentences } = makeRunCursor({ name: 'run', text }).board!('both', { index: 0 }).step!;
   return [headline, ...sentences].join(' ');
 }
 

@@ -133,7 +133,9 @@ describe('resuming', () => {
         const second = await HostTestPage.open(device, loaded);
         // A reply that was shown after the last commit is not stored, but the synced records and the inputs that produce it are.
         const event = Math.min(shown.event, second.run.tipEvent);
-        expect(syncedRecords(await second.request('frame-at', { event, view: 'cluster', stepIndex: 0 }))).toEqual(syncedRecords(shown));
+        expect(syncedRecords(await second.request('frame-at', { position: { event, index: 0 }, view: 'cluster' }))).toEqual(
+          syncedRecords(shown),
+        );
         expect([second.run.session, second.notices]).toEqual([page.run.session, []]);
         void second.request('play', { speed: 5 });
         await second.advance(300);

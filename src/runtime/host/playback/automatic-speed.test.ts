@@ -78,7 +78,7 @@ describe('the automatic speed', () => {
     const { tipEvent } = page.run;
     const second = (await page.request('steps-between', { from: 0, to: 2000 })).find(({ index }) => index === 1)!;
     const fast = { ...AUTOMATIC, tempo: 50, toTip: true };
-    await page.request('play', { ...fast, until: second.event, untilStep: 1 });
+    await page.request('play', { ...fast, until: { event: second.event, index: 1 } });
     await page.advance(5000);
     expect(page.frame).toMatchObject({ playing: false, frame: { board: { step: { event: second.event, index: 1 } } } });
     await page.request('play', fast);

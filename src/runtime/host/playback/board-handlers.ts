@@ -41,12 +41,12 @@ export const boardHandlers = {
 
   'display-notation': (context, { notation }) => context.sender.setNotation(notation),
 
-  'frame-at': (context, { event, view, stepIndex, log, branch: id }) =>
+  'frame-at': (context, { position, view, log, branch: id }) =>
     queueQuery(context, ({ steps, timeline }) => {
       const branch = timeline.branches.get(id ?? timeline.current.id);
       if (branch === undefined) throw new UserFacingError(`There is no branch ${id}.`);
-      if (event > branch.tipEvent + MAX_EVENTS_AHEAD) throw new UserFacingError('That step lies too far ahead.');
-      return steps.frameAt(event, { view, stepIndex, log }, branch);
+      if (position.event > branch.tipEvent + MAX_EVENTS_AHEAD) throw new UserFacingError('That step lies too far ahead.');
+      return steps.frameAt(position.event, { view, position, log }, branch);
     }),
 
   'steps-between': (context, { from, to }) => queueQuery(context, ({ steps }) => steps.between(from, to)),
@@ -67,7 +67,7 @@ export const boardHandlers = {
       if (target.event > timeline.tipEvent) assertRunOwned(run);
       const from = timeline.shown.event;
       run.advanceTo(target.event);
-      steps.select({ event: target.event, index: target.index }, from);
+      steps.select(target, from);
       context.playhead.set(timeline.shown.at);
       await run.recorder.commitAtTip(timeline);
       return { moved: true };

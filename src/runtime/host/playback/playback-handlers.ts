@@ -12,11 +12,10 @@ const DIAGRAM_ENDED_MESSAGE = 'The diagram has ended. Press Home to go back to i
 export const playbackHandlers = {
   play: (context, request) =>
     queueMutation(context, (run) => {
-      const { speed, tempo = null, mayStand = false, pastSummary = false, until, untilStep = 0 } = request;
+      const { speed, tempo = null, mayStand = false, pastSummary = false, until } = request;
       // Playback leaves the event unless it goes through another of its steps, and would then miss a stop within the event.
-      const { event, index } = run.steps.position;
-      if (until === event && untilStep > index && (tempo === null || run.steps.nextOfSameEvent() === undefined))
-        return run.steps.select({ event, index: untilStep });
+      const isStopInEvent = until?.event === run.timeline.shown.event && compareStepPositions(until, run.steps.position) > 0;
+      if (isStopInEvent && (tempo === null || run.steps.nextOfSameEvent() === undefined)) return run.steps.select(until);
       const canPlay = run.isWaitingForUser || (tempo !== null && run.steps.nextOfSameEvent() !== undefined);
       const requestedStop = makeStopCondition(context, run, request);
       const diagramEnd = requestedStop === null && !pastSummary ? makeDiagramEndCondition(context, run) : null;
@@ -42,11 +41,10 @@ export const playbackHandlers = {
 function makeStopCondition(
   { playhead, sender }: HandlerContext,
   { timeline, steps }: LiveRun,
-  { toTip = false, until, untilStep = 0 }: Extract<EngineRequest, { type: 'play' }>,
+  { toTip = false, until: requested }: Extract<EngineRequest, { type: 'play' }>,
 ): PlaybackStopCondition | null {
-  const requested = until === undefined ? null : { event: until, index: untilStep };
   const tip = toTip && !timeline.atTip ? { event: timeline.tipEvent, index: LAST_STEP_INDEX } : null;
-  const stop = requested !== null && compareStepPositions(requested, steps.position) > 0 ? requested : tip;
+  const stop = requested !== undefined && compareStepPositions(requested, steps.position) > 0 ? requested : tip;
   if (stop === null) return null;
   const branch = timeline.current;
   const lastInput = branch.journal.at(-1);
@@ -54,7 +52,7 @@ function makeStopCondition(
     holds: () => {
       if (timeline.current !== branch || branch.journal.at(-1) !== lastInput || timeline.shown.event < stop.event) return false;
       const passesSteps = playhead.tempo === null || steps.overviewRate(sender.board?.view) !== null;
-      return passesSteps || steps.position.index >= stop.index || steps.nextOfSameEvent() === undefined;
+      return passesSteps || compareStepPositions(steps.position, stop) >= 0 || steps.nextOfSameEvent() === undefined;
     },
     // A fixed speed or the zoomed-out board does not go through the steps of an event.
     done: (reached) => reached && stop === requested && steps.select(stop),
@@ -80,6 +78,7 @@ function seekBy(context: HandlerContext, go: (run: LiveRun) => void, at: number 
   return queuePausedMutation(context, (run) => {
     if (context.cancelGeneration !== generation) return;
     go(run);
+    run.steps.leaveEnteredEvent();
     const { shown } = run.timeline;
     context.playhead.set(at === null ? shown.at : Math.max(shown.at, Math.min(at, run.timeline.nextAt() ?? at)));
   });

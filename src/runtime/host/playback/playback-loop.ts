@@ -2,7 +2,7 @@
 // event is due. The wall clock affects how many events a slice runs, never which ones (rule T4). Playback slows down if the speed cannot be
 // sustained, and waits if browser storage lags too far behind.
 import type { Micros } from '../../../base/units.ts';
-import { LAST_STEP_INDEX } from '../../../core/view/board/step.ts';
+import { LAST_STEP_INDEX, positionKeyOf } from '../../../core/view/board/step.ts';
 import type { EngineHostDeps, HandlerContext } from '../handler-context.ts';
 import type { LiveRun } from '../live-run.ts';
 import { EVENTS_PER_CLOCK_READ } from '../serial-queue.ts';
@@ -188,8 +188,8 @@ export class PlaybackLoop {
       if (sibling === undefined && run.blockedReason() !== null) break;
       // The clock waits for the next chapter, so that the run is the same as with Next.
       const startsChapter = steps.playsOnIntoChapter();
-      const { event, index } = steps.position;
-      const key = [timeline.current.id, event, index].join();
+      const { position } = steps;
+      const key = `${timeline.current.id} ${positionKeyOf(position)}`;
       if (key !== this.pacedStateKey || !playhead.isInterpolating) {
         this.pacedStateKey = key;
         const { at } = timeline.shown;
@@ -198,11 +198,11 @@ export class PlaybackLoop {
       }
       const millis = playhead.interpolationMillisLeft();
       if (millis > 0 || clock.over()) return millis;
-      if (sibling !== undefined) steps.select({ event, index: sibling.index });
+      if (sibling !== undefined) steps.select(sibling);
       else if (startsChapter) {
         if (!(await this.deps.playNextChapter(run))) break;
       } else if (run.forward() === null) break;
-      else steps.select({ event: event + 1, index: 0 });
+      else steps.select(steps.firstPositionOf(position.event + 1, 'played'));
       if (this.stopCondition?.holds() === true) await this.finishRunUntil(run, true);
     }
     await this.pauseAtEnd(run);

@@ -7,7 +7,15 @@ import { tryToAdvance } from '../../../core/steps/block-scan.ts';
 import type { Timeline } from '../../../core/history/timeline.ts';
 import { StepIndex, type StepSource, type StepDetail } from '../../../core/steps/step-index.ts';
 import type { Inquiry } from '../../../core/steps/why/inquiry.ts';
-import { LAST_STEP_INDEX, selectsStep, type Step, type StepPosition } from '../../../core/view/board/step.ts';
+import {
+  compareStepPositions,
+  isSteppedStep,
+  LAST_STEP_INDEX,
+  positionOf,
+  selectsStep,
+  type Step,
+  type StepPosition,
+} from '../../../core/view/board/step.ts';
 import type { BoardFrame, BoardZoom, StepMarker } from '../../../core/view/board/board-frame.ts';
 import type { Motion } from '../../../core/view/board/motion.ts';
 import type { Frame } from '../../../core/view/frame.ts';
@@ -15,15 +23,17 @@ import { buildViewFrame } from '../../../core/view/project-frame.ts';
 import { buildBoardFrame, buildMotion, toMarker, type BoardRequest } from '../../../core/steps/display/project-board.ts';
 import { canZoomOut, overviewRate } from '../../../core/steps/load/overview.ts';
 import { PlayingOverview } from '../../../core/steps/load/playing-overview.ts';
-import { isSplitView, type BoardView } from '../../../core/history/run-annotations.ts';
+import { isSplitView, type BoardView, type Bookmark } from '../../../core/history/run-annotations.ts';
 import { captionSeconds, idleSeconds, planScreenSecondsPerState } from '../../../core/steps/display/pace.ts';
 import type { InputJournalEntry } from '../../../core/sim/types.ts';
 import { rewordViolation } from '../queries/reword-violations.ts';
 import { findStoryProgress } from '../../../core/steps/story/progress.ts';
 import { findBranchStory, findTimelineStory, type Story } from '../../../core/steps/story/stories.ts';
 import { isOldEngine } from '../../../core/sim/engines.ts';
+import { isAskedAsWhole } from '../../../core/view/board/sequence.ts';
+import { listPathBookmarks, type BranchLink } from '../../../core/history/lecture.ts';
 
-export type BoardOptions = Omit<BoardRequest, 'stepIndex' | 'zoom'> & { readonly onlyAtSteps: boolean };
+export type BoardOptions = Omit<BoardRequest, 'position' | 'zoom'> & { readonly onlyAtSteps: boolean };
 
 /** Fast playback has no steps, because they would change faster than anyone can read. */
 export type BoardPace = 'paused' | 'playing' | 'fast';
@@ -51,6 +61,8 @@ export class StepCursor {
   /** The steps of the lecture's branch, while the user is on a detour. */
   private otherBranchCache: BranchSteps | null = null;
   private selected: StepPosition | null = null;
+  /** Set after an action, whose event is shown from its first substep. The substep is found only when a step is needed. */
+  private entered: { readonly event: EventNumber; readonly detail: StepDetail } | null = null;
   private screenTimePlan: { readonly step: Step; readonly seconds: readonly number[] } | null = null;
   private move: Pick<Motion, 'from' | 'to'> | null = null;
   /** Set while the user follows single messages under load. */
@@ -62,10 +74,33 @@ export class StepCursor {
     this.timeline = timeline;
   }
 
-  /** The displayed position. After a seek or an input, that is the event's first step. */
+  /** The displayed position. After a seek, that is the event's first whole step. */
   get position(): StepPosition {
     const { event } = this.timeline.shown;
-    return this.selected?.event === event ? this.selected : { event, index: 0 };
+    if (this.selected?.event === event) return this.selected;
+    return this.entered?.event === event ? this.firstPositionOf(event, this.entered.detail) : { event, index: 0 };
+  }
+
+  /** The position that a move has selected, or null if the displayed event was reached in another way. */
+  get selection(): StepPosition | null {
+    return this.isSelected ? this.selected : null;
+  }
+
+  /** Returns the event's first step, or that step's first substep if `detail` lists it. */
+  firstPositionOf(event: EventNumber, detail: StepDetail): StepPosition {
+    const [first] = this.index.at(event, detail);
+    return first?.index === 0 ? positionOf(first) : { event, index: 0 };
+  }
+
+  /** Shows the event of an action from its first substep, so that Next leads through the others. Under load, the board stays zoomed out. */
+  enterShownEvent(isPlaying: boolean): void {
+    const { event, load } = this.timeline.shown;
+    this.entered = load.isHeavy ? null : { event, detail: isPlaying ? 'played' : 'stepped' };
+  }
+
+  /** Call after a seek, which shows a whole step. */
+  leaveEnteredEvent(): void {
+    this.entered = null;
   }
 
   get index(): StepIndex {
@@ -90,7 +125,8 @@ export class StepCursor {
 
   /** `from` is the event at which a motion to the position starts. */
   select(position: StepPosition | null, from?: EventNumber): void {
-    this.selected = position;
+    this.selected = position && positionOf(position);
+    this.entered = null;
     this.move = position === null || from === undefined ? null : { from, to: position.event };
   }
 
@@ -149,13 +185,14 @@ export class StepCursor {
 
   /** Whether no step other than a summary follows the displayed event, up to `end`. */
   isIdleUntil(end: EventNumber): boolean {
-    const later = this.index.after({ event: this.position.event, index: LAST_STEP_INDEX }, 3, Infinity, 'all');
+    const later = this.index.after({ event: this.position.event, index: LAST_STEP_INDEX }, 3, Infinity, 'whole');
     return later.every(({ kind, event }) => kind === 'summary' || event > end);
   }
 
+  /** Returns the step that Play shows next, if it belongs to the displayed event. */
   nextOfSameEvent(): Step | undefined {
-    const next = this.next();
-    return next?.event === this.position.event ? next : undefined;
+    const { position } = this;
+    return this.index.at(position.event, 'played').find((step) => compareStepPositions(step, position) > 0 && isSteppedStep(step));
   }
 
   /** Whether the automatic speed starts the story's next chapter after the displayed step. It adds no chapter to a lecture. */
@@ -168,7 +205,7 @@ export class StepCursor {
   /** Returns how long the automatic speed shows the displayed state. */
   screenSeconds(): number {
     const { source, index } = this.steps();
-    const [[step], next] = [index.upTo(this.position, 1, Infinity, 'all'), this.next('all')];
+    const [[step], next] = [index.upTo(this.position, 1, Infinity, 'all'), this.next('played')];
     if (step !== undefined && this.playsOnIntoChapter()) return captionSeconds(step);
     if (step === undefined || next === undefined) return idleSeconds(this.timeline.shown, source);
     if (this.screenTimePlan?.step !== step) this.screenTimePlan = { step, seconds: planScreenSecondsPerState(source, step, next) };
@@ -182,7 +219,7 @@ export class StepCursor {
     const board = {
       ...buildBoardFrame(shown, source, pace === 'fast' || playsOverview ? null : index, {
         ...request,
-        stepIndex: this.position.index,
+        position: this.position,
         zoom: this.isZoomedIn && isSplitView(request.view) ? 'in' : this.isSelected ? undefined : 'out',
       }),
       ...(playsOverview && overview.listSteps(shown)),
@@ -224,6 +261,13 @@ export class StepCursor {
     return parent === null ? (this.timeline.header.scripted ?? 0) : Math.min(inherited, this.countScenarioInputs(parent));
   }
 
+  private listBookmarks(branch: Branch): Bookmark[] {
+    const branches: BranchLink[] = [];
+    for (let link: Branch | null = branch; link !== null; link = link.parent)
+      branches.push({ id: link.id, parent: link.parent?.id ?? null, forkEvent: link.forkEvent });
+    return listPathBookmarks({ bookmarks: this.timeline.annotations.toAnnotations().bookmarks, branches }, branch.id);
+  }
+
   private refresh(cached: BranchSteps | null, branch: Branch): BranchSteps {
     const { timeline } = this;
     const notation = printNotation(currentNotation());
@@ -231,6 +275,7 @@ export class StepCursor {
     const momentAt = (event: EventNumber): Moment => timeline.momentOf(branch, Math.min(event, branch.tipEvent));
     const source: StepSource = {
       journal: branch.journal,
+      isAskedAsWhole: (position) => isAskedAsWhole(position, this.listBookmarks(branch)),
       scenarioInputCount: this.countScenarioInputs(branch),
       ...(isOldEngine(timeline.header.config.engine) && { endEvent: storedEndOf(branch) }),
       momentAt,

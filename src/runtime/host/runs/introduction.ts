@@ -52,10 +52,12 @@ export function findOpeningCaption(run: LiveRun, board: Frame['board']): Frame['
 
 /**
  * Returns the step of the displayed event, if the opening caption hides it. A description stands for the scenario's own last input, but
- * not for what the nodes do afterward, whose step gives the reason.
+ * not for its substeps, or for what the nodes do afterward, whose step gives the reason.
  */
 export function findStepBehindOpening(run: LiveRun): Step | undefined {
   const { shown, current } = run.timeline;
-  if (findOpeningCaption(run, undefined) === undefined || (current.journal.at(-1)?.event ?? -1) >= shown.event - 1) return undefined;
-  return run.steps.index.at(shown.event).find((step) => !isRoutineStep(step) && step.foldedInto === undefined);
+  if (findOpeningCaption(run, undefined) === undefined) return undefined;
+  const step = run.steps.index.at(shown.event, 'stepped').find((each) => !isRoutineStep(each) && each.foldedInto === undefined);
+  const isAboutLastInput = (current.journal.at(-1)?.event ?? -1) >= shown.event - 1;
+  return isAboutLastInput && step?.substep === undefined ? undefined : step;
 }

@@ -3,13 +3,15 @@ import { KEYFRAME_SAVE_INTERVAL } from '../../../core/history/keyframes.ts';
 import type { Micros } from '../../../base/index.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { LastViewedPosition } from '../protocol.ts';
+import { toStopPosition } from '../../../core/history/step-position.ts';
 
 /** A run that is playing at its end moves on between frames, so its position is only a time. */
 export function describePosition({ timeline, recorder, steps }: LiveRun, at: Micros, isPlaying: boolean): LastViewedPosition {
   const time = { session: recorder.session, branch: timeline.current.id, at };
   if (isPlaying && timeline.atTip) return time;
-  const { event, index } = steps.position;
-  return { ...time, place: { event, step: steps.isSelected ? index : null, tip: timeline.tipEvent } };
+  const { selection } = steps;
+  const selected = selection === null ? { event: timeline.shown.event, step: null } : toStopPosition(selection);
+  return { ...time, place: { ...selected, tip: timeline.tipEvent } };
 }
 
 /** Moves a run that has just been replayed to its end, and returns the time of the playhead. An outdated position is ignored. */
@@ -26,6 +28,6 @@ export async function returnToPosition(run: LiveRun, position: LastViewedPositio
   if (timeline.tipEvent > place.tip) return timeline.live.at;
   if (place.event < timeline.tipEvent) await recorder.store.past.recall(timeline);
   timeline.seek(place.event);
-  if (place.step !== null) run.steps.select({ event: place.event, index: place.step });
+  if (place.step !== null) run.steps.select({ event: place.event, index: place.step, substep: place.substep });
   return Math.max(timeline.shown.at, Math.min(at, timeline.nextAt() ?? at));
 }

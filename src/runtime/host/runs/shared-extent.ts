@@ -82,8 +82,8 @@ export function findSharedExtent(run: LiveRun, scope: ShareScope): SharedExtent 
   const index = run.steps.indexOf(branch);
   const isSelection = lectureEnd !== undefined;
   const outerSteps = isSelection
-    ? [...new Set([stops[0]!.event, lectureEnd.event])].flatMap((event) => index.at(event))
-    : [...index.at(0), ...index.upTo({ event: tip, index: LAST_STEP_INDEX }, 1, 0, 'all')];
+    ? [...new Set([stops[0]!.event, lectureEnd.event])].flatMap((event) => index.at(event, 'all'))
+    : [...index.at(0), ...index.upTo({ event: tip, index: LAST_STEP_INDEX }, 1, 0, 'whole')];
   const items = attachStops(outerSteps, stops)
     .filter(({ stop }) => !isSelection || stop !== null)
     .map(({ step, stop, ...position }): CaptionedStep => ({ ...position, caption: sharedCaptionOf(step, stop) }));

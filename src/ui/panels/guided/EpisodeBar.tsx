@@ -14,7 +14,6 @@ import {
   fitEpisodes,
   foldFinishedStory,
   groupByEpisode,
-  itemKeyOf,
   sharesOneTitle,
   withChapters,
   type Episode,
@@ -23,6 +22,7 @@ import {
 import type { StoryChapter } from '../../../core/view/board/story-frame.ts';
 import { runScript } from '../../state/controls/scripts.ts';
 import { openChapterScenario } from '../../state/playback/chapter-scenarios.ts';
+import { positionKeyOf, positionOf } from '../../../core/view/board/step.ts';
 
 const DRAG_THRESHOLD_PX = 4;
 /** A drag stays at the step in this first part of its cell. */
@@ -52,7 +52,7 @@ export function EpisodeBar({ sequence, chapters, isTimed, isOpenEnded }: Episode
   const episodes = withChapters(groupByEpisode([...passed, ...sequence.later]), chapters);
   const shown = dragged ?? fitEpisodes(foldFinishedStory(episodes, current), current, width / rem);
   const items = shown.flatMap((episode) => episode.items);
-  const at = items.findIndex((item) => current !== undefined && itemKeyOf(item) === itemKeyOf(current));
+  const at = items.findIndex((item) => current !== undefined && positionKeyOf(item) === positionKeyOf(current));
   const currentIndex = shown.findIndex((episode) => episode.items.includes(items[at]!));
   const drag = (event: PointerEvent<HTMLElement>): void => {
     if (pressedAt.current === null || event.buttons !== 1 || items.length === 0) return;
@@ -68,7 +68,7 @@ export function EpisodeBar({ sequence, chapters, isTimed, isOpenEnded }: Episode
     setDragged(null);
   };
   const renderCell = (item: SequenceItem, isButton: boolean): ReactNode => (
-    <StepCell key={itemKeyOf(item)} item={item} isButton={isButton} offset={items.indexOf(item) - at}>
+    <StepCell key={positionKeyOf(item)} item={item} isButton={isButton} offset={items.indexOf(item) - at}>
       {item === items[at] && <Needle from={item.step?.at} to={sequence.later[0]?.step?.at} isAtEnd={isOpenEnded} />}
     </StepCell>
   );
@@ -86,7 +86,7 @@ export function EpisodeBar({ sequence, chapters, isTimed, isOpenEnded }: Episode
     >
       {shown.map((episode) => (
         <li
-          key={episode.items.length === 0 ? episode.title : itemKeyOf(episode.items[0]!)}
+          key={episode.items.length === 0 ? episode.title : positionKeyOf(episode.items[0]!)}
           style={{ flexGrow: episode.width }}
           title={episode.title}
           data-form={episode.form}
@@ -123,7 +123,7 @@ function StepCell({ item, isButton, offset, children }: StepCellProps): ReactNod
       aria-label={labelOf(item)}
       title={item.stop === null ? item.step!.headline : labelOf(item)}
       aria-current={offset === 0 ? 'step' : undefined}
-      onClick={() => void showStep({ event: item.event, index: item.index })}
+      onClick={() => void showStep(positionOf(item))}
     >
       {children}
     </button>
@@ -137,8 +137,7 @@ function EpisodeButton({ episode, isCurrent }: { readonly episode: Episode; read
   const go = ({ clientX, currentTarget }: MouseEvent): void => {
     const { left, width } = currentTarget.getBoundingClientRect();
     const pointed = isCurrent ? episode.items[Math.floor(((clientX - left) / width) * episode.items.length)] : undefined;
-    const { event, index } = pointed ?? start;
-    void showStep({ event, index });
+    void showStep(positionOf(pointed ?? start));
   };
   return <button type="button" aria-label={episode.title} aria-current={isCurrent ? 'step' : undefined} onClick={go} />;
 }
@@ -168,7 +167,7 @@ function findDragTarget(event: PointerEvent<HTMLElement>, items: readonly Sequen
 }
 
 const dragTo = coalesceCalls(async (target: SequenceItem | Micros) => {
-  await (typeof target === 'number' ? seekTime(target) : showStep({ event: target.event, index: target.index }));
+  await (typeof target === 'number' ? seekTime(target) : showStep(positionOf(target)));
   finishMotion();
 });
 

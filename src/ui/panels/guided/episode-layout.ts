@@ -30,8 +30,6 @@ export interface PlacedEpisode extends Episode {
   readonly form: 'full' | 'compact' | 'sliver';
 }
 
-export const itemKeyOf = ({ event, index }: StepPosition): string => `${event} ${index}`;
-
 /** Returns undefined for a chapter that has not begun. */
 export const episodeStartOf = ({ chapter, items }: Episode): StepPosition | undefined => chapter?.first ?? items[0];
 

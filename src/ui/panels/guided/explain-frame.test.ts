@@ -15,7 +15,7 @@ function framesOf(scenario: string): Frame[] {
     const moment = source.momentAt(step.event);
     return {
       ...buildViewFrame(moment.world, { firstSlot: null, slots: 16 }, moment.checks, 'An event.', { violation: null }),
-      board: buildBoardFrame(moment, source, index, { view: 'both', stepIndex: step.index }),
+      board: buildBoardFrame(moment, source, index, { view: 'both', position: step }),
     };
   });
 }

@@ -1,7 +1,7 @@
 import { verbatim } from '../../../base/index.ts';
 import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import { findNameColors, type NameColors } from '../../../core/view/board/caption-colors.ts';
-import type { Step } from '../../../core/view/board/step.ts';
+import { positionKeyOf, type Step } from '../../../core/view/board/step.ts';
 import { describeLeadership } from '../../../core/view/describe-cluster.ts';
 import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
 import type { Frame } from '../../../core/view/frame.ts';
@@ -40,7 +40,7 @@ function suggestWriteToEachSide({ claims: [claim] }: Step, { config, cuts, sides
 export function captionKeyOf(frame: Frame | null): string {
   if (frame?.openingCaption !== undefined) return 'opening';
   const step = frame?.board?.recentStep;
-  return step ? `${step.event} ${step.index}` : '';
+  return step ? positionKeyOf(step) : '';
 }
 
 /** Returns the caption: a scenario's description where it opens, the text of the most recent step, or without steps the leadership and the last event. */

@@ -1,7 +1,7 @@
 // The "Why?" question that is open on the board, and its answer. A question belongs to the position at which it was asked.
 import { create } from 'zustand';
 import type { WhyAnswer, WhyQuestion } from '../../../core/steps/why/answer-why.ts';
-import type { StepPosition } from '../../../core/view/board/step.ts';
+import { positionKeyOf, positionOf, type StepPosition } from '../../../core/view/board/step.ts';
 import { requestOrShowError } from './actions.ts';
 import { engine } from '../engine/engine-client.ts';
 import { latestSimFrame } from '../engine/frame-source.ts';
@@ -9,7 +9,7 @@ import { currentBranchKey, useRunState, type RunState } from '../engine/run-stat
 import { moveInSequence } from '../playback/step-playback.ts';
 import { pausePlayback, togglePlay } from '../playback/playback.ts';
 import { onNotationChange } from '../page/notation.ts';
-import { displayedStepIndex } from '../../../core/view/board/sequence.ts';
+import { displayedPositionOf } from '../../../core/view/board/sequence.ts';
 
 export interface OpenQuestion {
   readonly question: WhyQuestion;
@@ -32,7 +32,7 @@ export async function askWhy(question: WhyQuestion, opener: HTMLElement | null):
   const answer = await requestOrShowError('Could not answer that', () => engine.request('why', { question }), 'info');
   const frame = latestSimFrame();
   if (answer === null || frame?.event !== answer.state.event) return;
-  const position = { event: frame.event, index: displayedStepIndex(frame) ?? 0 };
+  const position = displayedPositionOf(frame);
   useWhyQuestion.setState({ open: { question, answer, position, isVisitingCause: false, opener, hasPausedClock } });
 }
 
@@ -45,12 +45,12 @@ export function closeWhy(): void {
 
 const setAway = (isVisitingCause: boolean): void => useWhyQuestion.setState(({ open }) => ({ open: open && { ...open, isVisitingCause } }));
 
-export async function visitCause({ event, index }: StepPosition): Promise<void> {
+export async function visitCause(cause: StepPosition): Promise<void> {
   setAway(true);
-  await moveInSequence({ event, index });
+  await moveInSequence(positionOf(cause));
   // A story can omit or renumber the step of a cause.
   const { step, recentStep } = latestSimFrame()?.board ?? {};
-  if (step === null && recentStep?.event === event) await moveInSequence({ event, index: recentStep.index });
+  if (step === null && recentStep?.event === cause.event) await moveInSequence(positionOf(recentStep));
 }
 
 export async function returnToQuestion({ position }: OpenQuestion): Promise<void> {
@@ -60,12 +60,12 @@ export async function returnToQuestion({ position }: OpenQuestion): Promise<void
 // The answer has the words of the earlier notation.
 onNotationChange(() => useWhyQuestion.setState({ open: null }));
 
-const positionKeyOf = ({ frame }: RunState): string => `${frame?.event} ${displayedStepIndex(frame) ?? 0}`;
+const displayedKeyOf = ({ frame }: RunState): string => (frame === null ? '' : positionKeyOf(displayedPositionOf(frame)));
 
 useRunState.subscribe((now, before) => {
   const { open } = useWhyQuestion.getState();
   if (open === null) return;
-  const { event, index } = open.position;
-  const hasLeft = !open.isVisitingCause && positionKeyOf(now) !== positionKeyOf(before) && positionKeyOf(now) !== `${event} ${index}`;
+  const hasLeft =
+    !open.isVisitingCause && displayedKeyOf(now) !== displayedKeyOf(before) && displayedKeyOf(now) !== positionKeyOf(open.position);
   if (hasLeft || now.playing || currentBranchKey(now.run) !== currentBranchKey(before.run)) useWhyQuestion.setState({ open: null });
 });

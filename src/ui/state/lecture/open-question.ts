@@ -53,10 +53,11 @@ export function findCurrentBookmark({ run, frame }: Pick<RunState, 'run' | 'fram
 /** The index of the chosen answer, or `revealed` if the answer was shown without a choice. */
 export type BookmarkResponse = number | 'revealed';
 
-/** A key includes the question, so that an edited question is open again. */
+/** A key includes the question, so that an edited question is open again. Two substeps can ask the same question. */
 export const useBookmarkResponses = create<Readonly<Partial<Record<string, BookmarkResponse>>>>()(() => ({}));
 
-export const responseKeyOf = ({ branch, event, question }: Bookmark): string => JSON.stringify([branch, event, question]);
+export const responseKeyOf = ({ branch, event, step = 0, substep, question }: Bookmark): string =>
+  JSON.stringify([branch, event, question, ...(substep === undefined ? [] : [step, substep])]);
 
 export const respondToBookmark = (bookmark: Bookmark, response: BookmarkResponse | undefined): void =>
   useBookmarkResponses.setState({ [responseKeyOf(bookmark)]: response });

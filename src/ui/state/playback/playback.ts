@@ -25,7 +25,7 @@ engine.requestListeners.add((type) => {
 export const isPlayingForProgram = (): boolean => isForProgram;
 
 async function requestPlay(speed: SpeedChoice, stop: StepPosition | undefined, toTip: boolean, pastSummary = false): Promise<void> {
-  const request = { ...speed, toTip, pastSummary, ...(stop && { until: stop.event, untilStep: stop.index }) };
+  const request = { ...speed, toTip, pastSummary, ...(stop && { until: stop }) };
   await requestAdvance('Could not start playback', () => engine.request('play', request));
 }
 

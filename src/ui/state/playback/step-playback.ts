@@ -4,7 +4,7 @@ import type { BookmarkLocation } from '../../../core/history/run-annotations.ts'
 import { isPlayedLogDiagram } from '../../../core/sim/config/directed-run.ts';
 import type { Violation } from '../../../core/sim/types.ts';
 import { positionOfStop, sequenceAround } from '../../../core/view/board/sequence.ts';
-import { LAST_STEP_INDEX } from '../../../core/view/board/step.ts';
+import { LAST_STEP_INDEX, positionOf } from '../../../core/view/board/step.ts';
 import { requestOrShowError, seekToBranchTip, seekToEvent, switchBranch } from '../controls/actions.ts';
 import {
   currentBranchOf,
@@ -27,6 +27,7 @@ import { pausePlayback } from './playback.ts';
 import { isFollowingSelection } from '../lecture/lecture-mode.ts';
 import { findFollowingChapter, openChapterScenario } from './chapter-scenarios.ts';
 import { offerToContinueOldRun, OLD_RUN_END_TITLE } from '../runs/old-run.ts';
+import { showsPlainState } from '../../../core/history/step-position.ts';
 
 /** `hasControls` is true while the page shows the step controls, so that the arrow keys move by steps. */
 export const useStepPlayback = create<{ readonly hasControls: boolean }>()(() => ({ hasControls: false }));
@@ -65,7 +66,7 @@ async function moveToTarget(to: StepTarget): Promise<boolean> {
   }
   const { earlier, later } = sequenceAround(frame, bookmarksOnBranchPath(run));
   const item = to === 'next' ? later[0] : earlier.at(-1);
-  return moveTo(item?.step === null ? { event: item.event, index: item.index } : to);
+  return moveTo(item?.step === null ? positionOf(item) : to);
 }
 
 function notifyLectureEnd(): void {
@@ -99,8 +100,10 @@ export function showStep(to: StepTarget): Promise<boolean> {
 /** Moves to a bookmark. It switches to `branch` if that is given, and otherwise only if the current branch lacks the bookmark. */
 export async function goToBookmark(location: BookmarkLocation, branch?: number): Promise<void> {
   const { run } = useRunState.getState();
-  const { event, step } = location;
-  const move = async (): Promise<void> => void (await (step === undefined ? seekToEvent(event) : moveTo({ event, index: step })));
+  const { event } = location;
+  // A seek would keep a selected substep of the event.
+  const isPlain = showsPlainState(location) && latestSimFrame()?.board?.step?.substep === undefined;
+  const move = async (): Promise<void> => void (await (isPlain ? seekToEvent(event) : moveTo(positionOfStop(location))));
   if (run === null || (branch === undefined ? isOnCurrentBranchPath(run, location) : branch === currentBranchOf(run))) return move();
   // A switch shows the end of the branch, which could answer a question. So would a motion from there, which the seek prevents.
   await frameSource.holdDuring(async () => {

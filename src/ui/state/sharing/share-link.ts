@@ -13,7 +13,8 @@ import { listPrivateTraceContent, omitsWork, traceForAudience, type SharedCopy }
 import { useUrlParams } from './url-params.ts';
 import { findLectureStart, assignedBookmark } from '../lecture/bookmark-queries.ts';
 import { revealsCode } from '../../../core/syntax/has-rule-code.ts';
-import { displayedStepIndex } from '../../../core/view/board/sequence.ts';
+import { findDisplayedPosition } from '../../../core/view/board/sequence.ts';
+import { toStepParams } from './step-address.ts';
 
 /** Maximum time to block the main thread: less than half of an animation frame. */
 const TIME_SLICE_MS = 7;
@@ -47,8 +48,8 @@ export async function buildRunLink(copy: SharedCopy): Promise<LinkContent> {
   if (omitsWork(copy)) return buildAssignmentLink(shared);
   const { run, frame } = useRunState.getState();
   const lectureStart = opensDialog() ? undefined : findLectureStart(run);
-  const stepIndex = lectureStart === undefined && frame?.event === event ? displayedStepIndex(frame) : 0;
-  const fragment = formatFragment({ 'step-index': stepIndex || null, ...useUrlParams.getState() });
+  const position = lectureStart === undefined && frame?.event === event ? findDisplayedPosition(frame) : undefined;
+  const fragment = formatFragment({ ...toStepParams(position), ...useUrlParams.getState() });
   const link = await buildTraceLink(run?.title ?? '', shared, lectureStart?.event ?? event ?? 0, fragment);
   if (opensDialog() || assignedBookmark(run) !== undefined) return link;
   return { ...link, supportsEmbedMode: true, summary: `${describeOtherBranches()} ${describeExtent(extent)}`.trim() };

@@ -7,6 +7,7 @@ import { getConcealment, isAfterNextQuestion, visibleCaptionOf } from '../lectur
 import { engine } from '../engine/engine-client.ts';
 import { useRunState } from '../engine/run-state.ts';
 import { useUiState } from '../ui-state.ts';
+import { isSamePosition } from '../../../core/view/board/step.ts';
 
 export type SharedRun = EngineReplies['shared-trace'];
 
@@ -22,7 +23,7 @@ export function requestSharedRun({ scope = defaultShareScope(), isForLink = fals
 /** Counts the steps and the answers, and names the first and the last step unless an open question hides them. */
 export function describeExtent(extent: SharedExtent): string {
   const { first, last } = extent;
-  const isSingle = first.event === last.event && first.index === last.index;
+  const isSingle = isSamePosition(first, last);
   const concealment = getConcealment(listStopsOfBranch(useRunState.getState().run, extent.branch));
   const name = (label: string, step: CaptionedStep): string =>
     isAfterNextQuestion(concealment, step) ? '' : `${label}: “${visibleCaptionOf(concealment, step)}”`;

@@ -198,7 +198,7 @@ function captureFrame({ runner }: ScenarioInterpreter, step: LessonStop): Frame 
   const source = sequentialStepSource(Moment.first(header), journal);
   const steps = new StepIndex(source, findBranchStory(header, journal));
   const build = (request: BoardRequest): BoardFrame => buildBoardFrame(source.momentAt(events), source, needsSteps ? steps : null, request);
-  if (isLectureStep(step)) return { ...frame, board: build({ view: view ?? 'both', stepIndex: step.boardStep!, diagramSteps: steps }) };
-  const board = build(hasViewData ? { view, stepIndex: 0, diagramSteps: steps } : { view: 'log', stepIndex: 0, log });
+  if (isLectureStep(step)) return { ...frame, board: build({ view: view ?? 'both', position: step.boardStep, diagramSteps: steps }) };
+  const board = build(hasViewData ? { view, diagramSteps: steps } : { view: 'log', log });
   return { ...frame, board: { ...board, step: null } };
 }

@@ -15,6 +15,7 @@ import { openStoredRun, replaceRun } from '../../../../ui/state/runs/open-run.ts
 import { setRunOrigin } from '../../lessons/state/run-origins.ts';
 import type { RunChange, RunCorrection } from '../job/correct-run.ts';
 import { kindLabelOf, type CourseItem } from '../model/course.ts';
+import { positionOf } from '../../../../core/view/board/step.ts';
 
 export interface NewVersion extends Pick<CourseItem, 'title' | 'kind' | 'text'> {
   readonly publisher: 'teacher' | 'file';
@@ -77,7 +78,7 @@ async function applyCorrection(version: NewVersion, correction: RunCorrection): 
 /** The merged run's current branch is the one that the user had open. */
 async function returnToFrame({ event, board }: Frame): Promise<void> {
   const step = board?.step;
-  if (step?.event === event && event <= currentRun().tipEvent) await engine.request('show-step', { to: { event, index: step.index } });
+  if (step?.event === event && event <= currentRun().tipEvent) await engine.request('show-step', { to: positionOf(step) });
   else await seekToEvent(event);
 }
 

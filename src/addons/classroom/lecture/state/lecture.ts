@@ -18,7 +18,7 @@ import { afterTransitions } from '../../../../ui/state/playback/transitions.ts';
 import { askProjectorToWait, closeProjector, connectProjector, markProjectorOpening, useAudience } from './projector.ts';
 import { pausePlayback } from '../../../../ui/state/playback/playback.ts';
 import { closeCaptionEditor } from '../../../../ui/state/lecture/lecture-mode.ts';
-import { displayedStepIndex } from '../../../../core/view/board/sequence.ts';
+import { displayedPositionOf, toStopPosition } from '../../../../core/view/board/sequence.ts';
 
 /** A move that skipped steps or changed the branch or the run. Back reverses it as a whole. */
 interface Jump {
@@ -187,7 +187,7 @@ async function jumpToNextBookmark(): Promise<boolean> {
 
 function locatePlayhead(): BookmarkLocation {
   const frame = latestSimFrame()!;
-  return { branch: currentBranchOf(useRunState.getState().run!), event: frame.event, step: displayedStepIndex(frame) ?? 0 };
+  return { branch: currentBranchOf(useRunState.getState().run!), ...toStopPosition(displayedPositionOf(frame)) };
 }
 
 async function goBack(): Promise<boolean> {

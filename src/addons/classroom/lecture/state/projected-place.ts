@@ -1,7 +1,7 @@
 // What the projector shows. A window that starts an engine during a lecture goes there before the class sees any of its frames.
 import { sameJson } from '../../../../base/index.ts';
 import type { BookmarkLocation } from '../../../../core/history/run-annotations.ts';
-import { displayedStepIndex } from '../../../../core/view/board/sequence.ts';
+import { findDisplayedPosition, toStopPosition } from '../../../../core/view/board/sequence.ts';
 import type { RunViewModel } from '../../../../runtime/host/protocol.ts';
 import { showBranchEvent } from '../../../../ui/state/controls/actions.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
@@ -20,10 +20,10 @@ export interface ProjectedPlace {
 export function getProjectedPlace(): ProjectedPlace | null {
   const { run, frame } = useRunState.getState();
   if (run === null || frame === null) return null;
-  const step = displayedStepIndex(frame);
+  const position = findDisplayedPosition(frame);
   return {
     run: { id: run.id, bookmarks: run.bookmarks },
-    location: { branch: currentBranchOf(run), event: frame.event, ...(step !== undefined && { step }) },
+    location: { branch: currentBranchOf(run), event: frame.event, ...(position && toStopPosition(position)) },
     responses: useBookmarkResponses.getState(),
   };
 }

@@ -4,6 +4,7 @@ import { readMicros } from '../../../../core/syntax/token-reader.ts';
 import { LESSON_PANELS, PANEL_BY_BOARD_VIEW, WORKSHEET_MODES, type LessonHighlight } from './lesson.ts';
 import { truncateForDiagnostic } from './diagnostics.ts';
 import { CONCLUSIONS, type Conclusion } from '../../../../core/history/question-conclusions.ts';
+import type { PositionInEvent } from '../../../../core/history/step-position.ts';
 
 const LESSON_FIELDS = {
   teaches: 'Teaches',
@@ -74,10 +75,10 @@ export function parseLessonField(item: string): ParsedLessonField | null {
   return FIELD_KEYWORDS[field]?.includes(text.trim()) === false ? null : { field, exact, text };
 }
 
-/** Parses `step 1 of this event` into an index. Returns null for any other text, which makes the item ordinary prose. */
-export function parseBoardField(text: string): number | null {
-  const match = /^step\s+([1-9]\d?)\s+of\s+this\s+event$/i.exec(text.trim());
-  return match === null ? null : Number(match[1]) - 1;
+/** Parses `step 1 of this event`, which `, substep 2` may follow. Returns null for any other text, which makes the item ordinary prose. */
+export function parseBoardField(text: string): PositionInEvent | null {
+  const match = /^step\s+([1-9]\d?)\s+of\s+this\s+event(?:,\s*substep\s+([1-9]\d?))?$/i.exec(text.trim());
+  return match && { index: Number(match[1]) - 1, ...(match[2] !== undefined && { substep: Number(match[2]) }) };
 }
 
 /** Parses a list such as `chosen, timers`, or `nothing`. Returns null for any other text, which makes the item ordinary prose. */

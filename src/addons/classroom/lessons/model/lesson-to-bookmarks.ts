@@ -12,6 +12,7 @@ import { blocksToPlainText, inlineToPlainText } from '../../../../core/markdown/
 import { firstLessonStopInRun, lastLessonStopInRun, visitLessonStops } from './stop-scenario.ts';
 import { hiddenAtLessonStop } from './stop-question.ts';
 import { truncateText } from '../../../../base/index.ts';
+import { toStopPosition } from '../../../../core/history/step-position.ts';
 
 export interface LessonBookmarks {
   readonly bookmarks: readonly StopBookmark[];
@@ -63,7 +64,7 @@ function bookmarkAtStop(lesson: Lesson, stop: number, event: number): StopBookma
     event,
     title: truncateText(title, ANNOTATION_LIMITS.bookmarkTitle),
     text: joinNotes(notes),
-    ...(boardStep !== undefined && { step: boardStep }),
+    ...(boardStep && toStopPosition({ ...boardStep, event })),
     ...(question === null ? {} : { question }),
     ...(highlights[0]?.view === undefined ? {} : { view: highlights[0].view }),
   };

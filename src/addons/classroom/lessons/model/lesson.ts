@@ -6,6 +6,7 @@ import type { InFlightMessageAction, SimulationInput } from '../../../../core/si
 import { escapeMarkdownBlockStart } from '../../../../core/markdown/escape-markdown.ts';
 import type { BoardView } from '../../../../core/history/run-annotations.ts';
 import type { Conclusion } from '../../../../core/history/question-conclusions.ts';
+import type { PositionInEvent } from '../../../../core/history/step-position.ts';
 
 /** An input that a lesson can apply: any input that does not target a specific in-flight message. */
 export type LessonAction = Exclude<SimulationInput, InFlightMessageAction>;
@@ -66,7 +67,7 @@ export interface LessonStop {
   /** What the board hides until the question is answered, if the step or the lesson has a `Hide` field. */
   readonly hide?: readonly Conclusion[];
   /** Which of the event's steps the board draws, with the stop's title as its caption. By default, it draws the state and all messages. */
-  readonly boardStep?: number;
+  readonly boardStep?: PositionInEvent;
   readonly task: LessonTask | null;
   /** True if the student can finish the lesson here, because the later stops are optional. */
   readonly endsRequiredPart?: boolean;

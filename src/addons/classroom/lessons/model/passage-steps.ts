@@ -42,7 +42,9 @@ const isFaultStep = ({ kind, changesSetting }: StepMarker): boolean =>
   kind === 'crash' || kind === 'restart' || kind === 'dropped' || (kind === 'input' && changesSetting !== true);
 
 /** Returns the first step of each kind of fault and of each of the most telling other kinds, in the order of the run. */
-export function choosePassageSteps(steps: readonly StepMarker[], isForBeginners: boolean): StepMarker[] {
+export function choosePassageSteps(all: readonly StepMarker[], isForBeginners: boolean): StepMarker[] {
+  // A substep could answer the question of the next stop, so only a stop shows one.
+  const steps = all.filter(({ substep }) => substep === undefined);
   const candidates = steps.filter(
     (step) =>
       step === steps.find(({ kind, label }) => kind === step.kind && (kind !== 'input' || label === step.label)) &&

@@ -30,11 +30,11 @@ import { frameSource, latestSimFrame } from '../../../../ui/state/engine/frame-s
 import { useLessonQuestion } from '../../../../ui/state/lecture/open-question.ts';
 import { choosePassageSteps } from '../model/passage-steps.ts';
 import { describeStopQuestion } from './lesson-sequence.ts';
-import { compareStepPositions, LAST_STEP_INDEX } from '../../../../core/view/board/step.ts';
+import { compareStepPositions, LAST_STEP_INDEX, positionOf } from '../../../../core/view/board/step.ts';
 import { runTransition } from '../../../../ui/state/playback/transitions.ts';
 import { chooseSpeed, selectedSpeed, type SpeedChoice } from '../../../../ui/state/playback/speed.ts';
 import { playUntil } from '../../../../ui/state/playback/playback.ts';
-import { displayedStepIndex } from '../../../../core/view/board/sequence.ts';
+import { displayedPositionOf } from '../../../../core/view/board/sequence.ts';
 import { fetchRunPosition, hasRunChangedSince, hasUserChanges, identityOf } from './run-position.ts';
 import type { LessonState, Passage } from './lesson-state.ts';
 import { lessonProgressOf, saveProgress } from './stored-progress.ts';
@@ -169,8 +169,8 @@ async function loadStop(lesson: Lesson, stop: number, isPreview: boolean): Promi
 }
 
 async function showBoardStep(lesson: Lesson, stop: number, { event }: RunPosition): Promise<void> {
-  const index = lesson.stops[stop]?.boardStep;
-  if (index !== undefined) await moveInSequence({ event, index });
+  const step = lesson.stops[stop]?.boardStep;
+  if (step !== undefined) await moveInSequence({ ...step, event });
 }
 
 /** Opens the lesson's run, executed up to a stop. Replaces the lesson's previous run unless the user has changed it. */
@@ -258,7 +258,7 @@ export async function playInLesson(lesson: Lesson): Promise<void> {
   if (latestSimFrame()!.event >= end.event) return completePassage(lesson, passage);
   const unsubscribe = frameSource.onFrame(({ frame, playing }) => {
     if (number !== transition.number || hasRunChangedSince(passage.start)) return unsubscribe();
-    const position = { event: frame.event, index: displayedStepIndex(frame) ?? 0 };
+    const position = displayedPositionOf(frame);
     const step = passage.steps.filter((marker) => compareStepPositions(marker, position) <= 0).length;
     if (step !== useLesson.getState().step) useLesson.setState({ step });
     if (!playing && frame.event === end.event) void completePassage(lesson, passage);
@@ -301,7 +301,9 @@ async function loadPassage(lesson: Lesson, event: EventNumber): Promise<Passage 
   useLesson.setState({ phase: 'leaving' });
   const end = (await makeRun(lesson, before.stop + 1)).ok ? await fetchRunPosition() : null;
   const steps = end && (await engine.request('steps-between', { from: event + 1, to: end.event }).catch(() => []));
-  if (end !== null && number === transition.number) await moveInSequence({ event, index: LAST_STEP_INDEX });
+  // If the next stop is at the same event, the event's last step could answer its question.
+  const start = (end?.event === event && lesson.stops[before.stop]!.boardStep) || { index: LAST_STEP_INDEX };
+  if (end !== null && number === transition.number) await moveInSequence({ ...start, event });
   if (number !== transition.number) return null;
   if (end === null || steps === null) {
     useLesson.setState(before);
@@ -320,7 +322,7 @@ async function showPassageStep(lesson: Lesson, passage: Passage, step: number): 
   if (marker === undefined && !isPlayed) return completePassage(lesson, passage);
   useLesson.setState({ stop: from, phase: 'running', place: start, left: start, passage, step });
   selectPhoneTab('log');
-  if (marker !== undefined) return void (await moveInSequence({ event: marker.event, index: marker.index }));
+  if (marker !== undefined) return void (await moveInSequence(positionOf(marker)));
   const speed = lesson.stops[from + 1]?.speed ?? lesson.speed;
   const play = () => engine.request('run-until', { condition: `event ${endEvent}`, speed });
   const selected = selectedSpeed();
@@ -336,7 +338,7 @@ async function completePassage(lesson: Lesson, passage: Passage): Promise<void> 
   requestLessonFocus();
   // The stop's question must hide its answer before the stop's frame arrives.
   arriveAtStop(lesson, Math.min(from + 1, lesson.stops.length - 1), { ...start, event: endEvent });
-  await moveInSequence({ event: endEvent, index: lesson.stops[from + 1]?.boardStep ?? LAST_STEP_INDEX });
+  await moveInSequence({ ...(lesson.stops[from + 1]?.boardStep ?? { index: LAST_STEP_INDEX }), event: endEvent });
 }
 
 export function answerLessonQuestion(lesson: Lesson, option: number): void {

@@ -46,7 +46,7 @@ const runStateOf = ({ moment, source }: Inquiry): RunState => ({
 /** Returns the latest claim that each filter matches, from the recent steps and the step that chose the value. */
 function findCauses(inquiry: Inquiry, filters: readonly ClaimFilter[]): Findings['causes'] {
   const choice = (inquiry.moment.checks.chosen(ONE_VALUE_SLOT)?.event ?? -1) + 1;
-  const steps = [...inquiry.steps.between(choice, choice), ...recentSteps(inquiry, 'all')];
+  const steps = [...inquiry.steps.between(choice, choice), ...recentSteps(inquiry, 'whole')];
   return filters.map((matches) => lastCauseIn(steps, matches));
 }
 
@@ -162,7 +162,7 @@ const isCallAbout = ({ node, slot }: NodeCall, question: WhyQuestion): boolean =
 export function reviseFindings(inquiry: Inquiry, asked: WhyQuestion, findings: Findings): Findings {
   const { world, event } = inquiry.moment;
   const question = asked.kind === 'slot' && world.config.oneValue ? { ...asked, slot: ONE_VALUE_SLOT } : asked;
-  const steps = recentSteps(inquiry, 'all');
+  const steps = recentSteps(inquiry, 'whole');
   const claims = findings.claims.flatMap((claim): Claim | [] => {
     if (claim.kind === 'vote-count') return { kind: 'value-outcome', chosen: null, events: [event - 1] };
     return isNeutral(claim) || (claim.kind === 'waiting' && (claim.wait.reason === 'rule-code' || world.node(claim.node).status !== 'up'))
