@@ -1,6 +1,6 @@
 // Scenes of real runs, for the tests of the cluster's drawing.
 import type { ProtocolName } from '../../sim/protocol/protocol-registry.ts';
-import { buildBoardFrame } from '../../steps/display/project-board.ts';
+import { buildBoardFrame, type BoardRequest } from '../../steps/display/project-board.ts';
 import { openSteppedScenario, type SteppedRun } from '../../steps/testing.ts';
 import { THEME_COLORS } from '../drawing/colors.ts';
 import { buildViewFrame } from '../project-frame.ts';
@@ -12,9 +12,10 @@ import { ANCHOR_SHARES, estimateTextWidth } from '../drawing/text-width.ts';
 export function sceneAtPosition(
   { source, index }: Pick<SteppedRun, 'source'> & { readonly index: SteppedRun['index'] | null },
   position: StepPosition,
+  request: Partial<BoardRequest> = {},
 ): BoardScene {
   const moment = source.momentAt(position.event);
-  const board = buildBoardFrame(moment, source, index, { view: 'both', position });
+  const board = buildBoardFrame(moment, source, index, { view: 'both', position, ...request });
   const frame = { ...buildViewFrame(moment.world, { firstSlot: null, slots: 16 }, moment.checks, ''), board };
   return { frame, step: board.step, timeMicros: frame.at, progress: 1, colors: THEME_COLORS.light };
 }

@@ -20,6 +20,7 @@ import {
   type CellBox,
   type Label,
 } from './draw-cell.ts';
+import { appliedStateOf, replayOf } from './replay-state.ts';
 
 /** A disk is slow if its latency is at least this multiple of the fastest disk's. */
 const SLOW_FACTOR = 2;
@@ -110,13 +111,12 @@ export function drawStateMachineValues(
 ): ImageShape[] {
   const { colors: c } = scene;
   const { slot, checkpoint } = termsOf(scene.frame.config);
-  const { values, appliedIndex } = node;
+  const { values, appliedIndex } = appliedStateOf(scene, node);
   const draw = (color: string, wordings: readonly string[], detail: Label | null = null): ImageShape[] =>
     drawLabels({ ...box, fontSize: box.fontSize * 0.875 }, { wordings, color }, detail, 'start');
   if (isNodeDown(node)) return draw(c.bad, [node.status === 'crashed' ? 'lost' : 'stopped']);
   if (hides(scene, 'state')) return draw(c.ink3, ['?']);
   if (node.witness === true) return draw(c.ink3, ['no state', 'none']);
-  if (node.disk.replay !== undefined) return draw(c.ink3, ['loading']);
   const applied = [`up to ${slot.singular} ${appliedIndex}`, `up to ${appliedIndex}`, ''];
   // A question hides the values.
   if (values === undefined) return draw(c.ink2, appliedIndex === 0 ? ['empty'] : applied);
@@ -135,6 +135,7 @@ export function drawStateMachineValues(
     };
     return drawLabels({ ...box, fontSize: box.minFontSize }, first, second, 'start');
   }
-  const detail = taking ?? (isAppliedIndexShown(scene, node, contents, firstSlot) ? { wordings: applied, color: c.ink3 } : null);
+  const showsIndex = replayOf(scene, node.id) === undefined ? isAppliedIndexShown(scene, node, contents, firstSlot) : appliedIndex > 0;
+  const detail = taking ?? (showsIndex ? { wordings: applied, color: c.ink3 } : null);
   return values.count === 0 ? draw(c.ink3, ['empty'], detail) : draw(c.ink, listValueWordings(values.first, values.count), detail);
 }

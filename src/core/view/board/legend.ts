@@ -6,6 +6,7 @@ import { listLogLegendEntries } from './log-legend.ts';
 import { listLoadLegendEntries } from '../load/load-legend.ts';
 import { buildOneValueLegend } from '../one-value/legend.ts';
 import { modeOf } from '../../sim/protocol/protocol-catalog.ts';
+import { listRecordLegendEntries } from '../records/legend.ts';
 import { listDiagramLegendEntries } from '../row-diagram/legend.ts';
 
 /** Every sample fits this area. */
@@ -16,13 +17,15 @@ export function buildLegend(frame: Frame, colors: ThemeColors): Readonly<Record<
   const nodes = [1, 2].map((id): NodeViewModel => ({ ...first, id, status: 'up', role: 'follower', cutTo: [] }));
   const { sides: _, ...unpartitioned } = frame;
   const scene = { frame: { ...unpartitioned, nodes, clients: [], flights: [], cuts: [] }, step: null, timeMicros: 1, progress: 1, colors };
-  if (modeOf(frame.config).board === 'roles') return buildOneValueLegend(scene, LEGEND_SAMPLE_AREA);
+  const records = frame.board?.records && { Records: listRecordLegendEntries(scene, LEGEND_SAMPLE_AREA) };
+  if (modeOf(frame.config).board === 'roles') return { ...records, ...buildOneValueLegend(scene, LEGEND_SAMPLE_AREA) };
   const load = { 'Under load': listLoadLegendEntries(scene, LEGEND_SAMPLE_AREA) };
   return {
+    ...records,
     ...(frame.board?.history && { 'Space–time diagram': listDiagramLegendEntries(scene, LEGEND_SAMPLE_AREA, first.ballot) }),
     // The zoomed-out board's marks come first while it is shown.
     ...(frame.board?.load && load),
-    Disks: listLogLegendEntries(scene, LEGEND_SAMPLE_AREA),
+    ...(!records && { Disks: listLogLegendEntries(scene, LEGEND_SAMPLE_AREA) }),
     Nodes: listNodeLegendEntries(scene, LEGEND_SAMPLE_AREA),
     Messages: listMessageLegendEntries(scene, LEGEND_SAMPLE_AREA),
     ...load,

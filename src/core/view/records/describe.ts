@@ -2,11 +2,11 @@
 import { capitalize, formatInSlot, pluralize } from '../../../base/index.ts';
 import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import type { BoardScene } from '../board/board-scene.ts';
+import { replayOf } from '../board/replay-state.ts';
 import { formatCheckpointValues, spellOutCell } from '../labels.ts';
 import { wordMemory } from './memory.ts';
 import { isOnDisk, type DiskRecords, type LogRecord, type RecordState } from './model.ts';
 import { listShownDisks, nameRecordKind } from './record-text.ts';
-import { replayOf } from './subject.ts';
 
 const STATE_PHRASES: Readonly<Record<RecordState, string>> = {
   synced: 'synced',

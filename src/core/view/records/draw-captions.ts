@@ -5,11 +5,11 @@ import type { BoardScene } from '../board/board-scene.ts';
 import { findDiskCondition } from '../board/draw-disk-status.ts';
 import type { Label } from '../board/draw-cell.ts';
 import { boardLogOf, diskContentsOf } from '../board/log-content.ts';
+import { replayOf } from '../board/replay-state.ts';
 import { pathShape, roundCoordinate, textShape, type ImageShape } from '../drawing/shapes.ts';
 import { ANCHOR_SHARES, BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/text-width.ts';
 import type { PlacedRecord, PlacedRecords, RecordRow } from './layout.ts';
 import type { RecordState } from './model.ts';
-import { replayOf } from './subject.ts';
 
 interface Caption extends Label {
   readonly x: number;
@@ -21,7 +21,7 @@ const CURSOR_WORDINGS: Readonly<Record<ReplayCursor['action'], readonly string[]
   damage: ['wrong checksum: stops', 'stops'],
   checkpoint: ['loaded'],
   promise: ['restored'],
-  read: ['read'],
+  read: ['restored, not applied', 'restored'],
   apply: ['applied again', 'applied'],
 };
 

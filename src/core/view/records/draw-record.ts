@@ -21,7 +21,7 @@ export interface FittedRecordText extends Omit<RecordText, 'values'> {
 
 /** Multiples of the smallest text. */
 const MAX_VALUE_WIDTHS = { narrow: 6.4, wide: 9.5 } as const;
-const PADDING = 0.7;
+const PADDINGS = { narrow: 0.7, wide: 1 } as const;
 const WORD_SPACE = 0.3;
 
 type Part = 'title' | 'value' | 'detail';
@@ -43,10 +43,11 @@ function measureLine(text: Readonly<Record<Part, string>>, parts: readonly Part[
 /** Chooses the value's wording, and returns it with the width of the record. */
 export function fitRecordText({ title, values, detail }: RecordText, style: RecordStyle): FittedRecordText {
   const { fontSize, minFontSize, lines, isNarrow } = style;
-  const [size, room] = [fontSize * BOLD_WIDTH_FACTOR, minFontSize * MAX_VALUE_WIDTHS[isNarrow ? 'narrow' : 'wide']];
-  const value = values.find((wording) => estimateTextWidth(wording, size) <= room) ?? truncateToWidth(values.at(-1) ?? '', size, room);
+  const size = isNarrow ? 'narrow' : 'wide';
+  const [bold, room] = [fontSize * BOLD_WIDTH_FACTOR, minFontSize * MAX_VALUE_WIDTHS[size]];
+  const value = values.find((wording) => estimateTextWidth(wording, bold) <= room) ?? truncateToWidth(values.at(-1) ?? '', bold, room);
   const text = { title, value, detail };
-  return { ...text, width: Math.max(...LINES[lines].map((parts) => measureLine(text, parts, style))) + minFontSize * PADDING };
+  return { ...text, width: Math.max(...LINES[lines].map((parts) => measureLine(text, parts, style))) + minFontSize * PADDINGS[size] };
 }
 
 export interface RecordEmphasis {
@@ -98,9 +99,11 @@ function drawOutline({ kind, state }: LogRecord, box: CellBox, color: string, is
     case 'kept':
       if (kind === 'promise') return [outline({ fill: c.surface, stroke: isFaded ? tintOf(c, color, 'ring') : color })];
       return [
-        kind === 'checkpoint'
-          ? outline({ fill: tintOf(c, color, isFaded ? 'faded' : 'synced'), stroke: isFaded ? c.line : c.lineStrong })
-          : drawEntryBox(box, color, false, isFaded),
+        outline({
+          fill: tintOf(c, color, isFaded ? 'faded' : 'synced'),
+          stroke: tintOf(c, color, isFaded ? 'strong' : 'ring'),
+          width: width * 0.7,
+        }),
       ];
   }
 }

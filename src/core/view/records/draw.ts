@@ -3,6 +3,7 @@ import { currentNotation } from '../../../base/index.ts';
 import { isNodeDown, type BoardArea, type BoardScene } from '../board/board-scene.ts';
 import { drawEntryBox, drawLabel, drawRing, tintOf, type CellBox, type Label } from '../board/draw-cell.ts';
 import { drawNameBadge } from '../board/draw-log-rows.ts';
+import { replayOf } from '../board/replay-state.ts';
 import type { ThemeColors } from '../drawing/colors.ts';
 import { lineShape, makeGroupShape, rectShape, segmentShapes, textShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/text-width.ts';
@@ -12,7 +13,6 @@ import { drawCaptions } from './draw-captions.ts';
 import { drawRecord } from './draw-record.ts';
 import { layOutRecords, type PlacedRecords, type RecordRow } from './layout.ts';
 import { wordMemory } from './memory.ts';
-import { replayOf } from './subject.ts';
 
 export interface RecordsDrawing {
   readonly shapes: readonly ImageShape[];
@@ -137,13 +137,13 @@ function drawMemory(scene: BoardScene, layout: PlacedRecords, { node: id }: Reco
   return [
     rectShape(0, 0, box.w, h, Math.min(fontSize * 0.45, h * 0.28), style),
     ...labels.flatMap((label, i) => {
-      const size = i === 0 && label.color !== c.ink2 ? fontSize : minFontSize;
+      const size = i === 0 && label.color !== c.ink2 && label.color !== c.ink3 ? fontSize : minFontSize;
       return drawLabel(box, h / 2 + (i - (labels.length - 1) / 2) * pitch, size, label);
     }),
   ];
 }
 
-/** A bar above the records that the running fsync covers. */
+/** A bar along the bottom of the records that the running fsync covers. */
 function drawSyncProgress({ frame, colors: c, timeMicros }: BoardScene, layout: PlacedRecords, row: RecordRow): ImageShape[] {
   const { sync } = frame.nodes[row.node - 1]!.disk;
   const covered = row.records.filter(({ record }) => record.state === 'unsynced' && record.lsn <= (row.disk.syncingUpTo ?? 0));
@@ -152,7 +152,11 @@ function drawSyncProgress({ frame, colors: c, timeMicros }: BoardScene, layout: 
   const thickness = Math.min(layout.minFontSize * 0.26, layout.recordHeight * 0.1);
   const inset = layout.minFontSize * 0.4;
   const [left, right] = [first.x - first.w / 2 + inset, last.x + last.w / 2 - inset];
-  const top = first.y + first.h / 2 - thickness / 2;
-  const bar = (share: number, fill: string): ImageShape => rectShape(left, top, (right - left) * share, thickness, thickness / 2, { fill });
-  return [bar(1, tintOf(c, c.warn, 'strong')), bar(elapsedFraction(sync.began, sync.dueAt, timeMicros), c.warn)];
+  const bar = { x: (left + right) / 2, y: first.y + first.h / 2, w: right - left, h: thickness };
+  return drawSyncBar(bar, elapsedFraction(sync.began, sync.dueAt, timeMicros), c);
+}
+
+export function drawSyncBar({ x, y, w, h }: CenteredBox, share: number, c: ThemeColors): ImageShape[] {
+  const bar = (filled: number, fill: string): ImageShape => rectShape(x - w / 2, y - h / 2, w * filled, h, h / 2, { fill });
+  return [bar(1, tintOf(c, c.warn, 'strong')), bar(share, c.warn)];
 }

@@ -86,7 +86,7 @@ function layOutGrid({ frame }: BoardScene, area: BoardArea, x: number, y: number
   const gap = minFontSize * (isNarrow ? 0.4 : 0.55);
   const nameWidths = frame.nodes.map(({ id }) => measureNodeName({ cellHeight: recordHeight, minFontSize, cellGap: gap }, id));
   const nameWidth = Math.max(minFontSize * (isNarrow ? 2.7 : 3.5), Math.min(width / 5, Math.max(...nameWidths)));
-  const memoryLeft = x + width - minFontSize * (isNarrow ? 6.4 : 9.4);
+  const memoryLeft = x + width - minFontSize * (!isNarrow ? 9.4 : lines === 1 ? 6.4 : 7.8);
   return {
     x,
     y,

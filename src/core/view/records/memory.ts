@@ -4,11 +4,11 @@ import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import { isNodeDown, type BoardScene } from '../board/board-scene.ts';
 import { hides } from '../board/conclusions.ts';
 import { formatPromise, listValueWordings, type Label } from '../board/draw-cell.ts';
+import { appliedStateOf, replayOf } from '../board/replay-state.ts';
 import type { StoredPromise } from '../disk-contents.ts';
 import type { NodeViewModel } from '../frame.ts';
 import { toBallotViewModel } from '../labels.ts';
 import { shownVoteOf } from '../one-value/draw-table.ts';
-import { replayOf } from './subject.ts';
 
 /** Returns the lines of a node's memory. The first ones matter most, and what a recovery has just restored is bold. */
 export function wordMemory(scene: BoardScene, node: NodeViewModel): Label[] {
@@ -51,15 +51,13 @@ function wordAppliedState(scene: BoardScene, node: NodeViewModel): Label[] {
   if (hides(scene, 'state')) return [{ wordings: ['?'], color: c.ink3 }];
   if (node.witness === true) return [{ wordings: ['no state', 'none'], color: c.ink3 }];
   const replay = replayOf(scene, node.id);
-  const { values, keyCount, appliedIndex } = replay?.memory ?? {
-    ...node,
-    values: node.values?.first ?? [],
-    keyCount: node.values?.count ?? 0,
-  };
+  const { values, appliedIndex } = appliedStateOf(scene, node);
   const isRestored = replay?.cursor?.action === 'apply' || replay?.cursor?.action === 'checkpoint';
   const { slot } = termsOf(frame.config);
   return [
-    ...(keyCount === 0 ? [] : [{ wordings: listValueWordings(values, keyCount), color: c.ink, isBold: isRestored }]),
+    values === undefined || values.count === 0
+      ? { wordings: ['no values'], color: c.ink3 }
+      : { wordings: listValueWordings(values.first, values.count), color: c.ink, isBold: isRestored },
     ...(appliedIndex === 0 ? [] : [{ wordings: [`up to ${slot.singular} ${appliedIndex}`, `up to ${appliedIndex}`], color: c.ink2 }]),
   ];
 }

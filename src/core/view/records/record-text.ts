@@ -80,9 +80,15 @@ export const ballotOfRecord = (record: LogRecord): BallotViewModel | null =>
 export function listShownDisks(scene: BoardScene): readonly DiskRecords[] {
   const { frame, newLeader } = scene;
   return (frame.board?.records ?? []).map((disk) => {
-    const { oneValue, role } = frame.nodes[disk.node - 1]!;
+    const {
+      oneValue,
+      role,
+      disk: { synced },
+    } = frame.nodes[disk.node - 1]!;
     if (disk.node !== newLeader && !(oneValue && role === 'leader' && hides(scene, 'decisions'))) return disk;
     const records = disk.records.filter((record) => record.state !== 'unsynced' || !('cell' in record));
-    return { ...disk, records, later: records.length < disk.records.length ? 0 : disk.later };
+    // The counts must not give the number of proposals away.
+    const earlier = Math.min(disk.earlier, synced);
+    return { ...disk, records, earlier, later: Math.max(0, Math.min(disk.later, synced - earlier - records.length)) };
   });
 }

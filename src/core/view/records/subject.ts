@@ -1,8 +1,8 @@
 // Decides which records a step, a lesson or the user's selection is about. It follows the subject of the Slots view.
-import type { Lsn, NodeId } from '../../../base/index.ts';
-import type { ReplayProgress } from '../../claims/replay-progress.ts';
+import type { Lsn } from '../../../base/index.ts';
 import type { BoardScene } from '../board/board-scene.ts';
 import { findLogSubject } from '../board/log-subject.ts';
+import { listReplays, replayOf } from '../board/replay-state.ts';
 import { isOnDisk, type DiskRecords, type LogRecord } from './model.ts';
 
 export interface RecordsSubject {
@@ -11,13 +11,6 @@ export interface RecordsSubject {
   /** Set if a lesson or the user points at the whole disk. */
   readonly isWholeDisk: boolean;
 }
-
-/** During a motion, the scene has the step before its frames do. */
-const listReplays = ({ frame, step }: Pick<BoardScene, 'frame' | 'step'>): readonly ReplayProgress[] =>
-  (step?.event === frame.event ? step.replay : undefined) ?? [];
-
-export const replayOf = (scene: Pick<BoardScene, 'frame' | 'step'>, node: NodeId): ReplayProgress | undefined =>
-  listReplays(scene).find((progress) => progress.node === node);
 
 export function findRecordsSubject(scene: BoardScene, { node, records }: DiskRecords): RecordsSubject {
   const { step, highlight } = scene;

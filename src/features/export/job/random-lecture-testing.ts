@@ -75,7 +75,7 @@ function writeStop(stream: RandomStream, step: Step, number: string, asks: boole
     branch: 1,
     event: step.event,
     text: `Note${number}`,
-    view: pickRandom(stream, ['both', 'both', 'cluster', 'log', 'space-time'] as const),
+    view: pickRandom(stream, ['both', 'records', 'cluster', 'log', 'space-time'] as const),
     ...(!isPlain && toStopPosition(step)),
     ...(isGenerated ? { title: step.headline.slice(0, 120), generatedTitle: true } : { title: `Caption${number}` }),
     ...(randomBelow(stream, 2) === 0 && { explanation: `Explanation${number}` }),
