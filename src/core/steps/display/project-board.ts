@@ -118,14 +118,15 @@ export function buildBoardFrame(
   };
   const shownLog = buildLogFrame(world, columns.fixed ?? viewportOf(columns), checks);
   const foldedLog = columns.fixed === undefined && moment.violation === null ? buildFoldedLog(world, columns, checks) : undefined;
-  const showsChart = (isZoomedOut || view === 'chart') && !world.config.oneValue;
+  const showsLoad = (isZoomedOut || view === 'chart') && !world.config.oneValue;
+  const word = <T extends Step | null>(shown: T): T => (showsLoad && view !== 'records' ? wordBesideChart(shown) : shown);
   const elected = step?.claims.find((claim) => claim.kind === 'elected');
   return {
     view,
-    step: showsChart ? wordBesideChart(step) : step,
+    step: word(step),
     ...(steps !== null && step === null && { missingStep: position.index === LAST_STEP_INDEX ? { event, index: 0 } : position }),
     ...(step && { headlineInOtherVocabulary: wordHeadlineInOtherVocabulary(step.claims, world.config) }),
-    recentStep: showsChart ? wordBesideChart(recentStep) : recentStep,
+    recentStep: word(recentStep),
     ...(recentStep !== null && !isCaptionStillTrue(recentStep, moment, source) && { isCaptionPast: true }),
     earlier: earlier.map(toMarker),
     later: later.filter((s, i) => i === 0 || !isIdle(s) || !isIdle(later[i - 1]!)).map(toMarker),
@@ -137,10 +138,10 @@ export function buildBoardFrame(
     columns,
     ...(elected && { earlierQuorum: findEarlierQuorum(world, elected.leader, shownLog, checks) }),
     ...(view === 'records' && {
-      records: projectRecords(moment, recordAnchors, step && { step, worldBefore: () => source.momentAt(event - 1).world }),
+      records: projectRecords(moment, recordAnchors, step && { step, worldBefore: () => source.momentAt(Math.max(0, event - 1)).world }),
     }),
     ...collectPast(moment, source, diagramSteps ?? steps, view),
-    ...(showsChart && { load: buildLoadFrame(moment, source.journal, commitIndex) }),
+    ...(showsLoad && { load: buildLoadFrame(moment, source.journal, commitIndex) }),
   };
 }
 

@@ -2,6 +2,7 @@
 // respond, and looking ahead would execute every event twice. The caption and the markers therefore come from the load summary.
 import type { EventNumber } from '../../../base/index.ts';
 import type { Moment } from '../../history/moment.ts';
+import type { BoardView } from '../../history/run-annotations.ts';
 import { countAppliedInputs } from '../../history/running-script.ts';
 import type { BoardFrame } from '../../view/board/board-frame.ts';
 import { LAST_STEP_INDEX, wordBesideChart, type Step } from '../../view/board/step.ts';
@@ -31,12 +32,12 @@ export class PlayingOverview {
     return findOverviewStep(moment, this.source.journal, { at: (event) => this.stepsAt(event, moment) });
   }
 
-  listSteps(moment: Moment): PlayingSteps {
+  listSteps(moment: Moment, view: BoardView): PlayingSteps {
     const caption = this.findCaption(moment);
     const changes = listLoadChanges(moment, moment.event + 1, LAST_STEP_INDEX);
     const isListed = caption === null || caption.foldedInto !== undefined || changes.at(-1)?.event === caption.event;
     return {
-      recentStep: wordBesideChart(caption),
+      recentStep: view === 'records' ? caption : wordBesideChart(caption),
       ...(caption !== null && !isCaptionStillTrue(caption, moment, this.source) && { isCaptionPast: true }),
       earlier: (isListed ? changes : [...changes, caption]).map(toMarker),
       omitsLaterSteps: true,

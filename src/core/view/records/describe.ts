@@ -32,7 +32,8 @@ function describeContents({ frame, hidesBallots = false }: RecordScene, record: 
   switch (record.kind) {
     case 'identity':
       return `identity of n${record.node}`;
-    case 'promise': {
+    case 'promise':
+    case 'ballot': {
       const { ballot, votedFor } = record.promise;
       return `${name}${hidesBallots ? '' : ` ${ballot.text}`}${votedFor ? ` with a vote for n${votedFor}` : ''}`;
     }

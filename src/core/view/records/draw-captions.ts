@@ -1,4 +1,5 @@
 // The line below a row's records. It names the cursor of a recovery, and says what each state of a record means.
+import { pluralize } from '../../../base/index.ts';
 import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import type { ReplayCursor } from '../../claims/replay-progress.ts';
 import type { BoardScene } from '../board/board-scene.ts';
@@ -26,11 +27,11 @@ const CURSOR_WORDINGS: Readonly<Record<ReplayCursor['action'], readonly string[]
 };
 
 /** Ordered by importance. A caption is shortened or left out if a more important one takes its room. */
-function listStateLabels({ frame, colors: c }: BoardScene): (readonly [RecordState, Label])[] {
+function listStateLabels({ frame, colors: c }: BoardScene, backlog: number | null): (readonly [RecordState, Label])[] {
   const { checkpoint } = termsOf(frame.config);
   const fault = (...wordings: string[]): Label => ({ wordings, color: c.bad, isBold: true });
   return [
-    ['torn', fault('half written: wrong checksum', 'wrong checksum', 'half written')],
+    ['torn', fault('half written: wrong checksum', 'half written')],
     ['damaged', fault('damaged: wrong checksum', 'wrong checksum')],
     ['lost', fault('erased by the crash', 'erased')],
     ['cut', fault('torn, so recovery removed it', 'was torn')],
@@ -39,7 +40,14 @@ function listStateLabels({ frame, colors: c }: BoardScene): (readonly [RecordSta
     ['kept', { wordings: ['not synced, but kept by chance', 'kept by chance', 'kept'], color: c.warn, isBold: true }],
     [
       'unsynced',
-      { wordings: ['not synced: a crash can lose it', 'not synced yet', 'not synced', 'unsynced'], color: c.warn, isBold: true },
+      {
+        wordings:
+          backlog === null
+            ? ['not synced: a crash can lose it', 'not synced yet', 'not synced', 'unsynced']
+            : [`${pluralize(backlog, 'record')} not synced`],
+        color: c.warn,
+        isBold: true,
+      },
     ],
   ];
 }
@@ -51,7 +59,9 @@ function listCaptions(scene: BoardScene, layout: PlacedRecords, { node: id, reco
   const node = frame.nodes[id - 1]!;
   const cursor = replayOf(scene, id)?.cursor;
   const atCursor = records.findLast(({ record }) => cursor?.lsns.includes(record.lsn));
-  const states = listStateLabels(scene).flatMap(([state, label]): Caption[] => {
+  // If the line is out of view, the caption counts the records after it. During a question, that could count hidden proposals.
+  const backlog = syncLineX === null && scene.hidesAnswers !== true ? node.disk.written - node.disk.synced : null;
+  const states = listStateLabels(scene, backlog).flatMap(([state, label]): Caption[] => {
     const first = records.find(({ record }) => record.state === state);
     return first === undefined || (first === atCursor && state !== 'unsynced') ? [] : [{ ...label, x: leftOf(first), anchor: 'start' }];
   });

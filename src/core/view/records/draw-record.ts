@@ -69,7 +69,7 @@ export function drawRecord(
   const color = isFault ? c.bad : ballotColor(c, ballotOfRecord(record));
   const inks: Record<Part, string> = isFaded
     ? { title: c.ink3, value: c.ink3, detail: c.ink3 }
-    : { title: isFault ? color : c.ink2, value: isFault || record.kind === 'promise' ? color : c.ink, detail: color };
+    : { title: isFault ? color : c.ink2, value: isFault || 'promise' in record ? color : c.ink, detail: color };
   return [
     ...(emphasis.hasRing === true ? [drawRing(box, color)] : []),
     ...drawOutline(record, box, color, isFaded),
@@ -97,7 +97,8 @@ function drawOutline({ kind, state }: LogRecord, box: CellBox, color: string, is
       return [outline({ stroke: isFaded ? c.lineStrong : color, ...dots })];
     case 'synced':
     case 'kept':
-      if (kind === 'promise') return [outline({ fill: c.surface, stroke: isFaded ? tintOf(c, color, 'ring') : color })];
+      if (kind === 'promise' || kind === 'ballot')
+        return [outline({ fill: c.surface, stroke: isFaded ? tintOf(c, color, 'ring') : color })];
       return [
         outline({
           fill: tintOf(c, color, isFaded ? 'faded' : 'synced'),

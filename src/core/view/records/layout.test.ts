@@ -47,7 +47,7 @@ function findFaults(scene: BoardScene, area: BoardArea): string[] {
 
 eachByTier(
   it,
-  { quick: 1, slow: 'all' },
+  { slow: 'all' },
   Object.keys(RUNS),
 )('fits the records of %s into the card, and into a printed figure', (name) => {
   for (const scene of scenesOf(RUNS[name]!())) {

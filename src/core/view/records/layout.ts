@@ -69,7 +69,7 @@ const ROW_FORMS = [
 const MAX_ROW_HEIGHT = 10;
 const MIN_WIDE_WIDTH = 48;
 /** The room after the line at the last fsync. New records appear there without moving the row, and a fault's caption needs more. */
-const TAIL_WIDTHS = { narrow: 4.6, wide: 7.4, fault: 14 } as const;
+const TAIL_WIDTHS = { narrow: 4.6, wide: 7.4, fault: 16.5 } as const;
 
 function layOutGrid({ frame }: BoardScene, area: BoardArea, x: number, y: number): RecordsGrid {
   const { width, fontSize: preferred, minFontSize: limit = 0, controls } = area;
@@ -144,7 +144,7 @@ class RowPlanner {
   place(row: number): RecordRow {
     const { grid, disk, subject, total, tailStart, counterWidth } = this;
     const { records } = disk;
-    const [first, last] = this.chooseRange();
+    const [first, last] = this.chooseRange(disk.anchor);
     const top = grid.y + grid.headerHeight + row * grid.rowHeight;
     const boxAt = (left: number, w: number): CenteredBox => ({
       x: left + w / 2,
@@ -165,7 +165,6 @@ class RowPlanner {
       placed.push({ record: records[i]!, text: this.textOf(i), box: boxAt(left, this.textOf(i).width) });
       left += this.textOf(i).width + grid.gap;
     }
-    const nextLast = Math.min(records.length - 1, last + Math.max(1, last - first));
     return {
       node: disk.node,
       disk,
@@ -179,14 +178,14 @@ class RowPlanner {
       earlierBox: earlier > 0 ? boxAt(grid.left, counterWidth) : null,
       laterBox: later > 0 ? boxAt(grid.right - counterWidth, counterWidth) : null,
       scrollBack: earlier > 0 ? (records[first < last ? first : first - 1]?.lsn ?? 0) : null,
-      scrollForward: later === 0 ? null : nextLast === records.length - 1 && disk.later === 0 ? 'end' : records[nextLast]!.lsn,
+      scrollForward: later > 0 ? this.findNextPage(last) : null,
       syncLineX,
     };
   }
 
   /** The row ends at its anchor. Without one, it shows the end of the log, unless that would hide the step's subject. */
-  private chooseRange(): Range {
-    const { records, anchor } = this.disk;
+  private chooseRange(anchor?: Lsn): Range {
+    const { records } = this.disk;
     if (records.length === 0) return [0, -1];
     if (anchor !== undefined)
       return this.growFrom(
@@ -205,6 +204,15 @@ class RowPlanner {
     if (focus === undefined || focus >= atEnd[0]) return atEnd;
     const withNext = this.growFrom(focus + 1);
     return withNext[0] <= focus ? withNext : this.growFrom(focus);
+  }
+
+  /** Returns the anchor of the page that follows the record at `last`. */
+  private findNextPage(last: number): Lsn | 'end' {
+    const { records, later } = this.disk;
+    let next = Math.min(last + 1, records.length - 1);
+    while (next < records.length - 1 && this.fits(last, next + 1)) next++;
+    const isEnd = later === 0 && next === records.length - 1 && this.chooseRange()[1] === next;
+    return isEnd ? 'end' : records[next]!.lsn;
   }
 
   /** Adds earlier records while they fit, and later ones if that reaches the start of the log. */

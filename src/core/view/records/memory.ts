@@ -12,30 +12,17 @@ import { shownVoteOf } from '../one-value/draw-table.ts';
 
 /** Returns the lines of a node's memory. The first ones matter most, and what a recovery has just restored is bold. */
 export function wordMemory(scene: BoardScene, node: NodeViewModel): Label[] {
-  const { frame, colors: c, hidesBallots = false } = scene;
+  const { colors: c, hidesBallots = false } = scene;
   const replay = replayOf(scene, node.id);
   if (replay === undefined && isNodeDown(node))
     return [{ wordings: [node.status === 'crashed' ? 'lost' : 'stopped'], color: c.bad, isBold: true }];
-  const terms = termsOf(frame.config);
-  const action = replay?.cursor?.action;
-  const promise = hidesBallots ? null : findPromiseInMemory(scene, node);
-  const promiseLines: Label[] =
-    promise === null
-      ? []
-      : [
-          {
-            wordings: [...listPromiseWordings(promise, terms.promised.label), formatPromise(promise), promise.ballot.text],
-            color: action === 'promise' ? c.ink : c.ink2,
-            isBold: action === 'promise',
-          },
-        ];
-  const [state, ...details] = node.oneValue === undefined ? wordAppliedState(scene, node) : wordOneValueState(scene, node);
-  const lines =
-    state === undefined ? promiseLines : action === 'promise' ? [...promiseLines, state, ...details] : [state, ...promiseLines, ...details];
+  const promise = hidesBallots ? [] : wordPromise(scene, node);
+  const state = node.oneValue === undefined ? wordAppliedState(scene, node) : wordOneValueState(scene, node);
+  const lines = replay?.cursor?.action === 'promise' ? [...promise, ...state] : [...state.slice(0, 1), ...promise, ...state.slice(1)];
   return lines.length > 0 ? lines : [{ wordings: ['empty'], color: c.ink3 }];
 }
 
-function findPromiseInMemory(scene: BoardScene, { id, promised, votedFor }: NodeViewModel): StoredPromise | null {
+function findPromise(scene: BoardScene, { id, promised, votedFor }: NodeViewModel): StoredPromise | null {
   const replay = replayOf(scene, id);
   if (replay === undefined) return promised && { ballot: promised, ...(votedFor !== undefined && { votedFor }) };
   const { promise } = replay.memory;
@@ -43,8 +30,18 @@ function findPromiseInMemory(scene: BoardScene, { id, promised, votedFor }: Node
   return ballot && { ...promise, ballot };
 }
 
-const listPromiseWordings = ({ ballot, votedFor }: StoredPromise, label: string): string[] =>
-  votedFor ? [`${ballot.text}, voted n${votedFor}`] : [`${label} ${ballot.text}`];
+function wordPromise(scene: BoardScene, node: NodeViewModel): Label[] {
+  const promise = findPromise(scene, node);
+  if (promise === null) return [];
+  const { ballot, votedFor } = promise;
+  const terms = termsOf(scene.frame.config);
+  const isProposer = (node.oneValue?.role ?? node.membership) === 'proposer';
+  const full = votedFor
+    ? `${ballot.text}, voted n${votedFor}`
+    : `${isProposer ? terms.ballot.singular : terms.promised.label} ${ballot.text}`;
+  const isBold = replayOf(scene, node.id)?.cursor?.action === 'promise';
+  return [{ wordings: [full, formatPromise(promise), ballot.text], color: isBold ? scene.colors.ink : scene.colors.ink2, isBold }];
+}
 
 function wordAppliedState(scene: BoardScene, node: NodeViewModel): Label[] {
   const { frame, colors: c } = scene;

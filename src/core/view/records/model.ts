@@ -19,8 +19,8 @@ export type RecordState =
 
 export type LogRecordContents =
   | { readonly kind: 'identity'; readonly node: NodeId }
-  /** In Raft, a term with the server's vote. */
-  | { readonly kind: 'promise'; readonly promise: StoredPromise }
+  /** In Raft, a promise is a term with the server's vote. A proposer that is not an acceptor stores only the `ballot` that it has used. */
+  | { readonly kind: 'promise' | 'ballot'; readonly promise: StoredPromise }
   /** A `proposal` is the record of a proposer that is not an acceptor. `replacesEntries` is set if Raft discards the entries from `slot` on. */
   | {
       readonly kind: 'vote' | 'learned' | 'proposal';

@@ -135,10 +135,11 @@ const toLogRecord = (world: AnyWorld, n: AnySimNode, row: DiskRow, state: Record
 function readContents(world: AnyWorld, n: AnySimNode, { lsn, record }: DiskRow, state: RecordState): LogRecordContents {
   const builder = frameBuilderOf(world);
   const { checkpoint, stored, promise, deletesAfter } = builder.recordContents(record);
+  const isProposer = builder.storesOnlyProposals?.(n) === true;
   if (checkpoint !== undefined) return { kind: 'checkpoint', checkpoint: toCheckpointContents(checkpoint, state === 'unsynced') };
   if (stored !== undefined) {
     const { slot, entry, ballot } = stored;
-    const kind = ballot === null ? 'learned' : builder.storesOnlyProposals?.(n) === true ? 'proposal' : 'vote';
+    const kind = ballot === null ? 'learned' : isProposer ? 'proposal' : 'vote';
     const replacesEntries = deletesAfter !== undefined && findPreviousSlot(world, n.disk, lsn) >= slot;
     return {
       kind,
@@ -149,7 +150,7 @@ function readContents(world: AnyWorld, n: AnySimNode, { lsn, record }: DiskRow, 
   }
   if (promise === undefined) return { kind: 'identity', node: n.id };
   return {
-    kind: 'promise',
+    kind: isProposer ? 'ballot' : 'promise',
     promise: { ...promise, ballot: toBallotViewModel(promise.ballot) ?? { round: 0, node: n.id, text: formatBallot(promise.ballot) } },
   };
 }

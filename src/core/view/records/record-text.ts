@@ -36,8 +36,10 @@ export function wordRecord({ frame, hidesBallots = false }: BoardScene, record: 
   return { ...text, detail: STATE_WORDS[record.state] ?? text.detail };
 }
 
-export const nameRecordKind = ({ kind }: LogRecord, terms: Terms): string =>
-  kind === 'vote' || kind === 'promise' ? terms.records[kind] : kind === 'checkpoint' ? terms.checkpoint.singular : kind;
+export function nameRecordKind({ kind }: LogRecord, terms: Terms): string {
+  if (kind === 'vote' || kind === 'promise') return terms.records[kind];
+  return kind === 'checkpoint' || kind === 'ballot' ? terms[kind].singular : kind;
+}
 
 function wordContents(record: LogRecord, terms: Terms, { lines, isNarrow }: RecordForm, hidesBallots: boolean): RecordText {
   const name = nameRecordKind(record, terms);
@@ -49,7 +51,8 @@ function wordContents(record: LogRecord, terms: Terms, { lines, isNarrow }: Reco
       return lines === 1
         ? { title: 'ID', values: [], detail: '' }
         : { title: isNarrow ? 'ID' : name, values: [`n${record.node}`], detail: '' };
-    case 'promise': {
+    case 'promise':
+    case 'ballot': {
       const { ballot, votedFor = 0 } = record.promise;
       const vote = votedFor === 0 ? '' : lines === 3 && !isNarrow ? `voted n${votedFor}` : `for n${votedFor}`;
       return { title: isShortest && !hidesBallots ? '' : name, values: hidesBallots ? [] : [ballot.text], detail: vote };
@@ -74,7 +77,7 @@ function wordContents(record: LogRecord, terms: Terms, { lines, isNarrow }: Reco
 }
 
 export const ballotOfRecord = (record: LogRecord): BallotViewModel | null =>
-  record.kind === 'promise' ? record.promise.ballot : 'cell' in record ? record.cell.ballot : null;
+  'promise' in record ? record.promise.ballot : 'cell' in record ? record.cell.ballot : null;
 
 /** Returns each node's records. During a question, the unsynced entries of a new leader are left out, because they are its proposals. */
 export function listShownDisks(scene: BoardScene): readonly DiskRecords[] {

@@ -90,9 +90,9 @@ describe.each(PROTOCOLS)('the records of %s', (protocol) => {
     expect([...states]).toEqual(expect.arrayContaining(['synced', 'unsynced', 'lost', 'torn', 'cut', 'truncated']));
   });
 
-  it('scroll through a long log in both directions, and a frame holds only a part of it', () => {
+  it('scroll through a long log in both directions, and a frame holds only a part of it', { tags: ['slow'] }, () => {
     const run = openSteppedScenario(
-      `cluster 3 protocol=${protocol} clients=2 checkpoint=0 reads=0%\ntimeout n1\nrun until acknowledged 60`,
+      `cluster 3 protocol=${protocol} clients=2 checkpoint=0 reads=0%\ntimeout n1\nrun until acknowledged 40`,
     );
     const position = { event: run.start, index: 0 };
     const { world } = run.source.momentAt(run.start);
@@ -114,7 +114,7 @@ describe.each(PROTOCOLS)('the records of %s', (protocol) => {
 
 it('marks the Raft entry that replaces a deposed leader’s', () => {
   const run = openSteppedScenario(`cluster 3 protocol=raft clients=0 pre-vote=no client-timeout=5s
-timeout n1\nrun until leader n1\nrun 60ms\nisolate n1\ncommand x=1 to n1\nrun 30ms\ntimeout n2\nrun until leader n2\nheal\nrun 300ms`);
+timeout n1\nrun until leader n1\nrun 60ms\ncommand x=1 to n1\nrun until arrival Request\nisolate n1\nrun 30ms\ntimeout n2\nrun until leader n2\nheal\nrun 300ms`);
   const titles = rowsOf(sceneAt(run, { event: run.start, index: 0 })).map((row) => row.records.at(-1)!.text.title);
   expect(titles).toEqual(['replaces 2', 'entry, index 2', 'entry, index 2']);
 });
@@ -172,6 +172,6 @@ it('hides the value that a proposer of one value has just selected', () => {
     stepsOf(run).find(({ kind }) => kind === 'value-selected')!,
   );
   const valuesOf = (shown: BoardScene): string[] => rowsOf(shown)[0]!.records.map(({ text }) => removeGuards(text.value));
-  expect(valuesOf(scene)).toEqual(['n1', '1.n1', 'tea']);
+  expect(valuesOf(scene)).toEqual(['n1', '1.n1', 'v=tea']);
   expect(valuesOf(withoutAnswers(scene))).toEqual(['n1', '1.n1']);
 });

@@ -30,7 +30,7 @@ export function findRecordsSubject(scene: BoardScene, { node, records }: DiskRec
   const ringed = [
     ...(rows.includes(node) ? slots.flatMap((slot) => findLast((record) => 'slot' in record && record.slot === slot)) : []),
     ...(checkpoints.includes(node) ? findLast(({ kind }) => kind === 'checkpoint') : []),
-    ...(promises.includes(node) ? findLast(({ kind, state }) => kind === 'promise' && state === 'unsynced') : []),
+    ...(promises.includes(node) ? findLast((record) => 'promise' in record && record.state === 'unsynced') : []),
   ];
   const isAbout = (record: LogRecord): boolean => ringed.includes(record.lsn) || ('slot' in record && slots.includes(record.slot));
   return { ringed, isFaded: (record) => slots.length + checkpoints.length > 0 && !isAbout(record), isWholeDisk };

@@ -222,7 +222,7 @@ export class StepCursor {
         position: this.position,
         zoom: this.isZoomedIn && isSplitView(request.view) ? 'in' : this.isSelected ? undefined : 'out',
       }),
-      ...(playsOverview && overview.listSteps(shown)),
+      ...(playsOverview && overview.listSteps(shown, request.view)),
     };
     const story = findTimelineStory(this.timeline)?.buildFrame?.(shown, this.position, source, index);
     return story === undefined ? board : { ...board, story };
