@@ -64,7 +64,7 @@ test('the keyboard moves by steps, a screen reader hears them, and translated te
 });
 
 test('a scenario opens at its mark with its description, and keeps its suggestions', async ({ lab, page }) => {
-  await lab.open('#world=minority-leader');
+  await lab.open('#world=split-brain');
   await expect(page.locator('.explanation-text')).toContainText('A partition is about to leave the leader');
   await expect(page.getByTestId('spoken')).toContainText('A partition is about to leave the leader');
   await next(lab, 'The network is partitioned');

@@ -32,7 +32,7 @@ describe('the palette’s entries', () => {
     ['fsync latency', 'Setting syncMicros'],
     ['snapshot', 'Scenario slow-follower'],
     ['install', 'Scenario slow-follower'],
-    ['split brain', 'Scenario minority-leader'],
+    ['split brain', 'Scenario split-brain'],
     ['livelock', 'Scenario livelock'],
     ['linearizability', 'Scenario read-asks-nobody'],
     ['linearizability', 'Command invariants'],

@@ -3,7 +3,7 @@ import type { Micros } from '../base/index.ts';
 import type { CommonSettings } from './settings.ts';
 
 /** Rules E6, RE7: a node counts as responsive for two election timeouts after a reply, the longest that a follower waits for a leader. */
-export const responsiveMicros = (s: CommonSettings): Micros => 2 * s.electionTimeoutMicros;
+export const responsiveMicros = (s: Pick<CommonSettings, 'electionTimeoutMicros'>): Micros => 2 * s.electionTimeoutMicros;
 
 const MAX_RESEND_DOUBLINGS = 3;
 

@@ -62,6 +62,10 @@ export interface ClientClaims {
   queued: ClientCommand & { node: NodeId; why: QueueReason };
   /** The node has applied the command before, and answers a repeated request from its session table. */
   'stored-reply': ClientCommand & { node: NodeId; message: MessageRef };
+  /** In each of the claim's events, one node answers one of these writes as in `stored-reply`, with that message. */
+  'stored-replies': { commands: readonly SentCommand[] };
+  /** In each of the claim's events, the user hears from one node, in that message, that one of these writes has succeeded. */
+  'answered-together': { commands: readonly SentCommand[] };
   /** The node does not lead. It applies the command in this event, and sends the reply. */
   'late-reply': ClientCommand & { node: NodeId; message: MessageRef };
   /** The leader proposes the command, which it has also proposed in this earlier slot. It has not applied that slot. */
@@ -111,12 +115,14 @@ const nameWithMode = (command: CommandWithMode): string => `${command.operation.
 export const nameCommand = ({ client, ...command }: Pick<ClientCommand, 'client' | 'operation' | 'mode'>): string =>
   `${client === USER_CLIENT_ID ? 'your' : `${formatAddress(client)}’s`} ${nameWithoutArticle(command)}`;
 
+const nameCommands = (commands: readonly SentCommand[]): string =>
+  commands.length > MAX_NAMED_COMMANDS ? `${commands.length} commands` : formatWordList(commands.map(nameWithMode));
+
 function wordRequests(commands: readonly SentCommand[], label: string, sentence: (what: string, to: string) => string): Wording {
   const { to } = commands[0]!.message;
-  const operations = commands.map(nameWithMode);
   return {
     label,
-    text: sentence(operations.length > MAX_NAMED_COMMANDS ? `${operations.length} commands` : formatWordList(operations), `n${to}`),
+    text: sentence(nameCommands(commands), `n${to}`),
     nodes: [to],
     messages: commands.flatMap((c) => draw([c.message], 'sent')),
   };
@@ -180,6 +186,14 @@ export const CLIENT_WORDINGS: Wordings<ClientClaims> = {
     text: `n${claim.node} has already applied ${nameCommand(claim)}, so it sends the stored reply.`,
     nodes: [claim.node],
     messages: draw([claim.message], 'sent'),
+  }),
+  'stored-replies': ({ commands }) => ({
+    label: 'Stored replies',
+    text: `n${commands[0]!.message.from} has already applied your ${nameCommands(commands)}, so it sends the stored replies.`,
+  }),
+  'answered-together': ({ commands }) => ({
+    label: 'Replies',
+    text: `You hear from n${commands[0]!.message.from} that ${nameCommands(commands)} are done.`,
   }),
   'late-reply': (claim, t) => ({
     label: 'Late reply',

@@ -1,5 +1,5 @@
 // Claims about elections.
-import { phrase, byVocabulary, perVocabulary, type NodeId, type Slot } from '../../base/index.ts';
+import { formatDuration, phrase, byVocabulary, perVocabulary, type Micros, type NodeId, type Slot } from '../../base/index.ts';
 import { formatBallot, type Ballot } from '../../consensus/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import {
@@ -109,6 +109,8 @@ export interface ElectionClaims {
    * first event, the node started an election above the leader's ballot, while the link from the leader was cut.
    */
   disrupted: { node: NodeId; leader: NodeId };
+  /** The leader steps down in this event because of the setting `check-quorum`, under which it waits this long for a quorum's replies. */
+  'check-quorum': { node: NodeId; micros: Micros };
   /** The node has resumed from a pause at this instant, in the claim's first event. */
   'just-resumed': { node: NodeId };
   /** The node reaches the members of `tally` for a write, in the sense of `reach`, and they are a quorum. */
@@ -305,6 +307,9 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
   disrupted: ({ node, leader }, t) => ({
     text: `n${node} raised its ${t.ballot.singular} while it was cut off, and now deposes n${leader}, which can still reach enough nodes.`,
     nodes: [node],
+  }),
+  'check-quorum': ({ node, micros }, t) => ({
+    text: `The setting check-quorum makes a leader resign after ${formatDuration(micros)} without replies from a quorum. With it off, n${node} would lead until it learns of a higher ${t.ballot.singular}.`,
   }),
   'just-resumed': ({ node }) => ({
     text: `n${node} sent and handled nothing during its pause, and its timer was overdue when it resumed.`,

@@ -55,6 +55,7 @@ const EXPECTED_CONDITIONS: Readonly<Record<string, readonly string[]>> = {
   'lost-accept': ['resend', 'applied 8 everywhere'],
   minority: ['retry', 'acknowledged 8'],
   'minority-leader': ['resend'],
+  'split-brain': ['retry you', 'acknowledged x=1', 'acknowledged z=3'],
   'checkpoint-recovery': ['applied 7 everywhere'],
   'torn-write': ['applied 2 everywhere'],
   'wiped-disk': ['applied 2 on n5'],

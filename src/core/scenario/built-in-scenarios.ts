@@ -25,6 +25,7 @@ const ORDER = [
     'lost-accept',
     'minority',
     'minority-leader',
+    'split-brain',
     'one-way',
     'quorum-loss',
     'constrained-election',
@@ -66,6 +67,7 @@ const UNLISTED_IDS: ReadonlySet<string> = new Set([
   // Variations of a listed scenario. `leader-dies` is the default of the full set of panels.
   'leader-dies',
   'minority',
+  'minority-leader',
 ]);
 
 const OTHER_FILES = loadTextFiles(import.meta.url, './built-in/*.txt', () =>

@@ -2,11 +2,12 @@
 import type { EventNumber, Micros } from '../../base/index.ts';
 import type { Moment } from '../history/moment.ts';
 import type { InputJournalEntry } from '../sim/index.ts';
-import type { Step } from '../view/board/step.ts';
+import { compareStepPositions, type Step } from '../view/board/step.ts';
 import { insertStep, type Detector } from './detector.ts';
 import { makeLoadReminderStep } from './load/load-steps.ts';
 import { ONE_VALUE_STEPS } from './consensus/one-value-steps.ts';
 import { foldRoutineWrites, withoutUnfinishedWrite } from './consensus/routine-writes.ts';
+import { foldStoredReplies, withoutUnfinishedRetries } from './consensus/stored-replies.ts';
 import { WriteDetails } from './consensus/write-details.ts';
 import { findSkippedRule } from './faults/skipped-rule.ts';
 import { staysIdle, waitsForUser } from './stays-idle.ts';
@@ -93,7 +94,7 @@ export class BlockScan {
     while (this.event < end) {
       const detected = detector.finalSteps();
       if ((detected.at(-1)?.event ?? 0) > event && this.prefix.scanned !== this.event) {
-        const steps = withoutUnfinishedWrite(this.narrate(detected, story));
+        const steps = withoutUnfinishedRetries(withoutUnfinishedWrite(this.narrate(detected, story)));
         this.prefix = { scanned: this.event, steps: this.toBlockSteps(steps, detector, steps.at(-1)?.event ?? 0) };
       }
       if (this.prefix.steps.some((step) => step.event > event && step.foldedInto !== step.event)) return this.prefix.steps;
@@ -119,7 +120,8 @@ export class BlockScan {
     const hasBrokenRule = moment.world.config.switches.length > 0;
     const isFinal = !isLast && !detector.hasEverSettled && !hasBrokenRule && story === undefined;
     if (hasBrokenRule) addSkippedRule(source, detector, moment, blockIndex);
-    const detected = [...detector.steps, ...(isSettled ? [summary] : [])];
+    // Repeated retries can follow the summary.
+    const detected = isSettled ? [...detector.steps, summary].sort(compareStepPositions) : detector.steps;
     const steps = this.toBlockSteps(this.narrate(detected, story), detector, isSettled ? summary.event : Infinity);
     return { steps: steps.length === 0 && reminder !== null ? [reminder] : steps, isLast, isSettled, isFinal };
   }
@@ -133,7 +135,7 @@ export class BlockScan {
   /** `end` is the event at which the list of steps stops being complete. */
   private toBlockSteps(steps: readonly Step[], { vocabulary }: Detector, end: EventNumber): Step[] {
     const isInBlock = ({ event }: Step): boolean => blockIndexOfEvent(event) === this.blockIndex;
-    const folded = foldRoutineWrites(steps, this.source.journal, vocabulary, isInBlock);
+    const folded = foldStoredReplies(foldRoutineWrites(steps, this.source.journal, vocabulary, isInBlock), vocabulary, isInBlock);
     return (this.writeDetails?.addTo(folded, end, vocabulary) ?? folded).filter(isInBlock);
   }
 

@@ -14,7 +14,7 @@ import {
 import { isPlayedDiagram } from '../sim/config/directed-run.ts';
 import { claimPendingCommands, claimSkippedGap } from './faults/skipped-gap.ts';
 import { shownValues } from './consensus/common-note-steps.ts';
-import { claimFenced, explainConnectivity, findNodeWithQuorum, runningLeaders } from './delays/connectivity.ts';
+import { claimFenced, claimOutranked, explainConnectivity, findNodeWithQuorum, runningLeaders } from './delays/connectivity.ts';
 import { claim, ballotOf, isWitnessNode, mayBeForgotten, type Claims, type StepContext } from './step-context.ts';
 import { DEFAULT_PROTOCOL } from '../sim/protocol/protocol-registry.ts';
 import { claimHarm, claimPastViolation, explainNewLoss } from './faults/loss-steps.ts';
@@ -91,7 +91,7 @@ function listChosenEntries(c: StepContext): SlotEntry[] | null {
 
 export function summarizeRun(c: StepContext, violation: Violation | null, endsChapter = false): Claims {
   const { world } = c;
-  const [leader] = runningLeaders(world);
+  const [leader, deposed] = runningLeaders(world);
   const fenced = leader === undefined ? [] : claimFenced(c, leader, false);
   const running = world.nodes.filter((n) => n.status === 'up' && !isWitnessNode(c, n.id));
   const slot = Math.max(0, ...running.map((n) => n.node.appliedIndex));
@@ -110,6 +110,7 @@ export function summarizeRun(c: StepContext, violation: Violation | null, endsCh
       ...(chosen !== null && { chosen }),
     }),
     ...fenced,
+    ...(deposed === undefined ? [] : claimOutranked(c, deposed)),
     claim(c, 'agreed', { nodes: current.map((n) => n.id), slot, values }),
     ...claimDivergence(c, slot),
     ...(violation === null ? [] : [claimPastViolation(c, violation)]),

@@ -22,7 +22,7 @@ const POINTS: Readonly<Record<string, ClaimKind>> = {
   lazy: 'campaign',
   basic: 'abdicate',
   'lost-accept': 'resend',
-  'minority-leader': 'two-leaders',
+  'split-brain': 'two-leaders',
   'one-way': 'one-way-cut',
   'quorum-loss': 'elected',
   'constrained-election': 'catch-up',

@@ -73,6 +73,8 @@ export interface ProtocolSteps<P extends AnyProtocol> {
   modes(config: WorldConfig): { readonly isBasic: boolean; readonly isThrifty: boolean; readonly hasWitnesses: boolean };
   /** The engine reports `batch` and `window` for some waits that have other causes. Returns the real cause, or null if it is unknown. */
   queueReason(node: P['node'], reported: QueueReason): QueueReason | null;
+  /** How often the leader has resent the entry of an open slot to a node that has not acknowledged it. */
+  countResends(leader: P['node'], slot: Slot, to: NodeId): number;
   isPreVoting(node: P['node']): boolean;
   /** Whether the node is bound to another ballot or candidate, and so would refuse a request of the round. */
   wouldRefuse(node: P['node'], round: Round): boolean;

@@ -1,7 +1,6 @@
 // Groups a sequence of events into steps. Notable events become steps of their own, and everything between them is summarized as routine.
 import { USER_CLIENT_ID, type EventNumber, type Slot } from '../../base/index.ts';
 import { protocolStepsOf, claim, ballotOf, type Claims, type StepContext } from './step-context.ts';
-import type { Claim } from '../claims/claim.ts';
 import { slotsOf, type SlotVote, type Vocabulary } from '../claims/parts.ts';
 import type { Moment } from '../history/moment.ts';
 import {
@@ -13,18 +12,20 @@ import {
   type NodeEvent,
   type WorldConfig,
 } from '../sim/index.ts';
-import type { Step, StepContent } from '../view/board/step.ts';
+import type { Step } from '../view/board/step.ts';
 import { explainRetryArrival, findClientSteps, withMissingQuorum } from './consensus/client-steps.ts';
 import { explainConnectivity, findNodeWithQuorum } from './delays/connectivity.ts';
 import { explainFirstPromise, explainFollowing } from './consensus/election-steps.ts';
 import { explainDecisiveLoss } from './consensus/rivalry.ts';
 import { claimQueued, explainDropped, explainInput, explainWatchedMessage, watchSentMessage } from './faults/input-steps.ts';
 import { explainLateChoice, explainUnknownChoices, findUnknownChoices, isReallyChosen } from './consensus/proposal-steps.ts';
-import { renderStep, vocabularyOf } from './display/render-step.ts';
+import { renderBriefly } from './display/render-briefly.ts';
+import { vocabularyOf } from './display/render-step.ts';
+import { isRepeatedRetry, mayReachAnotherNode } from './consensus/repeated-retries.ts';
 import { explainHarm, explainStart, summarizeRun } from './run-steps.ts';
 import { findSettingSteps, withSettingClaims } from './delays/setting-steps.ts';
 import { StepMemory } from './step-memory.ts';
-import { episodeOf, NORMAL_OPERATION_EPISODE } from './display/episodes.ts';
+import { episodeOf, hasTwoLeaders, NORMAL_OPERATION_EPISODE, reflectLeaders } from './display/episodes.ts';
 import { listChapterEnds } from './story/progress.ts';
 import { expectWriteDetails, explainAcknowledgment, explainFollowerLearning, isChapterWrite } from './story/write-steps.ts';
 import { CommandHistory } from './commands/command-history.ts';
@@ -45,40 +46,6 @@ export const BLOCK_EVENTS = 4 * ROUTINE_INTERVAL_EVENTS;
 const MIN_ROUTINE_COMMANDS = 3;
 /** The summary comes an election timeout after the last step, or after this many events if that is sooner. */
 const MAX_EVENTS_BEFORE_SUMMARY = 256;
-/** A general statement waits for a later step if it would make the explanation longer than this. */
-const MAX_SENTENCES_WITH_IDEA = 2;
-/** A longer explanation leaves its details to the board. */
-const MAX_SENTENCES = 3;
-const DETAILS: ReadonlySet<Claim['kind']> = new Set([
-  'acknowledged',
-  'applied',
-  'not-awaited',
-  'connected',
-  'reach',
-  'behind',
-  'records-kept',
-  'still-chosen',
-  'copies-under-way',
-  'election-unsent',
-  'promise-unheard',
-  'leader-unheard',
-  'battery-outcome',
-  'checkpoints-loaded',
-  'checkpoint-interrupted',
-  'truncated-records-lost',
-  'unfinished',
-  'was-queued',
-  'not-current',
-  'agreed',
-  'timeout-too-short',
-  'slow-link',
-  'remote-quorum',
-  'quorum-sizes',
-  'one-way-cut',
-  'torn-record',
-  'witness',
-]);
-
 /** The kinds of step that the next step can replace, by joining it. */
 const JOINABLE_KINDS = ['request', 'retry', 'dropped', 'chosen-unknown'] as const;
 
@@ -106,6 +73,8 @@ export class StepDetector implements Detector {
   private readonly baseContext: Omit<StepContext, 'record'>;
   private config: WorldConfig;
   private episode = NORMAL_OPERATION_EPISODE;
+  /** Whether two nodes led before the current event. That applies to a summary of earlier routine. */
+  private hadTwoLeaders = false;
   private lastStepPosition: Position;
   /** The last step, or the last reply to a client if that came later. */
   private lastActivity: Position;
@@ -165,10 +134,12 @@ export class StepDetector implements Detector {
     memory.finishEvent(record);
     this.config = world.config;
     const shown = found.filter((claims) => isStepShownUnderLoad(claims, this.moment, this.journal));
-    if (shown.length > 0) this.addNotable(c, shown);
+    if (shown.length > 0 && shown.every((claims) => isRepeatedRetry(c, claims, this.journal))) this.addRepeatedRetries(c, shown);
+    else if (shown.length > 0) this.addNotable(c, shown);
     const load = violation?.event === record.number ? null : findLoadStep(this.moment, shown.length);
     if (load !== null) this.addLoadStep(load);
     else if (shown.length === 0 && !this.moment.load.isHeavy) this.observeRoutine(c);
+    this.hadTwoLeaders = hasTwoLeaders(world);
   }
 
   finalSteps(): readonly Step[] {
@@ -199,6 +170,16 @@ export class StepDetector implements Detector {
       this.addRoutine(c, last);
     if (isTurningPoint || !this.isRoutineComplete) this.routineChoices = [];
     this.add([this.joinRequests(c, found[0]!), ...found.slice(1)], this.position());
+  }
+
+  /** The steps keep their positions, but are folded. They let the run settle, unless a client's next retry can have another outcome. */
+  private addRepeatedRetries(c: StepContext, found: readonly Claims[]): void {
+    const { lastActivity, summary } = this;
+    this.addNotable(c, found);
+    this.steps.push(...this.steps.splice(-found.length).map((step) => ({ ...step, foldedInto: step.event })));
+    if (mayReachAnotherNode(c, this.journal)) return;
+    this.lastActivity = lastActivity;
+    this.summary = summary;
   }
 
   private addLoadStep(step: Step): void {
@@ -364,22 +345,10 @@ export class StepDetector implements Detector {
   }
 
   private makeStep(claims: Claims, { event, at }: Position, index: number): Step {
-    const episode = episodeOf(claims[0]!, this.episode, this.vocabulary);
-    return { ...this.renderBriefly(claims), episode, event, index, at };
-  }
-
-  private renderBriefly(claims: Claims): StepContent {
-    const content = renderStep(claims, this.vocabulary);
-    const idea = content.sentences.length > MAX_SENTENCES_WITH_IDEA ? claims.findLast((c) => c.kind === 'idea') : undefined;
-    if (idea !== undefined) {
-      this.baseContext.memory.returnIdea(idea.name);
-      return this.renderBriefly(claims.filter((c) => c !== idea));
-    }
-    const detail =
-      content.sentences.length > MAX_SENTENCES
-        ? claims.findLast((c, i) => i > 0 && DETAILS.has(c.kind) && c.isImplied !== true)
-        : undefined;
-    return detail === undefined ? content : this.renderBriefly(claims.map((c) => (c === detail ? { ...c, isImplied: true } : c)));
+    const { world, memory } = this.baseContext;
+    const twoLead = event < world.events ? this.hadTwoLeaders : hasTwoLeaders(world);
+    const episode = reflectLeaders(episodeOf(claims[0]!, this.episode, this.vocabulary), twoLead);
+    return { ...renderBriefly(claims, this.vocabulary, memory), episode, event, index, at };
   }
 
   private noteActivity(): void {

@@ -200,7 +200,7 @@ export class StepIndex {
       return Math.min(last, n - 1);
     }
     const { isSettled, steps } = this.block(n);
-    if (!isSettled || steps.length > 0) return n - 1;
+    if (!isSettled || steps.some((step) => isListed(step, detail))) return n - 1;
     let settled = blockIndexOfEvent(this.source.journal.at(-1)?.event ?? 0);
     while (settled < n - 1 && !this.block(settled).isSettled) settled++;
     return Math.min(settled, n - 1);

@@ -25,7 +25,7 @@ describe('the opening run', () => {
     expect(index.upTo({ event: start, index: 0 }, 1)[0]!.headline).toBe('The leader n5 crashes.');
     expect(steps.map((s) => s.label).join(' | ')).toBe(
       'On disk | Timeout | Prepare | Promise | Adopt values | Fill the gap | Accept | Chosen | ' +
-        'Retry | Stored reply | Accept | Stored reply | Reply | Reply | Chosen | Reply | Summary',
+        'Retry | Accept | Stored replies | Replies | Chosen | Reply | Summary',
     );
     expect([...new Set(steps.map((s) => s.episode))]).toEqual(['Failover', 'Summary']);
   });

@@ -132,6 +132,20 @@ function isConfirmedByLease(request: Message, scene: Scene): boolean {
   return leaseMicros > 0 && isQuorum({ nodes: [node.id, ...granters], electorates: electoratesOf(node, 'proposal') });
 }
 
+function ensureStoredReply(claim: Claim<'stored-reply'>, scene: Scene): void {
+  const now = ensureHandlesRequest(claim, scene);
+  ensure(hasApplied(now.previous.node(claim.node), claim), 'the node had not applied the command');
+  now.ensureSent([claim.message], (m) => isAbout(m.message, 'Reply', claim));
+}
+
+/** Pairs each write with its event. One node must have sent all the replies to the user. */
+function listJoinedReplies({ commands, events }: Claim<'stored-replies' | 'answered-together'>): (SentCommand & Pick<Claim, 'events'>)[] {
+  ensure(commands.length > 1 && commands.length === events.length, 'the claim does not cite one event for each of several commands');
+  for (const { client, operation, message } of commands)
+    ensure(client === USER_CLIENT_ID && operation.op !== 'get' && message.from === commands[0]!.message.from, 'the replies are not alike');
+  return commands.map((command, i) => ({ ...command, events: [events[i]!] }));
+}
+
 export const CLIENT_CHECKS: Checks<keyof ClientClaims> = {
   request: (claim, scene) => ensureRequests(claim, false, scene),
   retry: (claim, scene) => ensureRequests(claim, true, scene),
@@ -227,10 +241,16 @@ export const CLIENT_CHECKS: Checks<keyof ClientClaims> = {
     );
     ensure(isQueuedBecause(claim.why, node), `the reason is not “${claim.why}”`);
   },
-  'stored-reply'(claim, scene) {
-    const now = ensureHandlesRequest(claim, scene);
-    ensure(hasApplied(now.previous.node(claim.node), claim), 'the node had not applied the command');
-    now.ensureSent([claim.message], (m) => isAbout(m.message, 'Reply', claim));
+  'stored-reply': ensureStoredReply,
+  'stored-replies'(claim, scene) {
+    for (const reply of listJoinedReplies(claim)) ensureStoredReply({ ...reply, kind: 'stored-reply', node: reply.message.from }, scene);
+  },
+  'answered-together'(claim, scene) {
+    for (const reply of listJoinedReplies(claim)) {
+      const { answer } = scene.command(reply);
+      ensure(answer !== null && answer.event === reply.events[0], 'the client gets no first reply in that event');
+      ensure(answer.reply === scene.message(reply.message) && answer.result.ok !== false, 'that message reports no success');
+    }
   },
   'late-reply'(claim, scene) {
     const now = scene.eventOf(claim, claim.node);

@@ -326,6 +326,14 @@ export const ELECTION_CHECKS: Checks<Exclude<keyof ElectionClaims, ReconnectionK
     if (claim.messages.length > 0) now.ensureHandled(claim.messages);
     ensureStepDownReason(claim, now);
   },
+  'check-quorum'(claim, scene) {
+    const { checkQuorum, electionTimeoutMicros } = scene.eventOf(claim, claim.node).config;
+    const resigns = scene
+      .siblings('step-down')
+      .some(({ node, was, why }) => node === claim.node && was === 'leader' && why === 'no-quorum');
+    ensure(checkQuorum && resigns, 'the node does not step down because of that setting');
+    ensureEqual(claim.micros, 2 * electionTimeoutMicros, 'duration');
+  },
   'just-resumed'(claim, scene) {
     const { input, at } = scene.run.events[claim.events[0]!]!;
     scene.ensureSupport({ events: claim.events.slice(1) });

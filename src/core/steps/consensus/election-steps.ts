@@ -1,6 +1,6 @@
 // The steps of an election, as far as all protocols share them.
 import type { NodeId } from '../../../base/index.ts';
-import { NO_BALLOT, sameBallot, type Ballot } from '../../../consensus/index.ts';
+import { NO_BALLOT, responsiveMicros, sameBallot, type Ballot } from '../../../consensus/index.ts';
 import type { ClaimFields } from '../../claims/claim.ts';
 import type { ElectionTrigger, ElectionEventCause, VoteRefusal } from '../../claims/election-claims.ts';
 import { isQuorum, makeTally, membersOf, type Round } from '../../claims/parts.ts';
@@ -304,6 +304,7 @@ export function explainStepDown(c: StepContext, fields: Omit<ClaimFields['step-d
   return [
     claim(c, 'step-down', { node, ...fields, messages: fields.seen === null ? [] : deliveredMessages(c) }),
     ...(fields.was === 'leader' && fields.seen !== null ? explainDisruption(c, fields.ballot, fields.seen) : []),
+    ...(fields.why === 'no-quorum' ? [claim(c, 'check-quorum', { node, micros: responsiveMicros(c.world.config) })] : []),
     ...(resumed === null ? [] : [claim(c, 'just-resumed', { node }, [resumed, c.record.number])]),
     ...(isReconnected ? [claim(c, 'reconnected', { node, tally: tallyReachableMembers(c, node, 'write') })] : []),
   ];

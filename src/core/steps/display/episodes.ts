@@ -3,9 +3,11 @@ import { capitalize } from '../../../base/index.ts';
 import type { Claim } from '../../claims/claim.ts';
 import { LOAD_STATE_LABELS } from '../../claims/load-claims.ts';
 import type { SlotEntry, Vocabulary } from '../../claims/parts.ts';
-import type { SimulationInput } from '../../sim/index.ts';
+import type { AnyWorld, SimulationInput } from '../../sim/index.ts';
 
 export const NORMAL_OPERATION_EPISODE = 'Normal operation';
+const TWO_LEADERS_EPISODE = 'Two leaders';
+const RESIGNATION_EPISODE = 'Resignation';
 
 const INPUT_EPISODES: Readonly<Partial<Record<SimulationInput['kind'], string>>> = {
   partition: 'Partition',
@@ -29,6 +31,16 @@ const ELECTIONS: ReadonlySet<string> = new Set(['Failover', 'Transfer', 'Power f
 
 const isRead = ({ entry }: SlotEntry): boolean => entry.type === 'commands' && entry.commands.every((c) => c.operation.op === 'get');
 
+export function hasTwoLeaders({ nodes }: AnyWorld): boolean {
+  let leaders = 0;
+  for (const { status, node } of nodes) if (node.role === 'leader' && (status === 'up' || status === 'paused')) leaders++;
+  return leaders > 1;
+}
+
+/** Operation is not normal while two nodes lead. */
+export const reflectLeaders = (episode: string, twoLead: boolean): string =>
+  twoLead && episode === NORMAL_OPERATION_EPISODE ? TWO_LEADERS_EPISODE : episode;
+
 export function episodeOf(headline: Claim, current: string, t: Vocabulary): string {
   switch (headline.kind) {
     case 'start':
@@ -49,7 +61,11 @@ export function episodeOf(headline: Claim, current: string, t: Vocabulary): stri
     case 'campaign':
       return ELECTIONS.has(current) ? current : 'Election';
     case 'two-leaders':
-      return 'Two leaders';
+      return TWO_LEADERS_EPISODE;
+    case 'step-down':
+      return headline.was !== 'leader' || current === 'Election' || ELECTIONS.has(current) ? current : RESIGNATION_EPISODE;
+    case 'retry':
+      return current === RESIGNATION_EPISODE ? 'Retry' : current;
     case 'request':
       return headline.commands.every((c) => c.operation.op === 'get') ? 'Read' : 'Write';
     case 'propose':

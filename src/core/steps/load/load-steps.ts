@@ -8,7 +8,7 @@ import type { LoadChange } from '../../metrics/load/load-report.ts';
 import { isOverload } from '../../metrics/load/steady-state.ts';
 import type { InputJournalEntry } from '../../sim/types.ts';
 import { slotEntriesOf, type Step } from '../../view/board/step.ts';
-import { episodeOf, NORMAL_OPERATION_EPISODE } from '../display/episodes.ts';
+import { episodeOf, hasTwoLeaders, NORMAL_OPERATION_EPISODE, reflectLeaders } from '../display/episodes.ts';
 import { renderStep, vocabularyOf } from '../display/render-step.ts';
 import { commandsOf, type Claims } from '../step-context.ts';
 
@@ -76,7 +76,8 @@ const isWorthStep = ({ report: { state }, setup }: LoadChange): boolean =>
 function makeStep(claims: Claims, { world }: Moment, position: Pick<Step, 'event' | 'index' | 'at'>): Step {
   const vocabulary = vocabularyOf(world.config);
   const load = claims.find(({ kind }) => kind === 'load');
-  const episode = load === undefined ? NORMAL_OPERATION_EPISODE : episodeOf(load, NORMAL_OPERATION_EPISODE, vocabulary);
+  const loadEpisode = load === undefined ? NORMAL_OPERATION_EPISODE : episodeOf(load, NORMAL_OPERATION_EPISODE, vocabulary);
+  const episode = reflectLeaders(loadEpisode, position.event === world.events && hasTwoLeaders(world));
   const sentencesBesideChart = renderStep(claims, { ...vocabulary, isBesideChart: true }).sentences;
   return { ...renderStep(claims, vocabulary), sentencesBesideChart, episode, ...position };
 }

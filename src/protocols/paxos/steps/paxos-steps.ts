@@ -327,6 +327,7 @@ export const PAXOS_STEPS: ProtocolSteps<MultiPaxos> = {
     if (!belongs || !('ballot' in m) || !sameBallot(m.ballot, ballot)) return null;
     return m.type === 'Prepare' || m.type === 'Accept' ? 'request' : 'reply';
   },
+  countResends: ({ leadership }, slot) => leadership?.proposals.get(slot)?.resends ?? 0,
   isPreVoting: ({ preVote }) => preVote !== null,
   wouldRefuse: ({ promised }, { ballot }) => compareBallots(promised, ballot) > 0,
   listCountedRepliers(world, { node: id, ballot, slot }) {

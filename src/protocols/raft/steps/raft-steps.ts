@@ -149,6 +149,7 @@ export const RAFT_STEPS: ProtocolSteps<Raft> = {
     if (m.type === 'AppendEntries') return m.prevIndex < slot && slot <= m.prevIndex + m.entries.length ? 'request' : null;
     return (m.type === 'AppendReply' && m.match >= slot) || (m.type === 'Appended' && m.index >= slot) ? 'reply' : null;
   },
+  countResends: ({ leadership }, _slot, to) => leadership?.followers.get(to)?.resends ?? 0,
   isPreVoting: ({ candidacy }) => candidacy?.pre === true,
   wouldRefuse: ({ term, votedFor }, { node, ballot, slot }) =>
     term > ballot.round || (slot === null && term === ballot.round && votedFor !== 0 && votedFor !== node),

@@ -132,7 +132,7 @@ describe('the built-in scenarios', () => {
     ['snapshot', /^(narrow-link|slow-follower)$/],
     ['install', /^(narrow-link|slow-follower)$/],
     ['InstallSnapshot', /^(narrow-link|slow-follower)$/],
-    ['split-brain', /^(minority-leader|disjoint-quorums)$/],
+    ['split-brain', /^(split-brain|disjoint-quorums)$/],
     ['livelock', /^livelock$/],
     ['dueling', /^(livelock|ballot-takeover)$/],
     ['duelling', /^(livelock|ballot-takeover)$/],
