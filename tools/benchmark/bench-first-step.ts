@@ -5,7 +5,9 @@ import { metricWithUpperLimit, type BenchMetric } from './bench-sections.ts';
 import {
   FIRST_BUTTONS,
   FIRST_STAGE_BUDGET,
+  FIRST_STEP_BUDGET_BYTES,
   makeFirstVisit,
+  selectFirstStepFiles,
   SLOW_PHONE,
   sumBytes,
   type FirstVisit,
@@ -38,6 +40,7 @@ export async function benchmarkFirstStep(
   const times = listBestTimes(visits);
   const metrics = [
     ...times,
+    metricWithUpperLimit(FIRST_STEP_BUDGET_BYTES / 1000, 'first step: transferred', sumBytes(selectFirstStepFiles(files)) / 1000, 'kB'),
     metricWithUpperLimit(FIRST_STAGE_BUDGET.requests, 'first stage: requests', files.length, ''),
     metricWithUpperLimit(FIRST_STAGE_BUDGET.bytes / 1000, 'first stage: transferred', sumBytes(files) / 1000, 'kB'),
   ];

@@ -1,5 +1,19 @@
 // Build plugins that shorten the first load.
+import { tsImport } from 'tsx/esm/api';
 import type { Plugin, Rolldown } from 'vite';
+import type * as recorder from './record-first-frame.ts';
+
+/** Puts the story's first frame into the HTML, for src/app/recorded-frame.ts. */
+export const recordedFramePlugin = (): Plugin => ({
+  name: 'synod:recorded-frame',
+  apply: 'build',
+  async transformIndexHtml() {
+    // A static import would load the engine whenever the configuration is read.
+    const { recordFirstFrame } = (await tsImport('./record-first-frame.ts', import.meta.url)) as typeof recorder;
+    const children = JSON.stringify(await recordFirstFrame()).replaceAll('<', '\\u003c');
+    return [{ tag: 'script', attrs: { id: 'recorded-frame', type: 'application/json' }, children, injectTo: 'body' }];
+  },
+});
 
 /** Lets the HTML request the page's chunk and styles, which the entry script would request one round trip later. */
 export const preloadPagePlugin = (): Plugin => ({

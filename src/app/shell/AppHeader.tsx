@@ -3,9 +3,10 @@ import { ArrowLeft, ChevronDown, CircleQuestionMark, OctagonAlert, Search, Shiel
 import { verbatim } from '../../base/index.ts';
 import { Chip } from '../../ui/kit/Chip.tsx';
 import { toggleDrawer, toggleGuidedView, useUiState, openDrawer } from '../../ui/state/ui-state.ts';
-import { useRunState } from '../../ui/state/engine/run-state.ts';
+import { isFrameRecorded, useRunState } from '../../ui/state/engine/run-state.ts';
 import { runCommand, TASK_MENUS } from '../../ui/state/controls/commands.ts';
 import { Button, IconButton } from '../../ui/kit/Button.tsx';
+import { GUIDED_SCENARIO } from '../../core/scenario/first-visit-scenarios.ts';
 import { violatedInvariantName } from '../../core/view/labels.ts';
 import { CommandMenu, PhoneMenu, TaskMenu } from './CommandMenu.tsx';
 import { useIsHiddenByQuestion } from '../../ui/state/lecture/open-question.ts';
@@ -40,7 +41,7 @@ function Logo() {
 
 export function AppHeader({ isPhone }: { readonly isPhone: boolean }) {
   const isOpening = useOpeningLink((s) => s.isOpening);
-  const title = useRunState((s) => (isOpening ? '' : (s.run?.title ?? '')));
+  const title = useRunState((s) => (isOpening ? '' : isFrameRecorded(s) ? GUIDED_SCENARIO.title : (s.run?.title ?? '')));
   // The title of an assignment can name its nodes, like its question.
   const isAssignment = useRunState((s) => s.run?.bookmarks.some((b) => b.title === title && b.assignment !== undefined));
   const shownTitle = isAssignment === true ? title : verbatim(title);

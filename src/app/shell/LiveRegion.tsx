@@ -2,7 +2,7 @@
 // here.
 import { useEffect } from 'react';
 import { useUiState } from '../../ui/state/ui-state.ts';
-import { useRunState } from '../../ui/state/engine/run-state.ts';
+import { isFrameRecorded, useRunState } from '../../ui/state/engine/run-state.ts';
 import { queueAnnouncement, markSpeechInterrupted, useAnnouncements } from '../../ui/state/page/announcements.ts';
 import { useOpeningLink } from '../opening-link.ts';
 import { announceRunChange, announceSelection } from './announcements.ts';
@@ -26,10 +26,11 @@ export function LiveRegion() {
 const SELF_ANNOUNCING_SELECTOR = '[data-card], [data-flight], [data-client], [role=grid], .event';
 
 function listen(): () => void {
-  // The states on the way to a link's run are not announced.
-  let announced = useRunState.getState();
+  // The states on the way to a link's run are not announced. The recorded frame is announced once the engine has sent it too.
+  const initial = useRunState.getState();
+  let announced = isFrameRecorded(initial) ? { ...initial, frame: null } : initial;
   const announceRun = (): void => {
-    if (useOpeningLink.getState().isOpening) return;
+    if (useOpeningLink.getState().isOpening || isFrameRecorded(useRunState.getState())) return;
     const before = announced;
     announced = useRunState.getState();
     announceRunChange(announced, before);

@@ -5,7 +5,7 @@ import { NoticeBoundary, PanelBoundary } from '../../ui/kit/Boundaries.tsx';
 import { lazyComponent } from '../../ui/state/page/lazy-component.ts';
 import { useNotation } from '../../ui/state/page/notation.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
-import { useRunState } from '../../ui/state/engine/run-state.ts';
+import { isFrameRecorded, useRunState } from '../../ui/state/engine/run-state.ts';
 import { useReplaceRunPrompt } from '../../ui/state/runs/unsaved-changes.ts';
 import { Dialogs } from './Dialogs.tsx';
 import { DropZone } from './DropZone.tsx';
@@ -21,6 +21,7 @@ import { LiveRegion } from './LiveRegion.tsx';
 import { Popups } from './Popups.tsx';
 import { StatusBanners, StatusRow } from './StatusBanners.tsx';
 import { PageNotices } from './PageNotices.tsx';
+import { WaitingStatus } from './WaitingStatus.tsx';
 import { ActionBar } from '../../ui/panels/guided/ActionBar.tsx';
 
 const LazyAudienceView = lazyComponent(async () => (await import('../../addons/classroom/lecture/ui/AudienceView.tsx')).AudienceView);
@@ -89,6 +90,7 @@ export function Shell() {
               {guided ? <GuidedMain mode={mode} /> : phone ? <PhoneMain /> : <Workspace mode={mode} />}
             </PanelBoundary>
             <OpeningWatchdog />
+            <WaitingStatus />
           </main>
         </div>
         {(!guided || mode === 'phone') && <PlaybackFooter key={notation} mode={mode} guided={guided} />}
@@ -127,10 +129,10 @@ function PlaybackFooter({ mode, guided }: { readonly mode: LayoutMode; readonly 
 /** Show progress if opening a run takes longer than this. */
 const SLOW_OPEN_MS = 3_000;
 
-/** Offers recovery actions when opening a run is slow or fails. */
+/** Offers recovery actions when opening a run is slow or fails. They would cover the recorded frame, which has no run to recover. */
 function OpeningWatchdog() {
   const stopped = useRunState((s) => s.engine === 'stopped');
-  const isOpening = useRunState((s) => s.engine !== 'ready' || s.opening !== null);
+  const isOpening = useRunState((s) => (s.engine !== 'ready' || s.opening !== null) && !isFrameRecorded(s));
   const [slow, setSlow] = useState(false);
   useEffect(() => {
     if (!isOpening) return;

@@ -141,6 +141,8 @@ const requestSchema = v.variant('type', [
     until: v.optional(stepPositionSchema),
     mayStand: v.optional(v.boolean()),
     pastSummary: v.optional(v.boolean()),
+    // The real time for which the displayed step has already been read. The automatic speed shortens the step by it.
+    readMillis: v.optional(v.pipe(v.number(), v.minValue(0))),
   }),
   withoutFields('pause'),
   withFields('speed', { speed, tempo }),

@@ -12,11 +12,9 @@ import { openRunStore, type StoragePlatform } from './open-store.ts';
 import { makeRandomToken, openTabCoordinator } from './tab-ownership.ts';
 import { readRunWithoutDisks, type RunWithoutDisks } from './run-content.ts';
 import { ALL_BACKUP_FILES, openBackupJournal } from './backup-journal.ts';
+import { LEGACY_STORE_NAME, libraryNameOf, listDirectories, MARKER_SUFFIX } from './store-names.ts';
 
-/** Name of the legacy store, which held one run for the whole host. The first deployment to open it owns it. */
-const LEGACY_STORE_NAME = 'synod';
 const KEYFRAME_DB_SUFFIX = ' moments';
-const MARKER_SUFFIX = '-marker';
 
 /** `home` is the page's site. */
 export const makeBrowserPlatform = (name: string, home: string): StoragePlatform => ({
@@ -28,7 +26,7 @@ export const makeBrowserPlatform = (name: string, home: string): StoragePlatform
 });
 
 export function openBrowserRunLibrary(home: string): RunLibrary {
-  const libraryName = `synod ${encodeURIComponent(home)}`;
+  const libraryName = libraryNameOf(home);
   return new RunLibrary({
     list: openList(libraryName),
     stores: () => storesNamed(`${libraryName} `, home),
@@ -93,10 +91,7 @@ async function storesNamed(prefix: string, home: string): Promise<readonly strin
   };
   const scans = [
     async () => (await databases(LEGACY_STORE_NAME)).filter((name) => !name.endsWith(KEYFRAME_DB_SUFFIX)).forEach((name) => addName(name)),
-    async () => {
-      const root = (await navigator.storage.getDirectory()) as FileSystemDirectoryHandle & { keys(): AsyncIterable<string> };
-      for await (const name of root.keys()) addName(name);
-    },
+    async () => (await listDirectories()).forEach((name) => addName(name)),
     async () => (await caches.keys()).forEach((name) => addName(name, MARKER_SUFFIX)),
   ];
   // Each API is unavailable in some browsers or over plain HTTP.

@@ -6,6 +6,7 @@ import type { Permissions } from '../state/engine/run-state.ts';
 import { toAriaKeyShortcuts } from '../state/controls/shortcut.ts';
 import { useEnabledShortcut } from './KeyHint.tsx';
 import { Tooltip } from './Tooltip.tsx';
+import { useWaitingClick } from './use-waiting-click.ts';
 import './kit.css';
 
 interface BaseButtonProps extends Omit<ComponentPropsWithRef<'button'>, 'type'> {
@@ -53,6 +54,7 @@ export const ToolButton = (props: IconButtonProps) => <IconButton variant="quiet
 
 function BaseButton({ icon: Icon, variant = 'plain', size = 'md', pressed, keys, className, children, ...rest }: BaseButtonProps) {
   const key = useEnabledShortcut(keys);
+  const click = useWaitingClick(rest.onClick);
   return (
     <button
       type="button"
@@ -62,6 +64,7 @@ function BaseButton({ icon: Icon, variant = 'plain', size = 'md', pressed, keys,
       aria-pressed={pressed}
       aria-keyshortcuts={key === undefined ? undefined : toAriaKeyShortcuts(key)}
       {...rest}
+      {...click}
     >
       {Icon !== undefined && <Icon className="kit-icon" aria-hidden />}
       {children}

@@ -3,7 +3,7 @@ import { createElement, useEffect, type ComponentType } from 'react';
 import { create } from 'zustand';
 import { once } from '../../base/index.ts';
 import { useHasPainted } from '../kit/use-has-painted.ts';
-import { afterTransitions } from '../state/playback/transitions.ts';
+import { waitForActions } from '../state/playback/transitions.ts';
 import type * as secondStage from './second-stage.ts';
 
 type SecondStage = typeof secondStage;
@@ -21,7 +21,7 @@ export const loadSecondStage = once(async () => {
 export function useSecondStage(): SecondStage | null {
   const hasPainted = useHasPainted();
   useEffect(() => {
-    if (hasPainted && useLoadedStage.getState() === null) void afterTransitions(loadSecondStage);
+    if (hasPainted && useLoadedStage.getState() === null) void waitForActions().then(loadSecondStage);
   }, [hasPainted]);
   return useLoadedStage();
 }

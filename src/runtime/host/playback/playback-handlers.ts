@@ -25,7 +25,7 @@ export const playbackHandlers = {
       if (stuck !== null) throw new UserFacingError(stuck);
       if (run.isWaitingForUser && !mayStand && run.steps.nextOfSameEvent() === undefined)
         context.sender.sendNotice({ id: 'waiting', tone: 'info', title: 'The run waits for you', text: run.blockedReason()! });
-      context.playbackLoop.play(speed, requestedStop ?? diagramEnd, tempo);
+      context.playbackLoop.play(speed, requestedStop ?? diagramEnd, tempo, request.readMillis);
     }),
 
   pause: (context) => queueMutation(context, () => context.playbackLoop.pause()),

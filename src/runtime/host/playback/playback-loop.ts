@@ -42,6 +42,8 @@ export class PlaybackLoop {
   private isSuspended = false;
   /** Identifies the state, or the zoomed-out rate, through which the playhead glides at the automatic speed. */
   private pacedStateKey = '';
+  /** The real time by which the rest of the first step is shortened, because the user read it before playback began. */
+  private readMillis = 0;
   private frameDueAtMs = Number.NEGATIVE_INFINITY;
   private wake: () => void = () => undefined;
 
@@ -50,7 +52,8 @@ export class PlaybackLoop {
   }
 
   /** Starts playback from the displayed state. Call only from the engine host's task queue. */
-  play(speed: number, until: PlaybackStopCondition | null = null, tempo: number | null = null): void {
+  play(speed: number, until: PlaybackStopCondition | null = null, tempo: number | null = null, readMillis = 0): void {
+    this.readMillis = readMillis;
     this.clearStopCondition(false);
     this.isSuspended = false;
     this.stopCondition = until;
@@ -193,7 +196,8 @@ export class PlaybackLoop {
       if (key !== this.pacedStateKey || !playhead.isInterpolating) {
         this.pacedStateKey = key;
         const { at } = timeline.shown;
-        playhead.interpolateTo(at, sibling === undefined && !startsChapter ? timeline.nextAt()! : at, steps.screenSeconds());
+        const seconds = this.deductReadTime(steps.screenSeconds());
+        playhead.interpolateTo(at, sibling === undefined && !startsChapter ? timeline.nextAt()! : at, seconds);
         sender.scheduleUpdate(true);
       }
       const millis = playhead.interpolationMillisLeft();
@@ -203,10 +207,19 @@ export class PlaybackLoop {
         if (!(await this.deps.playNextChapter(run))) break;
       } else if (run.forward() === null) break;
       else steps.select(steps.firstPositionOf(position.event + 1, 'played'));
+      if (this.readMillis > 0 && steps.isAtStep) this.readMillis = 0;
       if (this.stopCondition?.holds() === true) await this.finishRunUntil(run, true);
     }
     await this.pauseAtEnd(run);
     return 0;
+  }
+
+  /** Returns what `readMillis` leaves of a state's screen time, which is given in seconds at tempo 1. */
+  private deductReadTime(seconds: number): number {
+    const millisPerSecond = 1000 / (this.deps.playhead.tempo ?? 1);
+    const deducted = Math.min(seconds * millisPerSecond, this.readMillis);
+    this.readMillis -= deducted;
+    return seconds - deducted / millisPerSecond;
   }
 
   // Moves the playback position back so that event execution never lags behind it by more than `MAX_LAG_MS`.

@@ -123,6 +123,11 @@ export class StepCursor {
     return this.selected?.event === this.timeline.shown.event;
   }
 
+  /** Whether a step is at the displayed position, which otherwise lies between two steps. */
+  get isAtStep(): boolean {
+    return this.index.upTo(this.position, 1, Infinity, 'all')[0]?.event === this.position.event;
+  }
+
   /** `from` is the event at which a motion to the position starts. */
   select(position: StepPosition | null, from?: EventNumber): void {
     this.selected = position && positionOf(position);

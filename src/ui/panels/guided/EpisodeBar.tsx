@@ -161,7 +161,7 @@ function findDragTarget(event: PointerEvent<HTMLElement>, items: readonly Sequen
   const share = Math.min(0.99, (event.clientX - cells[index]!.left) / cells[index]!.width);
   const [from, to] = [items[index]!.step, items[index + 1]?.step];
   // A seek cannot go beyond the executed events.
-  if (!isTimed || share < SNAP_SHARE || !from || !to || to.at === from.at || to.event > useRunState.getState().run!.tipEvent)
+  if (!isTimed || share < SNAP_SHARE || !from || !to || to.at === from.at || to.event > (useRunState.getState().run?.tipEvent ?? 0))
     return items[index]!;
   return from.at + share * (to.at - from.at);
 }

@@ -1,7 +1,7 @@
 // A command is one user action. The key handler, the shortcut list, tooltips, buttons and menu items all read its definition.
 import type { LucideIcon } from 'lucide-react';
 import { featureRegistry, type CommandId, type DrawerName } from '../feature-registry.ts';
-import type { Permissions, RunState } from '../engine/run-state.ts';
+import { isFrameRecorded, useRunState, type Permissions, type RunState } from '../engine/run-state.ts';
 import type { Shortcut } from './shortcut.ts';
 import { openDrawer } from '../ui-state.ts';
 import { showNotice } from '../page/notices.ts';
@@ -9,6 +9,7 @@ import { type Capability, LOG_MODE, modeSupports } from '../../../core/sim/proto
 import { currentMode } from '../engine/run-mode.ts';
 import type { Terms } from '../../../base/index.ts';
 import { offerToContinueOldRun } from '../runs/old-run.ts';
+import { afterTransitions } from '../playback/transitions.ts';
 
 /** A fixed string, or a function that builds the string from the terminology of the open run's protocol. */
 export type AppCommandText = string | ((terms: Terms) => string);
@@ -75,8 +76,16 @@ export function isCommandOffered(id: CommandId, state?: RunState): boolean {
 export const describeRequirement = (required: Capability): string =>
   LOG_MODE[required] ? 'This needs a log of many values. Choose Multi-Paxos or Raft in the header.' : 'This needs Paxos for one value.';
 
-/** Resolves when the command has finished. */
+/** If Search waited, the letters typed next would be shortcuts. If Play waited, it would pause a story that has begun meanwhile. */
+const IMMEDIATE_COMMANDS: readonly CommandId[] = ['palette', 'play'];
+
+/** Resolves when the command has finished. The recorded frame has no run to act on, so a command waits there for the engine. */
 export function executeCommand(id: CommandId, target?: number): void | Promise<unknown> {
+  const waitsForRun = isFrameRecorded(useRunState.getState()) && !IMMEDIATE_COMMANDS.includes(id);
+  return waitsForRun ? afterTransitions(async () => executeAtOnce(id, target)) : executeAtOnce(id, target);
+}
+
+function executeAtOnce(id: CommandId, target?: number): void | Promise<unknown> {
   const { needs, run } = getCommand(id);
   if (isCommandOffered(id)) return needs !== undefined && offerToContinueOldRun() ? undefined : run(target);
   showNotice({

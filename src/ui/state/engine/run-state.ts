@@ -30,7 +30,7 @@ type Permission = keyof typeof ACTION_GROUPS | ConfigFieldName | 'editing';
 export type Permissions = Permission | readonly Permission[];
 
 export interface RunState {
-  /** View of the simulation at the playhead. Null until the engine sends its first update. */
+  /** View of the simulation at the playhead. Null until the engine sends its first update, unless `isFrameRecorded`. */
   readonly frame: Frame | null;
   readonly run: RunViewModel | null;
   readonly playing: boolean;
@@ -74,6 +74,9 @@ export const useRunState = create<RunState>()(() => ({
   engine: 'starting',
   engineError: '',
 }));
+
+/** Whether the page shows the frame that the build has recorded, because the engine is still loading. No run is open then. */
+export const isFrameRecorded = ({ frame, run }: Pick<RunState, 'frame' | 'run'>): boolean => frame !== null && run === null;
 
 /** Whether the run is read-only because its events differ on the current engine. `run.readOnly` is about other tabs. */
 export const isOldRun = ({ run }: Pick<RunState, 'run'>): boolean => run?.oldEngine !== undefined;

@@ -1,6 +1,7 @@
 // Play and Pause, and where playback stops by itself.
 import type { StepPosition } from '../../../core/view/board/step.ts';
 import { positionOfStop } from '../../../core/view/board/sequence.ts';
+import type { EngineRequest } from '../../../runtime/host/protocol.ts';
 import { requestOrShowError, requestAdvance } from '../controls/actions.ts';
 import { findAdjacentBookmark } from '../lecture/bookmark-queries.ts';
 import { engine } from '../engine/engine-client.ts';
@@ -24,26 +25,31 @@ engine.requestListeners.add((type) => {
 /** Whether the console started the current playback. */
 export const isPlayingForProgram = (): boolean => isForProgram;
 
-async function requestPlay(speed: SpeedChoice, stop: StepPosition | undefined, toTip: boolean, pastSummary = false): Promise<void> {
-  const request = { ...speed, toTip, pastSummary, ...(stop && { until: stop }) };
+type PlayOptions = Pick<Extract<EngineRequest, { type: 'play' }>, 'toTip' | 'pastSummary' | 'readMillis'>;
+
+async function requestPlay(speed: SpeedChoice, stop: StepPosition | undefined, options: PlayOptions = {}): Promise<void> {
+  const request = { ...speed, ...options, ...(stop && { until: stop }) };
   await requestAdvance('Could not start playback', () => engine.request('play', request));
 }
 
-/** Plays at the selected speed. It pauses at the end of a saved run and, except in All panels, at the next bookmark or a diagram's end. */
-export function startPlayback(): Promise<void> {
+/**
+ * Plays at the selected speed. It pauses at the end of a saved run and, except in All panels, at the next bookmark or a diagram's end.
+ * `readMillis` counts toward the screen time of the displayed step.
+ */
+export function startPlayback(readMillis = 0): Promise<void> {
   const stop = showsCaptions(useUiState.getState()) ? findNextBookmark() : undefined;
-  return requestPlay(selectedSpeed(), stop, isViewingSavedRun());
+  return requestPlay(selectedSpeed(), stop, { toTip: isViewingSavedRun(), readMillis });
 }
 
 /** The console's `play`. It pauses only at a lecture's next bookmark, and at the end of a standalone page's run. */
 export function playAtFixedSpeed(speed = useRunState.getState().speed): Promise<void> {
   const stop = useUiState.getState().lecture === 'off' ? undefined : findNextBookmark();
-  const started = requestPlay({ speed, tempo: null }, stop, standalonePageData !== null, true);
+  const started = requestPlay({ speed, tempo: null }, stop, { toTip: standalonePageData !== null, pastSummary: true });
   isForProgram = true;
   return started;
 }
 
-export const playUntil = (stop: StepPosition): Promise<void> => requestPlay(selectedSpeed(), stop, false);
+export const playUntil = (stop: StepPosition): Promise<void> => requestPlay(selectedSpeed(), stop);
 
 function findNextBookmark(): StepPosition | undefined {
   const { run } = useRunState.getState();

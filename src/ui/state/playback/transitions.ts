@@ -1,8 +1,12 @@
 // A transition replaces what Next acts on: the page starts, or a run, a lesson or one of its stops opens. A press during a transition
 // would move the run that is about to be replaced, so it waits.
+import { create } from 'zustand';
 
 const transitions = new Set<Promise<void>>();
-const queue = { length: 0, lastTurn: Promise.resolve() };
+/** `isInTurn` is true during the synchronous start of an action that has waited. */
+const queue = { lastTurn: Promise.resolve(), isInTurn: false };
+
+export const useWaitingActions = create<{ readonly count: number }>()(() => ({ count: 0 }));
 
 /** Starts a transition, and returns the function that ends it. Transitions may overlap. */
 export function beginTransition(): () => void {
@@ -26,18 +30,26 @@ export async function runTransition<T>(work: () => Promise<T>): Promise<T> {
 }
 
 /** Stays true until the actions that waited have started, so that a new action cannot overtake them. */
-export const isInTransition = (): boolean => transitions.size > 0 || queue.length > 0;
+export const isInTransition = (): boolean => transitions.size > 0 || (useWaitingActions.getState().count > 0 && !queue.isInTurn);
 
-/** Starts `action` now, or else when all transitions have ended. Waiting actions start in order. */
+/** Starts `action` now, or else when all transitions have ended. Waiting actions start in order, also if one passes its work on to this function. */
 export async function afterTransitions<T>(action: () => Promise<T>): Promise<T> {
-  if (isInTransition()) {
-    queue.length++;
-    queue.lastTurn = queue.lastTurn.then(waitForTransitions);
-    await queue.lastTurn;
-    queue.length--;
+  if (!isInTransition()) return action();
+  useWaitingActions.setState(({ count }) => ({ count: count + 1 }));
+  await takeTurn();
+  useWaitingActions.setState(({ count }) => ({ count: count - 1 }));
+  queue.isInTurn = true;
+  try {
+    return action();
+  } finally {
+    queue.isInTurn = false;
   }
-  return action();
 }
+
+/** Resolves when all transitions have ended, and the actions that wait now have started. */
+export const waitForActions = (): Promise<void> => (isInTransition() ? takeTurn() : Promise.resolve());
+
+const takeTurn = (): Promise<void> => (queue.lastTurn = queue.lastTurn.then(waitForTransitions));
 
 async function waitForTransitions(): Promise<void> {
   do {
