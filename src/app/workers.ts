@@ -20,7 +20,7 @@ earlyWorker?.addEventListener('error', () => (earlyWorker = null));
 // On a slow network, the text font would delay the engine's script. It downloads afterwards, while the engine starts.
 if (earlyWorker !== null) {
   const { style } = document.documentElement;
-  style.setProperty('--font', 'system-ui, sans-serif');
+  style.setProperty('--font', '"Scaled Arial", "Scaled DejaVu", system-ui, sans-serif');
   const applyFont = (): void => void style.removeProperty('--font');
   // Applying the font before it has arrived would lay out the page once more, in a fallback font.
   const loadFont = (): void => void document.fonts.load('1em "Inter Variable"').then(applyFont, applyFont);

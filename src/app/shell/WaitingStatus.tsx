@@ -10,5 +10,5 @@ export function WaitingStatus() {
   const isWaiting = useRunState(
     (s) => isFrameRecorded(s) && (hasWaitingAction || s.pendingOpens > 0 || s.frame?.board?.view !== boardView),
   );
-  return isWaiting && <Status className="shell-waiting">One moment: the simulator is still loading.</Status>;
+  return isWaiting && <Status className="shell-waiting">One moment: Synod is still loading.</Status>;
 }

@@ -32,6 +32,25 @@ async function playToSummary(page: HostTestPage, tempo = 1) {
 }
 
 describe('the automatic speed', () => {
+  it('shortens only the first step by the time for which it has been read', async () => {
+    async function timeTwoSteps(readMillis: number): Promise<number[]> {
+      const page = await open();
+      await page.request('play', { ...AUTOMATIC, readMillis });
+      const durations = [];
+      for (const { event, index } of (await page.request('steps-between', { from: 0, to: 200 })).slice(0, 2)) {
+        let millis = 0;
+        for (; captionOf(page).event === event && captionOf(page).index === index; millis += SAMPLE_MS) await page.advance(SAMPLE_MS);
+        durations.push(millis);
+      }
+      return durations;
+    }
+    const [first, second] = await timeTwoSteps(0);
+    expect(await timeTwoSteps(1000)).toEqual([first! - 1000, second]);
+    const [skipped, next] = await timeTwoSteps(60_000);
+    expect(skipped).toBeLessThanOrEqual(SAMPLE_MS);
+    expect(Math.abs(next! - second!)).toBeLessThanOrEqual(SAMPLE_MS);
+  });
+
   it(
     'shows every step undimmed long enough to read it, and stops the clock only between steps of one instant',
     { tags: ['slow'] },

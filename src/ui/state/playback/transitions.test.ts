@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { afterTransitions, beginTransition, isInTransition, runTransition } from './transitions.ts';
+import { afterTransitions, beginTransition, isInTransition, runTransition, useWaitingActions, waitForActions } from './transitions.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -31,4 +31,26 @@ it('keeps actions in order, and waits for a transition that an earlier action be
 it('ends a transition that fails', async () => {
   await expect(runTransition(() => Promise.reject(new Error('Not opened')))).rejects.toThrow('Not opened');
   expect(isInTransition()).toBe(false);
+});
+
+it('keeps the place of a waiting action that passes its work on', async () => {
+  const started: string[] = [];
+  const start = (name: string) => () => Promise.resolve(started.push(name));
+  const end = beginTransition();
+  void afterTransitions(() => afterTransitions(start('first')));
+  void afterTransitions(start('second'));
+  end();
+  await vi.runAllTimersAsync();
+  expect(started).toEqual(['first', 'second']);
+});
+
+it('does not count `waitForActions` as an action, and resolves it after the waiting ones', async () => {
+  const started: string[] = [];
+  const end = beginTransition();
+  void afterTransitions(() => Promise.resolve(started.push('action')));
+  void waitForActions().then(() => started.push('afterwards'));
+  expect(useWaitingActions.getState().count).toBe(1);
+  end();
+  await vi.runAllTimersAsync();
+  expect([started, useWaitingActions.getState().count]).toEqual([['action', 'afterwards'], 0]);
 });
