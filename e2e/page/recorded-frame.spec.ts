@@ -49,14 +49,14 @@ test('a press shows that it waits, and then acts on the recorded step', async ({
   await expect(page.locator('[aria-busy=true], .shell-waiting')).toHaveCount(0);
 });
 
-test('a shortcut that needs the run waits too, and Space plays', async ({ lab, page }) => {
+test('a shortcut waits too, and Space plays', async ({ lab, page }) => {
   const release = await openWithoutEngine(page);
   await expect(lab.headline()).toBeVisible();
-  await page.keyboard.press('2');
+  await page.keyboard.press(']');
   await expect(page.locator('.shell-waiting')).toBeVisible();
   await page.keyboard.press('Space');
   await release();
-  await expect(page.locator('[data-card="2"][data-selected]')).toBeAttached();
+  await expect(page.locator('.speed-value')).toHaveText('auto ×2');
   await expect.poll(async () => (await lab.frame()).event).toBeGreaterThan(0);
   await expect(lab.button('Pause')).toBeVisible();
 });

@@ -23,7 +23,7 @@ export function recordFirstFrame(): Promise<Frame> {
       failed: reject,
     });
     const send = (request: EngineRequestMessage): void => host.receive(request);
-    send({ id: 1, type: 'start', fallback: { title: GUIDED_SCENARIO.title, scenario: GUIDED_SCENARIO.text }, powerFailure: false });
+    send({ id: 1, type: 'start', fallback: { title: GUIDED_SCENARIO.title, scenario: GUIDED_SCENARIO.text } });
     send({ id: 2, type: 'board', view: 'both', slots: [] });
   });
 }

@@ -1,20 +1,19 @@
 import { useState, type ComponentProps, type MouseEventHandler } from 'react';
 import { isFrameRecorded, useRunState } from '../state/engine/run-state.ts';
-import { useWaitingActions, waitForActions } from '../state/playback/transitions.ts';
+import { useWaitingActions } from '../state/playback/transitions.ts';
 
 type WaitingClickProps = Pick<ComponentProps<'button'>, 'onClick' | 'aria-busy'>;
 
 /** Marks a button as busy while the action of its click waits for the engine to load. */
 export function useWaitingClick(onClick: MouseEventHandler<HTMLButtonElement> | undefined): WaitingClickProps {
-  const [isWaiting, setWaiting] = useState(false);
+  const [hasQueuedAction, setQueuedAction] = useState(false);
+  const isWaiting = useRunState((s) => hasQueuedAction && isFrameRecorded(s));
   return {
     ...(isWaiting && { 'aria-busy': true }),
     onClick: (event) => {
       const before = useWaitingActions.getState().count;
       onClick?.(event);
-      if (useWaitingActions.getState().count === before || !isFrameRecorded(useRunState.getState())) return;
-      setWaiting(true);
-      void waitForActions().then(() => setWaiting(false));
+      if (useWaitingActions.getState().count > before && isFrameRecorded(useRunState.getState())) setQueuedAction(true);
     },
   };
 }
