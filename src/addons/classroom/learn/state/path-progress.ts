@@ -33,8 +33,5 @@ export function showAssignment(): void {
 }
 
 export function markPathItemDone({ id }: Pick<PathItem, 'id'>): void {
-  useUiState.setState((c) => {
-    c.lessons[id] ??= { ...EMPTY_LESSON_PROGRESS };
-    c.lessons[id].done = true;
-  });
+  useUiState.setState(({ lessons }) => ({ lessons: { ...lessons, [id]: { ...(lessons[id] ?? EMPTY_LESSON_PROGRESS), done: true } } }));
 }

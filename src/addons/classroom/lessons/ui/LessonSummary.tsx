@@ -121,9 +121,7 @@ export function ReviewQuestions({ cards, onDone }: ReviewQuestionsProps) {
   }, [chosen]);
   const choose = (index: number): void => {
     setChosen(index);
-    useUiState.setState((c) => {
-      c.recalled = withReviewAnswer(c.recalled, card, question.options[index]!.right);
-    });
+    useUiState.setState((c) => ({ recalled: withReviewAnswer(c.recalled, card, question.options[index]!.right) }));
   };
   const advance = (): void => {
     setChosen(null);
