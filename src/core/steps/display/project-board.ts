@@ -194,6 +194,7 @@ export function buildMotion(source: StepSource, from: EventNumber, to: EventNumb
   // A long jump animates only the events nearest to the destination, so that the picture matches the caption and the columns.
   const end = to < from ? Math.min(from, to + affordable) : to;
   const past = destination.history && collectPast(source.momentAt(end), source, null, view);
+  const anchors = destination.records?.flatMap(({ node, anchor }) => (anchor === undefined ? [] : { node, lsn: anchor })) ?? [];
   const frames: Frame[] = [];
   let hasWaitingMessage = false;
   for (; moment.event < end; moment.step(source.journal)) {
@@ -203,7 +204,7 @@ export function buildMotion(source: StepSource, from: EventNumber, to: EventNumb
     // A state that lasts no time is never on screen, unless it is part of a delivery by hand.
     hasWaitingMessage ||= world.flights().some(({ waits }) => waits === true);
     if (nextAt === moment.at && !hasWaitingMessage) continue;
-    const records = destination.records && { records: projectRecords(moment, [], null) };
+    const records = destination.records && { records: projectRecords(moment, anchors, null) };
     const board = { ...buildBoardFrame(moment, source, null, { view: 'cluster', columns }), ...past, ...records, view };
     frames.push({ ...buildPictureFrame(world, board.log, checks, { violation }), board, nextAt });
   }

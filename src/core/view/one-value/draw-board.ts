@@ -3,7 +3,7 @@ import { phrase } from '../../../base/index.ts';
 import type { BoardView } from '../../history/run-annotations.ts';
 import type { BoardArea, BoardScene } from '../board/board-scene.ts';
 import { hides } from '../board/conclusions.ts';
-import type { BoardDrawing } from '../board/draw-board.ts';
+import { splitBoard, type BoardDrawing } from '../board/draw-board.ts';
 import { describeCuts, describeInFlightMessage, summarizeNode } from '../describe-cluster.ts';
 import { makeGroupShape } from '../drawing/shapes.ts';
 import type { NodeViewModel } from '../frame.ts';
@@ -18,6 +18,7 @@ import { describeLatestRows } from '../row-diagram/rows.ts';
 const CLUSTER_SHARE = { beside: 0.64, above: 0.6 } as const;
 /** The room that the cluster and the diagram need together, in multiples of the text size. */
 const MIN_WIDTH_BESIDE = { fewNodes: 56, manyNodes: 72 } as const;
+const GAP_BESIDE = 2;
 const MANY_NODES = 8;
 const MIN_HEIGHT_ABOVE = { small: 25, large: 46 } as const;
 
@@ -30,12 +31,20 @@ function findClusterArea({ frame: { config, nodes } }: BoardScene, area: BoardAr
   return height >= fontSize * MIN_HEIGHT_ABOVE[isSmall ? 'small' : 'large'] ? { ...area, height: height * CLUSTER_SHARE.above } : null;
 }
 
+/** Divides the board for the records. The cluster keeps the width that it has beside the diagram. */
+export function splitOneValueBoard(scene: BoardScene, area: BoardArea): ReturnType<typeof splitBoard> {
+  const cluster = findClusterArea(scene, area);
+  if (cluster === null || cluster.width === area.width) return splitBoard(area, scene.frame.nodes.length);
+  const x = cluster.width + area.fontSize * GAP_BESIDE;
+  return { cluster, log: { ...area, width: area.width - x }, x, y: 0 };
+}
+
 export function drawOneValueBoard(scene: BoardScene, view: BoardView, area: BoardArea): BoardDrawing {
   if (view === 'log') return { shapes: drawTable(scene, layOutTableAlone(area, scene.frame)), cluster: null };
   const part = view === 'cluster' || scene.frame.board?.history === undefined ? null : findClusterArea(scene, area);
   const cluster = drawOneValueCluster(scene, part ?? area);
   if (part === null) return { shapes: cluster.shapes, cluster };
-  const [x, y] = part.width < area.width ? [part.width + area.fontSize * 2, 0] : [0, part.height + area.fontSize * 0.3];
+  const [x, y] = part.width < area.width ? [part.width + area.fontSize * GAP_BESIDE, 0] : [0, part.height + area.fontSize * 0.3];
   const diagram = drawLatestRows(scene, { ...area, width: area.width - x, height: area.height - y });
   return { shapes: [...cluster.shapes, makeGroupShape(x, y, diagram)], cluster };
 }

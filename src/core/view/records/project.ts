@@ -1,8 +1,10 @@
 // Reads a window of each disk's rows for the Records view. Its size does not depend on the length of the log.
 import type { Lsn, Slot } from '../../../base/index.ts';
 import { formatBallot } from '../../../consensus/index.ts';
+import type { ReplayProgress } from '../../claims/replay-progress.ts';
 import type { Moment } from '../../history/moment.ts';
-import { diskRowsBetween, type AnySimNode, type AnyWorld, type DiskRow } from '../../sim/index.ts';
+import { makeDisk } from '../../sim/cluster/disk.ts';
+import { diskRowsBetween, type AnyEventRecord, type AnySimNode, type AnyWorld, type DiskRow } from '../../sim/index.ts';
 import type { Step } from '../board/step.ts';
 import { makeLogCell, toBallotViewModel } from '../labels.ts';
 import { recentlyLostRows, toCheckpointContents } from '../project-disk.ts';
@@ -30,51 +32,55 @@ interface RemovedRow {
   readonly state: RecordState;
 }
 
-/** What a node's row shows in addition to the rows of its disk. */
-interface DiskChanges {
+/** What a node's row shows. */
+interface ShownDisk {
+  readonly disk: Disk;
   readonly removed: readonly RemovedRow[];
   /** The first record that the event's crash has left on the disk without an fsync. */
   readonly firstKept: Lsn;
-  /** The first record that a node writes after its recovery. The steps of the recovery omit it. */
-  readonly firstUnwritten: Lsn;
 }
 
 export function projectRecords({ world, record }: Moment, anchors: readonly RecordAnchor[], shown: ShownStep | null): DiskRecords[] {
-  const replay = shown?.step.replay ?? [];
-  const notes = record?.worldNotes ?? [];
-  const changedNodes = notes.flatMap((note) =>
-    note.kind === 'crashed' || note.kind === 'cut-tail' || note.kind === 'truncated' ? note.node : [],
-  );
-  const before = changedNodes.length + replay.length > 0 ? shown?.worldBefore() : undefined;
+  const notes = (record?.worldNotes ?? []).filter(isRemoval);
+  const before = notes.length > 0 || shown?.step.replay !== undefined ? shown?.worldBefore() : undefined;
   return world.nodes.map((n) => {
-    const progress = replay.find(({ node }) => node === n.id);
-    const oldDisk = progress !== undefined || changedNodes.includes(n.id) ? before?.nodes[n.id - 1]?.disk : undefined;
-    const listRemoved = (kind: 'cut-tail' | 'truncated', state: RecordState): RemovedRow[] =>
-      notes
-        .flatMap((note) => (note.kind === kind && note.node === n.id ? note.lsns : []))
-        .flatMap((lsn) => (oldDisk && findRow(oldDisk, lsn)) ?? [])
-        .map((row) => ({ row, state }));
-    const hasCrashed =
-      oldDisk !== undefined && !world.config.battery && notes.some((note) => note.kind === 'crashed' && note.node === n.id);
-    const changes: DiskChanges = {
-      removed: [
-        ...listRemoved('truncated', progress ? 'synced' : 'truncated'),
-        ...listRemoved('cut-tail', progress?.isTailCut === false ? 'torn' : 'cut'),
-        // A torn record is among the lost rows too.
-        ...recentlyLostRows(world, n)
-          .filter(
-            ({ lsn }) =>
-              findRow(n.disk, lsn) === undefined &&
-              !notes.some((note) => note.kind === 'cut-tail' && note.node === n.id && note.lsns.includes(lsn)),
-          )
-          .map((row): RemovedRow => ({ row, state: 'lost' })),
-      ],
-      firstKept: (hasCrashed ? oldDisk.rows.get(oldDisk.durable)?.lsn : undefined) ?? Infinity,
-      firstUnwritten: (progress && oldDisk?.nextLsn) ?? Infinity,
-    };
+    const progress = shown?.step.replay?.find(({ node }) => node === n.id);
+    const ownNotes = notes.filter(({ node }) => node === n.id);
+    const disk = findShownDisk(world, n, ownNotes, before?.nodes[n.id - 1]?.disk, progress);
     const anchor = anchors.find(({ node }) => node === n.id)?.lsn;
-    return { ...projectWindow(world, n, changes, anchor ?? progress?.cursor?.lsns.at(-1)), ...(anchor !== undefined && { anchor }) };
+    return { ...projectWindow(world, n, disk, anchor ?? progress?.cursor?.lsns.at(-1)), ...(anchor !== undefined && { anchor }) };
   });
+}
+
+type WorldNote = AnyEventRecord['worldNotes'][number];
+type Removal = Extract<WorldNote, { kind: 'crashed' | 'cut-tail' | 'truncated' }>;
+
+const isRemoval = (note: WorldNote): note is Removal => note.kind === 'crashed' || note.kind === 'cut-tail' || note.kind === 'truncated';
+
+function findShownDisk(world: AnyWorld, n: AnySimNode, notes: readonly Removal[], oldDisk?: Disk, progress?: ReplayProgress): ShownDisk {
+  const listLsns = (kind: 'cut-tail' | 'truncated'): Lsn[] => notes.flatMap((note) => (note.kind === kind ? note.lsns : []));
+  const listOldRows = (lsns: readonly Lsn[], state: RecordState): RemovedRow[] =>
+    lsns.flatMap((lsn) => (oldDisk && findRow(oldDisk, lsn)) ?? []).map((row) => ({ row, state }));
+  const cut = listLsns('cut-tail');
+  // A torn record is among the lost rows too.
+  const lost = recentlyLostRows(world, n).filter(({ lsn }) => findRow(n.disk, lsn) === undefined && !cut.includes(lsn));
+  const hasCrashed = !world.config.battery && notes.some(({ kind }) => kind === 'crashed');
+  const truncated = listOldRows(listLsns('truncated'), 'truncated');
+  return {
+    disk: progress && oldDisk ? restoreDisk(n.disk, truncated, oldDisk.nextLsn) : n.disk,
+    removed: [
+      ...(progress ? [] : truncated),
+      ...listOldRows(cut, progress?.isTailCut === false ? 'torn' : 'cut'),
+      ...lost.map((row): RemovedRow => ({ row, state: 'lost' })),
+    ],
+    firstKept: (hasCrashed ? oldDisk?.rows.get(oldDisk.durable)?.lsn : undefined) ?? Infinity,
+  };
+}
+
+/** Returns the disk that a recovery reads: with the rows that the restart then truncates, and without those that it writes. */
+function restoreDisk(disk: Disk, truncated: readonly RemovedRow[], nextLsn: Lsn): Disk {
+  const kept = diskRowsBetween(disk, 0, countRowsBefore(disk, nextLsn));
+  return makeDisk([...kept, ...truncated.map(({ row }) => row)].sort((a, b) => a.lsn - b.lsn));
 }
 
 /** Returns the number of rows whose LSN is below `lsn`. */
@@ -94,15 +100,9 @@ function findRow(disk: Disk, lsn: Lsn): DiskRow | undefined {
 }
 
 /** Keeps `MAX_SHOWN_RECORDS` rows on each side of `center`, which defaults to the end of the log. */
-function projectWindow(
-  world: AnyWorld,
-  n: AnySimNode,
-  { removed, firstKept, firstUnwritten }: DiskChanges,
-  center = Infinity,
-): DiskRecords {
-  const { disk } = n;
-  const length = countRowsBefore(disk, firstUnwritten);
-  const middle = Math.min(length, countRowsBefore(disk, center));
+function projectWindow(world: AnyWorld, n: AnySimNode, { disk, removed, firstKept }: ShownDisk, center = Infinity): DiskRecords {
+  const { length } = disk.rows;
+  const middle = countRowsBefore(disk, center);
   const [from, to] = [Math.max(0, middle - MAX_SHOWN_RECORDS), Math.min(length, middle + MAX_SHOWN_RECORDS + 1)];
   const stateOf = ({ lsn, flaw }: DiskRow, index: number): RecordState =>
     flaw ?? (index >= disk.durable ? 'unsynced' : lsn >= firstKept ? 'kept' : disk.unwritten.includes(lsn) ? 'unwritten' : 'synced');
@@ -135,7 +135,7 @@ const toLogRecord = (world: AnyWorld, n: AnySimNode, row: DiskRow, state: Record
 function readContents(world: AnyWorld, n: AnySimNode, { lsn, record }: DiskRow, state: RecordState): LogRecordContents {
   const builder = frameBuilderOf(world);
   const { checkpoint, stored, promise, deletesAfter } = builder.recordContents(record);
-  const isProposer = builder.storesOnlyProposals?.(n) === true;
+  const isProposer = promise?.ballot.node === n.id && builder.storesOnlyProposals?.(n) === true;
   if (checkpoint !== undefined) return { kind: 'checkpoint', checkpoint: toCheckpointContents(checkpoint, state === 'unsynced') };
   if (stored !== undefined) {
     const { slot, entry, ballot } = stored;

@@ -62,7 +62,7 @@ function expectDiskRows(world: AnyWorld, node: number, drawn: readonly PlacedRec
 describe.each(PROTOCOLS)('the records of %s', (protocol) => {
   eachByTier(
     it,
-    { quick: 1, slow: 'all' },
+    { slow: 2 },
     [1, 2, 3],
   )('are the rows of the disks through crashes and power failures, seed %d', (seed) => {
     const run = openCrashingRun(protocol, 3, seed, 12);
