@@ -33,7 +33,7 @@ it.each([
   ['--format csv --question', 'The figure options cannot be used with csv'],
   ['--format pdf --question --caption', 'a caption gives the answer'],
   ['--format pdf --log-slots 1..99', 'expected a range of 1 to 32 slots'],
-  ['--format pdf --figure ring', 'expected one of both, cluster, log, space-time, chart'],
+  ['--format pdf --figure ring', 'expected one of both, records, cluster, log, space-time, chart'],
 ])('rejects %s', async (options, message) => {
   expect(await exportImage(...options.split(' '))).toMatchObject({ code: 2, err: expect.stringContaining(message) as string });
 });

@@ -63,7 +63,8 @@ function wordOneValueState(scene: BoardScene, node: NodeViewModel): Label[] {
   const replay = replayOf(scene, node.id);
   if (replay !== undefined) return [];
   const { decision, wanted, role } = node.oneValue!;
-  const vote = role === 'acceptor' ? shownVoteOf(scene, node).text : '';
+  const { text, ballot } = shownVoteOf(scene, node);
+  const vote = role === 'acceptor' && ballot !== null && text;
   const lines = [
     decision && [`${decision} is chosen`, `${decision} chosen`],
     vote && [`${phrase('voted for')} ${vote}`, `${termsOf(scene.frame.config).voted} ${vote}`, vote],

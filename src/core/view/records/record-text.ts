@@ -79,19 +79,22 @@ function wordContents(record: LogRecord, terms: Terms, { lines, isNarrow }: Reco
 export const ballotOfRecord = (record: LogRecord): BallotViewModel | null =>
   'promise' in record ? record.promise.ballot : 'cell' in record ? record.cell.ballot : null;
 
-/** Returns each node's records. During a question, the unsynced entries of a new leader are left out, because they are its proposals. */
-export function listShownDisks(scene: BoardScene): readonly DiskRecords[] {
-  const { frame, newLeader } = scene;
-  return (frame.board?.records ?? []).map((disk) => {
-    const {
-      oneValue,
-      role,
-      disk: { synced },
-    } = frame.nodes[disk.node - 1]!;
-    if (disk.node !== newLeader && !(oneValue && role === 'leader' && hides(scene, 'decisions'))) return disk;
-    const records = disk.records.filter((record) => record.state !== 'unsynced' || !('cell' in record));
-    // The counts must not give the number of proposals away.
-    const earlier = Math.min(disk.earlier, synced);
-    return { ...disk, records, earlier, later: Math.max(0, Math.min(disk.later, synced - earlier - records.length)) };
-  });
+/** Returns each node's records, without those that would answer an open question. */
+export const listShownDisks = (scene: BoardScene): readonly DiskRecords[] =>
+  (scene.frame.board?.records ?? []).map((disk) => withoutDecision(scene, withoutProposals(scene, disk)));
+
+/** The unsynced entries of a new leader are its proposals. The counts must not give their number away either. */
+function withoutProposals(scene: BoardScene, disk: DiskRecords): DiskRecords {
+  const node = scene.frame.nodes[disk.node - 1]!;
+  const hasSelectedValue = node.oneValue !== undefined && node.role === 'leader' && hides(scene, 'decisions');
+  if (disk.node !== scene.newLeader && !hasSelectedValue) return disk;
+  const records = disk.records.filter((record) => record.state !== 'unsynced' || !('cell' in record));
+  const earlier = Math.min(disk.earlier, node.disk.synced);
+  return { ...disk, records, earlier, later: Math.max(0, Math.min(disk.later, node.disk.synced - earlier - records.length)) };
 }
+
+/** With one value, a node's state is the value that it has learned. */
+const withoutDecision = (scene: BoardScene, disk: DiskRecords): DiskRecords =>
+  scene.frame.nodes[disk.node - 1]!.oneValue !== undefined && hides(scene, 'state')
+    ? { ...disk, records: disk.records.filter(({ kind }) => kind !== 'learned') }
+    : disk;
