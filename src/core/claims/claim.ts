@@ -14,6 +14,7 @@ import type { StateClaims } from './state-claims.ts';
 import { TAKEOVER_WORDINGS, type TakeoverClaims } from './takeover-claims.ts';
 import { ROUND_WORDINGS, type RoundClaims } from './round-claims.ts';
 import { DISK_WORDINGS, type DiskClaims } from './disk-claims.ts';
+import { RECOVERY_WORDINGS, type RecoveryClaims } from './recovery-claims.ts';
 import { TRIAL_WORDINGS, type TrialClaims } from './trial-claims.ts';
 import { LOSS_WORDINGS, type LossClaims } from './loss-claims.ts';
 import { CHECKPOINT_WORDINGS, type CheckpointClaims } from './checkpoint-claims.ts';
@@ -26,6 +27,7 @@ export interface ClaimFields
   extends
     FaultClaims,
     DiskClaims,
+    RecoveryClaims,
     DelayClaims,
     TrialClaims,
     CheckpointClaims,
@@ -80,6 +82,7 @@ export interface RunVocabulary extends Vocabulary {
 const WORDINGS: ClaimWordingOverrides = {
   ...FAULT_WORDINGS,
   ...DISK_WORDINGS,
+  ...RECOVERY_WORDINGS,
   ...DELAY_WORDINGS,
   ...TRIAL_WORDINGS,
   ...CHECKPOINT_WORDINGS,

@@ -237,16 +237,16 @@ export const DISK_WORDINGS: Wordings<DiskClaims> = {
       label: 'Restart',
       text: isDamaged
         ? [
-            `n${node} restarts, but cannot trust its disk.`,
+            `n${node} has restarted, but cannot trust its disk.`,
             `It may have forgotten a ${t.promise.singular} or an entry, so it takes no part.`,
           ]
-        : `n${node} restarts as a follower, with ${kept.length === 0 ? 'an empty log' : `${formatWordList(kept)} from its disk`}.`,
+        : `n${node} has restarted as a follower, with ${kept.length === 0 ? 'an empty log' : `${formatWordList(kept)} from its disk`}.`,
       nodes: [node],
-      captions: { [node]: isDamaged ? 'disk damaged' : checkpoint === 0 ? 'replays its log' : `loads ${t.checkpoint.singular}` },
+      captions: { [node]: isDamaged ? 'disk damaged' : 'recovered' },
     };
   },
   'checkpoints-loaded': ({ nodes, slots }, t) => ({
-    text: `${nodesAndVerb(nodes, `loads its ${t.checkpoint.singular}`, `load their ${t.checkpoint.plural}`)} of ${nameSlots(slots, t)}.`,
+    text: `${nodesAndVerb(nodes, `has loaded its ${t.checkpoint.singular}`, `have loaded their ${t.checkpoint.plural}`)} of ${nameSlots(slots, t)}.`,
   }),
   'entry-erased': ({ node, slot, entry, cause }, t) => ({
     text: `n${node} had written ${nameEntry(entry)} ${inSlots([slot], t)}, but ${ERASURES[cause]}.`,

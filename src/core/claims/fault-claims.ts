@@ -120,6 +120,12 @@ const INPUT_LABELS: Readonly<Partial<Record<SimulationInput['kind'], string>>> =
 /** The steps of these inputs say what changes in this run, which replaces the general description. */
 const HAS_CONSEQUENCE_CLAIMS: ReadonlySet<SimulationInput['kind']> = new Set(['partition', 'isolate', 'cut', 'drop-every']);
 
+/** The step concludes the substeps in which the nodes recover, so it is in the perfect tense. */
+const POWER_FAILURE_TEXT = [
+  'The power has failed, and every node has restarted from its disk.',
+  'All memory, write caches and messages in flight are lost.',
+];
+
 const LOSS_REASONS = {
   loss: 'is lost',
   hand: 'is lost',
@@ -153,7 +159,10 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
   }),
   input: ({ input }, t) => ({
     label: INPUT_LABELS[input.kind] ?? 'Disk fault',
-    text: describeAppliedInput(input, t).slice(0, HAS_CONSEQUENCE_CLAIMS.has(input.kind) ? 1 : 2),
+    text:
+      input.kind === 'power-failure'
+        ? POWER_FAILURE_TEXT
+        : describeAppliedInput(input, t).slice(0, HAS_CONSEQUENCE_CLAIMS.has(input.kind) ? 1 : 2),
     nodes: 'node' in input ? [input.node] : [],
     ...wordSyncPolicyInput(input),
   }),

@@ -36,7 +36,7 @@ export interface SettingClaims {
   'lease-margin': { leaseMicros: Micros; driftPpm: number };
   /** The node's clock runs slow by this rate, in a run with the switch `no-drift-bound`. */
   'slow-clock': { node: NodeId; driftPpm: number };
-  /** A crash leaves a partly written record on the node's disk, or a restart removes it (`isRemoved`). `isSafe` is set in a safe run. */
+  /** A crash leaves a partly written record on the node's disk, or a restart removes it (`isRemoved`). `isSafe` if the cut is harmless. */
   'torn-record': { node: NodeId; isRemoved: boolean; isSafe?: true };
   /** Flexible quorums: of `members` nodes, a write needs `write` and an election needs `election`. The sizes differ, and the quorums intersect. */
   'quorum-sizes': { leader: NodeId; members: number; election: number; write: number };
@@ -129,7 +129,7 @@ export const SETTING_WORDINGS: Wordings<SettingClaims> = {
   }),
   'torn-record': ({ node, isRemoved, isSafe }) => ({
     text: isRemoved
-      ? `n${node} discards the torn record at the end of its log, whose fsync had not completed.${isSafe === true ? ' That is safe, because a node acknowledges a record only after fsync.' : ''}`
+      ? `It has cut off a torn record${isSafe === true ? ', which it had never acknowledged' : ' at the end of its log'}.`
       : `The disk had just begun to write a record from the cache, so the log of n${node} ends in a torn record, whose checksum is wrong.`,
   }),
   'quorum-sizes': ({ members, election, write }) => ({

@@ -40,6 +40,8 @@ const general = (rule: RuleName, title: string, executed: RuleUse['executed'] = 
 const at = (node: NodeId, rule: RuleName, executed?: RuleUse['executed']): RuleUse => general(rule, `The rule at n${node}`, executed);
 const fault = (executed: RuleUse['executed'] = {}): RuleUse => general('faults', 'The faults that the protocol must survive', executed);
 const client = (executed: RuleUse['executed']): RuleUse => general('client', 'The rule at the client', executed);
+const readDisk = ({ node }: { readonly node: NodeId }): RuleUse => at(node, 'restart', { read: '' });
+const refuseDisk = ({ node }: { readonly node: NodeId }): RuleUse => at(node, 'restart', { damaged: '' });
 
 const nameQuorumSize = ({ electorates }: Tally): string => electorates.map((e) => `${e.needed} of ${e.members.length}`).join(' and ');
 
@@ -90,6 +92,16 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
     }),
   follows: ({ message }) => atReceiver(message),
   restart: ({ node, ballot, isDamaged }) => at(node, 'restart', isDamaged ? { damaged: '' } : { read: formatBallot(ballot), follow: '' }),
+  'tail-cut': readDisk,
+  'damage-found': refuseDisk,
+  'disk-found-empty': refuseDisk,
+  'checkpoint-loaded': readDisk,
+  'promise-restored': ({ node, ballot }) => at(node, 'restart', { read: formatBallot(ballot) }),
+  'promise-misread': readDisk,
+  'entries-replayed': ({ node }) => at(node, 'apply'),
+  'entries-restored': readDisk,
+  'power-restored': () => fault(),
+  'nodes-recover': ({ action }) => general(action === 'entries-replayed' ? 'apply' : 'restart', 'The rule at each node'),
   'vote-forgotten': ({ node }) => at(node, 'restart', { follow: '' }),
 
   'pre-vote': ({ node, messages }) => at(node, 'pre-vote', { ask: formatNodeNames(messages.map((m) => m.to)) }),

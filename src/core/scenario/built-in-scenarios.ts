@@ -35,7 +35,7 @@ const ORDER = [
     'heavy-tail',
     'nearest-quorum',
   ],
-  ['own-checkpoints', 'checkpoints-coordinated', 'blocking-checkpoint', 'idle-checkpoint', 'checkpoint-recovery'],
+  ['own-checkpoints', 'checkpoints-coordinated', 'blocking-checkpoint', 'idle-checkpoint', 'log-replay', 'checkpoint-recovery'],
   ['members-pause', 'members-window', 'leader-leaves'],
   ['five-reads', 'lease-drift', 'follower-read'],
   ['transfer', 'ballot-takeover', 'flexible-quorums', 'thrifty-leader', 'witness'],
@@ -68,6 +68,8 @@ const UNLISTED_IDS: ReadonlySet<string> = new Set([
   'leader-dies',
   'minority',
   'minority-leader',
+  // An earlier example, which links and assignments can name.
+  'checkpoint-recovery',
 ]);
 
 const OTHER_FILES = loadTextFiles(import.meta.url, './built-in/*.txt', () =>

@@ -37,7 +37,7 @@ const WORD_ARROW = '\uf0e0';
 
 /** Keywords followed by free text or a file name, which must not be normalized. */
 const FREE_TEXT_KEYWORDS: Readonly<
-  Record<Exclude<MetadataFieldName, 'engine' | 'notation' | 'rules' | 'story'> | 'question' | 'hint' | 'from', true>
+  Record<Exclude<MetadataFieldName, 'engine' | 'notation' | 'rules' | 'story' | 'subject'> | 'question' | 'hint' | 'from', true>
 > = {
   title: true,
   about: true,

@@ -39,9 +39,9 @@ import {
   TokenReader,
 } from '../syntax/token-reader.ts';
 import { takeCodeText, takeRulesOptions } from './code-lines.ts';
-import { STORY_IDS } from '../sim/story-id.ts';
+import { RUN_SUBJECTS, STORY_IDS } from '../sim/story-id.ts';
 
-export type MetadataFieldName = 'title' | 'about' | 'try' | 'group' | 'story' | 'engine' | 'notation' | 'rules' | 'code';
+export type MetadataFieldName = 'title' | 'about' | 'try' | 'group' | 'story' | 'subject' | 'engine' | 'notation' | 'rules' | 'code';
 export type TraceLevel = 'none' | 'protocol' | 'all';
 
 export type ScenarioDirective =
@@ -124,6 +124,7 @@ const DIRECTIVE_PARSERS: Readonly<Record<string, DirectiveParser>> = {
   try: metadataParser('try'),
   group: metadataParser('group'),
   story: (words) => ({ kind: 'head', name: 'story', text: words.oneOf(STORY_IDS, `a story: ${STORY_IDS.join(', ')}`) }),
+  subject: (words) => ({ kind: 'head', name: 'subject', text: words.oneOf(RUN_SUBJECTS, `a subject: ${RUN_SUBJECTS.join(', ')}`) }),
   engine: takeEngine,
   notation: (words) => ({ kind: 'head', name: 'notation', text: printNotation(orThrow(parseNotation(words.rest()))) }),
   cluster: takeCluster,

@@ -219,7 +219,11 @@ export class ScenarioInterpreter {
 
 const printViolationLines = (v: Violation): string[] => [`violation of ${v.invariant}: ${v.says}`, `  ${v.facts[0]}`, `  ${v.facts[1]}`];
 
-export const scenarioToRunHeader = ({ config, disks }: Scenario): RunHeader => ({ config, ...(disks === undefined ? {} : { disks }) });
+export const scenarioToRunHeader = ({ config, disks, subject }: Scenario): RunHeader => ({
+  config,
+  ...(disks === undefined ? {} : { disks }),
+  ...(subject && { subject }),
+});
 
 export const hasShowEventsDirective = ({ blocks }: Pick<Scenario, 'blocks'>): boolean =>
   blocks.some((b) => b.steps.some(({ directive: d }) => d.kind === 'show' && d.show === 'events'));

@@ -12,7 +12,7 @@ import { scenarioDefaultsOf } from './options.ts';
 import { initialNodeCount } from '../../consensus/index.ts';
 import { assembleRuleCode } from './code-lines.ts';
 import { parseWorldConfig } from '../sim/config/config.ts';
-import { STORY_IDS, type StoryId } from '../sim/story-id.ts';
+import { RUN_SUBJECTS, STORY_IDS, type RunSubject, type StoryId } from '../sim/story-id.ts';
 
 interface ScenarioStep {
   /** Source location for error messages: `Line 7`, or `Step 3` in JSON. */
@@ -38,6 +38,7 @@ export interface Scenario {
   readonly group: string;
   /** The story that the text names, or null. */
   readonly storyId: StoryId | null;
+  readonly subject: RunSubject | null;
   /** Things for the user to try. */
   readonly suggestions: readonly string[];
   /** From the `notation` line, the names in the `cluster` line, and the plain values of `command` lines. */
@@ -164,7 +165,7 @@ function readLine(line: number, text: string, state: ParserState): Result<Scenar
 
 /** Returns null if the directive may follow the earlier steps. */
 function describeMisplacement(d: ScenarioDirective, { steps, isPastHeader, hasActions, rulesLocation }: ParserState): string | null {
-  for (const name of ['engine', 'story'] as const)
+  for (const name of ['engine', 'story', 'subject'] as const)
     if (isHeadLine(d, name) && steps.some((s) => isHeadLine(s.directive, name))) return `a second ${name} line; expected at most one`;
   if (d.kind === 'open-here' && steps.some((s) => s.directive.kind === 'open-here')) return 'a second “open here”; expected at most one';
   if (d.kind === 'cluster' && isPastHeader) return 'a repeated or late cluster line; expected only one, before the first action';
@@ -228,6 +229,7 @@ function assemble(blocks: readonly ScenarioBlock[], { steps, notation }: ParserS
     description: metadata('about').join(' '),
     group: metadata('group').join(' '),
     storyId: STORY_IDS.find((id) => metadata('story').includes(id)) ?? null,
+    subject: RUN_SUBJECTS.find((name) => metadata('subject').includes(name)) ?? null,
     suggestions: metadata('try'),
     notation,
     config: configOf(steps, engine),

@@ -19,7 +19,7 @@ import { parseScenario, type Scenario, type ScenarioBlock } from './parse-scenar
 import { printClusterDirective, printDirective } from './print-directive.ts';
 import { SHOW_DIRECTIVE_TARGETS } from './show.ts';
 import { printRuleCode } from './code-lines.ts';
-import { STORY_IDS } from '../sim/story-id.ts';
+import { RUN_SUBJECTS, STORY_IDS } from '../sim/story-id.ts';
 
 const SCENARIO_FORMAT = 'synod-scenario';
 const SCENARIO_VERSION = 1;
@@ -44,6 +44,7 @@ const schema = v.strictObject({
   about: v.exactOptional(singleLineSchema(2_000)),
   group: v.exactOptional(singleLineSchema(200)),
   story: v.exactOptional(v.picklist(STORY_IDS)),
+  subject: v.exactOptional(v.picklist(RUN_SUBJECTS)),
   notation: v.exactOptional(singleLineSchema(400)),
   try: v.exactOptional(v.pipe(v.array(singleLineSchema(2_000)), v.maxLength(50))),
   cluster: v.exactOptional(partialConfigSchema),
@@ -82,7 +83,7 @@ function assemble(json: ScenarioJson, parseText: typeof parseScenario): Result<S
     lines.push(line);
     locations.push(location);
   };
-  for (const name of ['title', 'engine', 'story', 'group', 'about', 'notation'] as const)
+  for (const name of ['title', 'engine', 'story', 'subject', 'group', 'about', 'notation'] as const)
     if (json[name] !== undefined) addLine(`${name} ${json[name]}`, `The ${name}`);
   json.try?.forEach((text, i) => addLine(`try ${text}`, `Try ${i + 1}`));
   const config = { ...scenarioDefaultsOf(json.engine ?? null), ...json.cluster };
@@ -116,6 +117,7 @@ export function writeScenarioJson(s: Scenario): string {
     ...(s.engine === null ? {} : { engine: s.engine }),
     ...(s.title === '' ? {} : { title: s.title }),
     ...(s.storyId === null ? {} : { story: s.storyId }),
+    ...(s.subject === null ? {} : { subject: s.subject }),
     ...(s.group === '' ? {} : { group: s.group }),
     ...(s.description === '' ? {} : { about: s.description }),
     ...(printNotation(s.notation) === '' ? {} : { notation: printNotation(s.notation) }),

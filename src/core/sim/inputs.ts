@@ -7,7 +7,7 @@ import type { ConfigFieldName } from './config/config.ts';
 import type { StandingLoss } from './cluster/standing-loss.ts';
 import type { AnyRuleSwitch } from './protocol/protocol-registry.ts';
 import type { ScriptMark } from './script-mark.ts';
-import type { StoryId } from './story-id.ts';
+import type { RunSubject, StoryId } from './story-id.ts';
 
 export type SimulationInput =
   /** Changes a configuration field while the simulation runs. */
@@ -116,4 +116,6 @@ export interface RunHeader<P extends AnyProtocol = AnyProtocol> {
   readonly student?: string;
   /** The story whose captions explain the run. It affects no event and no digest. */
   readonly storyId?: StoryId;
+  /** What the run is about. It affects no event and no digest. */
+  readonly subject?: RunSubject;
 }

@@ -26,6 +26,7 @@ import {
   type AnyInFlightMessage,
   type EventRecord,
   type Flight,
+  type InputJournalEntry,
   type InvariantChecks,
   type AnyProtocol,
   type World,
@@ -42,6 +43,8 @@ export interface StepContext<P extends AnyProtocol = AnyProtocol> {
   readonly record: EventRecord<P>;
   /** The state after the event. */
   readonly world: World<P>;
+  /** Includes the inputs after the event. */
+  readonly journal: readonly InputJournalEntry[];
   readonly checks: InvariantChecks;
   readonly memory: StepMemory<P>;
   readonly history: CommandHistory;

@@ -70,7 +70,7 @@ export class StepDetector implements Detector {
   private joinedLoadInputs: readonly EventNumber[];
   /** The run cannot settle before its last input or the end of its last chapter. */
   private lastPlannedEvent: EventNumber;
-  private readonly baseContext: Omit<StepContext, 'record'>;
+  private readonly baseContext: Omit<StepContext, 'record' | 'journal'>;
   private config: WorldConfig;
   private episode = NORMAL_OPERATION_EPISODE;
   /** Whether two nodes led before the current event. That applies to a summary of earlier routine. */
@@ -114,7 +114,7 @@ export class StepDetector implements Detector {
 
   observe(record: AnyEventRecord): void {
     const { world, checks, protocol, memory, history } = this.baseContext;
-    const c = { world, checks, protocol, memory, history, record };
+    const c = { world, checks, protocol, memory, history, record, journal: this.journal };
     // In a power failure all nodes report events, and the input's step covers them.
     const events = record.noteActors === null ? nodeStateReaderOf(world).common(record).notes : [];
     memory.observe(record, events);
@@ -158,8 +158,8 @@ export class StepDetector implements Detector {
   }
 
   finish(): void {
-    const { record, violation, wentOn } = this.moment;
-    if (record !== null && this.summary === null && (violation === null || wentOn)) this.settle({ ...this.baseContext, record });
+    const [{ record, violation, wentOn }, journal] = [this.moment, this.journal];
+    if (record !== null && this.summary === null && (violation === null || wentOn)) this.settle({ ...this.baseContext, record, journal });
   }
 
   private addNotable(c: StepContext, found: readonly Claims[]): void {

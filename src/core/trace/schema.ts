@@ -37,8 +37,8 @@ import {
 import { PROTOCOL_DEFINITIONS } from '../sim/protocol/protocol-catalog.ts';
 import { SCRIPT_NAMES, SCRIPT_ROLES } from '../sim/script-mark.ts';
 import { CONCLUSIONS } from '../history/question-conclusions.ts';
-import { STORY_IDS } from '../sim/story-id.ts';
 import { MAX_SUBSTEPS } from '../history/step-position.ts';
+import { RUN_SUBJECTS, STORY_IDS } from '../sim/story-id.ts';
 
 const lsn = integer(1, RUN_DATA_LIMITS.lsn);
 
@@ -235,11 +235,14 @@ export const partialConfigSchema = makeConfigSchema((_, found) => found as Parti
 
 export type StoredRunHeader = Omit<RunHeader, 'config'> & { readonly config: Partial<StoredConfig> };
 
+export const runSubjectSchema = v.picklist(RUN_SUBJECTS);
+
 export const runHeaderSchema: v.GenericSchema<unknown, StoredRunHeader> = v.strictObject({
   config: partialConfigSchema,
   disks: v.exactOptional(boundedArray(boundedArray(diskRowSchema, RUN_DATA_LIMITS.rowsOfDisk), RUN_DATA_LIMITS.nodes)),
   scripted: v.exactOptional(integer(0, RUN_DATA_LIMITS.inputs)),
   student: v.exactOptional(studentIdSchema),
+  subject: v.exactOptional(runSubjectSchema),
 });
 
 const MAX_QUOTE_LENGTH = 120;

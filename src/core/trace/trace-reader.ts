@@ -32,6 +32,7 @@ import {
   submittedCodeSchema,
   storedConfigSchema,
   studentIdSchema,
+  runSubjectSchema,
   titleSchema,
   traceJournalEntrySchema,
   validateWithSchema,
@@ -60,6 +61,7 @@ export const traceHeaderLineSchema = v.strictObject({
   scripted: v.exactOptional(count),
   student: v.exactOptional(studentIdSchema),
   storyId: v.exactOptional(storedStoryIdSchema),
+  subject: v.exactOptional(runSubjectSchema),
   seed: count,
   config: v.unknown(),
 });
@@ -122,7 +124,7 @@ export class TraceReader {
   finish(): TraceFile {
     if (this.header === null) rejectTrace('The file is empty; expected a Synod trace.');
     if (this.current === null) rejectTrace(`The file is truncated after line ${this.lines}; expected a line of type end.`);
-    const { config, scripted, student, storyId } = this.header;
+    const { config, scripted, student, storyId, subject } = this.header;
     const error = findRunHeaderError({ config, disks: this.disks });
     if (error !== null) rejectTrace(error);
     const used = maxSessionsPerClient({ config, disks: this.disks });
@@ -143,6 +145,7 @@ export class TraceReader {
         ...(this.disks.length === 0 ? {} : { disks: this.disks }),
         ...(scripted === undefined ? {} : { scripted }),
         ...(student !== undefined && { student }),
+        ...(subject && { subject }),
       },
       branches: open.map((b) => b.branch),
       journal: new Map(open.map((b) => [b.branch.id, b.journal])),

@@ -11,7 +11,7 @@ import { toStoredStoryField } from './story-start.ts';
 /** Serializes a run. The end line holds the line count, so that readers detect missing lines. */
 export function writeTrace(run: Run, digests: ReadonlyMap<number, readonly TraceDigest[]>): string {
   const { engine } = run.header.config;
-  const { disks, student } = run.header;
+  const { disks, student, subject } = run.header;
   const { seed, ...config } = toStoredConfig(run.header.config);
   const { bookmarks, ...about } = pickAnnotations(run);
   const scripted = scriptedInputCount(run);
@@ -20,6 +20,7 @@ export function writeTrace(run: Run, digests: ReadonlyMap<number, readonly Trace
     ...(scripted === 0 ? {} : { scripted }),
     ...(student !== undefined && { student }),
     ...toStoredStoryField(run),
+    ...(subject && { subject }),
   };
   const lines: JsonObject[] = [{ format: TRACE_FORMAT, version: TRACE_FILE_VERSION, engine, ...annotations, seed, config }];
   disks?.forEach((rows, i) => {

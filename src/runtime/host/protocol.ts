@@ -22,7 +22,7 @@ import type { BookmarkWithTime } from '../../core/history/annotation-store.ts';
 import type { RestoreProgress } from '../../core/history/restore.ts';
 import type { RuleFailure } from '../../consensus/rule-code.ts';
 import type { FileIdentity } from './runs/file-identity.ts';
-import type { StoryId } from '../../core/sim/story-id.ts';
+import type { RunSubject, StoryId } from '../../core/sim/story-id.ts';
 import type { HomeworkAssignment } from '../../core/scenario/assignment.ts';
 
 export type { EngineRequest };
@@ -282,6 +282,7 @@ export interface RunViewModel {
   /** The branch that `restore-branches` restores. `isLatest` is false if the user has acted since its deletion. */
   readonly deletedBranch?: { readonly name: string; readonly isLatest: boolean };
   readonly storyId?: StoryId;
+  readonly subject?: RunSubject;
   /** Whether scripts continue the run's story. */
   readonly isStory: boolean;
   /** Number of user actions on all branches, excluding scripted inputs. */

@@ -259,6 +259,7 @@ function runFrame(run: LiveRun): RunViewModel {
     canUndo: !run.isOld && t.lastAction().length > 0,
     ...(deleted && { deletedBranch: { name: deleted.branches[0]!.name, isLatest: deleted.actsAfter === t.userInputCount } }),
     ...(t.header.storyId && { storyId: t.header.storyId }),
+    ...(t.header.subject && { subject: t.header.subject }),
     isStory,
     acts: run.userInputCount,
     halted: t.current.halt === null ? null : t.stopped(),

@@ -88,7 +88,11 @@ export const toStoredHeader = (run: Pick<StoredRun, 'session' | 'title' | 'heade
   engine: run.header.config.engine,
   session: run.session,
   title: run.title,
-  header: { ...withoutStory(run.header), config: toStoredConfig(run.header.config) },
+  header: {
+    ...withoutStory(run.header),
+    config: toStoredConfig(run.header.config),
+    ...(run.header.subject && { subject: run.header.subject }),
+  },
   ...toStoredStoryField(run),
 });
 

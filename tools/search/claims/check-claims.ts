@@ -20,6 +20,7 @@ import { TAKEOVER_CHECKS } from './takeover-checks.ts';
 import { ROUND_CHECKS } from './round-checks.ts';
 import { RIVALRY_CHECKS } from './rivalry-checks.ts';
 import { DISK_CHECKS } from './disk-checks.ts';
+import { RECOVERY_CHECKS } from './recovery-checks.ts';
 import { TRIAL_CHECK } from './trial-check.ts';
 import { LOSS_CHECKS } from './loss-checks.ts';
 import { CHECKPOINT_CHECKS } from './checkpoint-checks.ts';
@@ -32,6 +33,7 @@ import { LOAD_CHECKS } from './load-checks.ts';
 const CHECKS: Checks<ClaimKind> = {
   ...FAULT_CHECKS,
   ...DISK_CHECKS,
+  ...RECOVERY_CHECKS,
   ...DELAY_CHECKS,
   ...TRIAL_CHECK,
   ...CHECKPOINT_CHECKS,

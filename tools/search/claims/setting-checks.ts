@@ -3,6 +3,7 @@ import type { NodeId } from '../../../src/base/units.ts';
 import type { BlockingCause, SettingClaims } from '../../../src/core/claims/setting-claims.ts';
 import type { AnyMessage } from '../../../src/core/sim/events.ts';
 import { linkDelay, regionLabel, regionOfAddress } from '../../../src/core/sim/cluster/regions.ts';
+import { isCutHarmless } from './recovery-checks.ts';
 import { ensure, ensureEqual, ensureList, isEqual } from './ensure.ts';
 import { checkpointIn } from './executions.ts';
 import { electoratesOf, hasRole, hasSwitch, isWitness, memberListsOf } from './nodes.ts';
@@ -139,7 +140,7 @@ export const SETTING_CHECKS: Checks<keyof SettingClaims> = {
       return rows.length > 0 && rows.get(rows.length - 1)!.flaw === 'torn';
     };
     ensureEqual([endsTorn(now.previous), endsTorn(now)], [claim.isRemoved, !claim.isRemoved], 'torn record before and after');
-    ensure(claim.isSafe !== true || now.isSafe, 'the run is not safe');
+    ensure(claim.isSafe !== true || isCutHarmless(claim.node, now), 'the node may have acknowledged the record');
   },
   'quorum-sizes'(claim, scene) {
     const leader = scene.eventOf(claim, claim.leader).node(claim.leader);

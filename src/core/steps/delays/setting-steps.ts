@@ -8,6 +8,7 @@ import { isBlockedBySync } from '../../sim/cluster/disk.ts';
 import { isUnsafeConfig, type AnyInFlightMessage, type AnyWorld } from '../../sim/index.ts';
 import { protocolUsesSetting } from '../../sim/protocol/protocol-catalog.ts';
 import { hasRegions, linkDelay, regionLabel, regionOfAddress } from '../../sim/cluster/regions.ts';
+import { isTornRecordHarmless } from '../faults/sync-doubts.ts';
 import { claim, deliveredMessages, claimIdeaOnce, isWitnessNode, type Claims, type StepContext } from '../step-context.ts';
 
 /** A background checkpoint that is serialized faster than this has no step until it is saved. */
@@ -133,7 +134,13 @@ function claimSettings(c: StepContext, claims: Claims): Claims {
         : [];
     case 'restart':
       return worldNotes.some((n) => n.kind === 'cut-tail')
-        ? [claim(c, 'torn-record', { node: headline.node, isRemoved: true, ...(!isUnsafeConfig(c.world.config) && { isSafe: true }) })]
+        ? [
+            claim(c, 'torn-record', {
+              node: headline.node,
+              isRemoved: true,
+              ...(isTornRecordHarmless(c, headline.node) && { isSafe: true }),
+            }),
+          ]
         : [];
     case 'learned':
       return [...claimRemoteQuorum(c, headline.leader, claims), ...claimQuorumSizes(c, headline.leader, claims)];

@@ -12,6 +12,7 @@ import { claim, deliveredMessages, claimIdeaOnce, isKnownAsChosen, isWitnessNode
 import { canLoseSyncedRows } from '../../narration/durability.ts';
 import { claimInterruptedCheckpoints, claimTruncatedRecords } from './checkpoint-steps.ts';
 import { claimBatteryOutcomes, claimLostRecords, claimStillChosen, summarizeLoss, summarizeMissingRows } from './lost-records.ts';
+import { withRestartSubsteps } from './recovery-steps.ts';
 
 const checkpointSlotOf = (world: AnyWorld, id: NodeId): Slot => nodeStateReaderOf(world).checkpoint(world.node(id).node)?.index ?? 0;
 
@@ -73,16 +74,16 @@ export function explainRestart(c: StepContext, id: NodeId): Claims {
     isDamaged: node.damage !== null,
     isWitness: isWitnessNode(c, id),
   });
-  if (node.damage !== null) return [restart];
+  if (node.damage !== null) return withRestartSubsteps(c, id, [restart]);
   // That the others were a quorum anyway is no consequence of the restart.
   const needsNode = (x: Claim): boolean =>
     x.kind !== 'connected' || !isQuorum({ ...x.tally, nodes: x.tally.nodes.filter((n) => n !== id) });
   const news = [...claimUnawareOfRemoval(c, id), ...explainLag(c, id)];
-  return [
+  return withRestartSubsteps(c, id, [
     restart,
     ...(news.length > 0 ? news : explainConnectivity(c).filter(needsNode)),
     ...claimIdeaOnce(c, 'lost-commit-index', node.commitIndex < node.log.last()),
-  ];
+  ]);
 }
 
 export function explainPowerFailure(c: StepContext): Claims {

@@ -26,6 +26,7 @@ import { messageTypesOf, tallyOpenRound, withExpectedReplies } from '../delays/w
 import { isOfKind } from '../memory-keys.ts';
 import { claimUnneededReply } from '../delays/unneeded-reply.ts';
 import { explainCrash, explainPowerFailure, explainRestart } from './disk-steps.ts';
+import { withPowerFailureSubsteps } from './recovery-steps.ts';
 import { claimCopiesUnderWay } from '../delays/delay-steps.ts';
 
 /** Returns the input's own step, which precedes those of the node's notes. `before` is the configuration before the input. */
@@ -102,7 +103,7 @@ export function explainInput(c: StepContext, input: SimulationInput, before: Wor
       return [action, ...(outranked.length > 0 ? outranked : [...explainConnectivity(c), ...explainLag(c)])];
     }
     case 'power-failure':
-      return [action, ...explainPowerFailure(c)];
+      return withPowerFailureSubsteps(c, [action, ...explainPowerFailure(c)]);
     case 'fail-sync':
       memory.expect({ kind: 'next-command' });
       return [action];

@@ -1,9 +1,10 @@
-// Finds the records that fsync has reported as durable, although they are not safe on the disk.
+// Decides whether a node's reply shows that its record is safe on the disk.
 import type { NodeId } from '../../../base/index.ts';
 import { sameBallot, sameEntry } from '../../../consensus/index.ts';
 import type { SlotVote, DurabilityRisks } from '../../claims/parts.ts';
 import { diskRowsBetween } from '../../sim/cluster/disk.ts';
-import { nodeStateReaderOf, type AnyWorld } from '../../sim/index.ts';
+import { isUnsafeConfig, nodeStateReaderOf, repliesBeforeSync, type AnyWorld } from '../../sim/index.ts';
+import type { StepContext } from '../step-context.ts';
 
 function isUnwritten(world: AnyWorld, node: NodeId, { slot, ballot, entry }: SlotVote): boolean {
   const { disk } = world.node(node);
@@ -21,3 +22,16 @@ export function findSyncDoubts(world: AnyWorld, nodes: readonly NodeId[], vote: 
   const unprotected = nodes.filter((id) => world.config.battery && world.node(id).disk.batteryFailed && !unwritten.includes(id));
   return { ...(unwritten.length > 0 && { unwritten }), ...(unprotected.length > 0 && { unprotected }) };
 }
+
+/** Whether the run is safe, and no reply has preceded its sync under an earlier setting. */
+export function hasAlwaysBeenSafe({ world, journal }: StepContext): boolean {
+  const { config } = world.header;
+  const hasRepliedEarly = journal.some(
+    ({ event, input }) => event < world.events && input.kind === 'set' && repliesBeforeSync({ ...config, [input.field]: input.value }),
+  );
+  return !isUnsafeConfig(world.config) && !repliesBeforeSync(config) && !hasRepliedEarly;
+}
+
+/** Whether the node cannot have acknowledged a record that a crash has torn. After a battery failure, even a synced record can tear. */
+export const isTornRecordHarmless = (c: StepContext, node: NodeId): boolean =>
+  hasAlwaysBeenSafe(c) && !c.world.node(node).disk.batteryFailed;

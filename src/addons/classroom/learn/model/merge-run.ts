@@ -119,8 +119,8 @@ export function mergeRun(copy: TraceFile, base: Run, published: TraceFile): Merg
   const merged = mergeHistory(copy, base, published);
   if (merged === null) return null;
   const { branches, journal, current } = merged.run;
-  const { storyId } = published.run.header;
-  const header = { ...withoutStory(merged.run.header), ...(storyId && { storyId }) };
+  const { storyId, subject } = published.run.header;
+  const header = { ...withoutStory(merged.run.header), ...(storyId && { storyId }), ...(subject && { subject }) };
   const bookmarks = [...published.run.bookmarks];
   let { privateNotes = '' } = copy.run;
   const notes = mergeNotes(copy.run.notes, base.notes, published.run.notes);

@@ -74,9 +74,9 @@ export const SHARED_CLAIM_WORDINGS: ClaimWordingOverrides = {
   restart: ({ node, isDamaged, wasProposer }) => ({
     label: 'Restart',
     text: isDamaged
-      ? [`n${node} restarts, but cannot trust its disk.`, `It may have forgotten what it has sent, so it takes no part.`]
+      ? [`n${node} has restarted, but cannot trust its disk.`, `It may have forgotten what it has sent, so it takes no part.`]
       : [
-          `n${node} restarts from its disk.`,
+          `n${node} has restarted from its disk.`,
           `It does not know ${wasProposer ? 'which value it wanted, or ' : ''}whether a value is chosen.`,
         ],
     nodes: [node],

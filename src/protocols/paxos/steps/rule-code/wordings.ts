@@ -221,6 +221,6 @@ export const RULE_CODE_WORDINGS: ClaimWordingOverrides = {
   restart(claim, t) {
     const wording = (t.oneValue ? SHARED_CLAIM_WORDINGS.restart! : DISK_WORDINGS.restart)(claim, t);
     const checkpoint = claim.checkpoint === 0 ? '' : `, which has a checkpoint of slot ${claim.checkpoint}`;
-    return claim.isDamaged ? wording : { ...wording, text: `n${claim.node} restarts from its disk${checkpoint}.` };
+    return claim.isDamaged ? wording : { ...wording, text: `n${claim.node} has restarted from its disk${checkpoint}.` };
   },
 };

@@ -1,0 +1,252 @@
+// Claims for the substeps of a recovery. The engine recovers a node within one event, so each claim describes a part of that event.
+import { formatWordList, phrase, pluralize, type Lsn, type NodeId, type Slot } from '../../base/index.ts';
+import { formatStateItem, type Ballot, type Entry } from '../../consensus/index.ts';
+import { formatInSlot, nameRange } from '../../base/notation/terms.ts';
+import { formatNodeNames } from '../narration/narration-helpers.ts';
+import { nameEntry } from './entry-names.ts';
+import { captionEachNode, describeValues, nameBallot, type Vocabulary, type Wording, type Wordings } from './parts.ts';
+import type { ReplayCursor } from './replay-progress.ts';
+
+/** Pairs of a key and its value. */
+export type StateValues = readonly (readonly [string, string])[];
+
+/** The node starts from its disk in the event. If `isFirst`, no other node does, and the claim's sentence introduces the restart. */
+interface Recovering {
+  readonly node: NodeId;
+  readonly isFirst?: true;
+}
+
+/** `count` entries, of which the first is in slot `first` and the last in slot `last`. */
+interface EntryRange {
+  readonly first: Slot;
+  readonly last: Slot;
+  readonly count: number;
+}
+
+/** What a node does with its disk, in the order of a recovery. */
+export interface RecoveryActionClaims {
+  /** The node removes a torn record. `isHarmless` if the run is safe, and the node's disk cannot lose a synced record. */
+  'tail-cut': Recovering & { isHarmless: boolean };
+  /** The first damaged record of the node's log is this one. It `isLast` if no record follows it, apart from a torn one. */
+  'damage-found': Recovering & { lsn: Lsn; isLast: boolean };
+  /** The node's disk has no record. */
+  'disk-found-empty': Recovering;
+  /** The node's newest checkpoint is that of `slot`. `values` are all its keys and values, or null if they are not shown. */
+  'checkpoint-loaded': Recovering & { slot: Slot; values: StateValues | null; isWitness: boolean };
+  /** The node starts with the highest ballot on its disk, and in Raft with the last vote in that term. `isSafe` is set in a safe run. */
+  'promise-restored': Recovering & { ballot: Ballot; votedFor?: NodeId; isSafe: boolean };
+  /** The node starts with this promise, although the highest ballot on its disk is `stored`. */
+  'promise-misread': Recovering & { ballot: Ballot; stored: Ballot };
+  /**
+   * The node applies these entries, and none between them. `entry` is the only one. If it has one command, that replaces the value
+   * `overwritten` by another, or `isDuplicate` and has no effect.
+   */
+  'entries-replayed': Recovering & EntryRange & { entry?: Entry; overwritten?: StateValues[number]; isDuplicate?: true };
+  /**
+   * The node restores these entries, of which `entry` is the only one, and applies none of them. A witness has them as its votes. Another
+   * node has them as its votes that none of its records marks as chosen, or in Raft as its log. `isSafe` is set in a safe run.
+   */
+  'entries-restored': Recovering & EntryRange & { entry?: Entry; isWitness: boolean; isSafe: boolean };
+}
+
+export type RecoveryAction = keyof RecoveryActionClaims;
+
+/** What a node has in memory partway through its recovery. `values` are a few of the `keyCount` keys of its state after `appliedIndex`. */
+export interface ReplayedMemory {
+  /** Null until the node has restored a promise. */
+  readonly promise: { readonly ballot: Ballot; readonly votedFor?: NodeId } | null;
+  readonly values: StateValues;
+  readonly keyCount: number;
+  readonly appliedIndex: Slot;
+}
+
+export interface RecoveryClaims extends RecoveryActionClaims {
+  /** The event is a power failure. */
+  'power-restored': object;
+  /**
+   * In a power failure, a claim of the kind `action` holds for each of these nodes, none of which restores entries as a witness. If
+   * `isSafe`, so is each such claim, or it is harmless.
+   */
+  'nodes-recover': { action: RecoveryAction; nodes: readonly NodeId[]; isSafe: boolean };
+  /** The node applies the slots from `first` to `last` in the event. Its records mark each as learned, or as within a commit index. */
+  'marked-chosen': { node: NodeId; first: Slot; last: Slot };
+  /** The node's progress after the action of the substep. The cursor is on records of that action, and `isTailCut` after the cut. */
+  'replay-progress': { node: NodeId; cursor: ReplayCursor | null; isTailCut: boolean; memory: ReplayedMemory };
+}
+
+const isRaft = ({ family }: Vocabulary): boolean => family === 'Raft';
+
+const LABELS: Readonly<Record<RecoveryAction, (t: Vocabulary) => string>> = {
+  'tail-cut': () => 'Torn record',
+  'damage-found': () => 'Damaged record',
+  'disk-found-empty': () => 'Empty disk',
+  'checkpoint-loaded': (t) => `Load ${t.checkpoint.singular}`,
+  'promise-restored': (t) => `Restore ${t.records.promise}`,
+  'promise-misread': () => 'Wrong promise',
+  'entries-replayed': () => 'Replay',
+  'entries-restored': (t) => `Restore ${t.records.votes}`,
+};
+
+const REPLAY_CAPTION = 'replays its log';
+
+function wordAction(
+  action: RecoveryAction,
+  { node, isFirst }: Recovering,
+  t: Vocabulary,
+  predicate: string,
+  ...reasons: string[]
+): Wording {
+  return {
+    label: isFirst ? 'Restart' : LABELS[action](t),
+    text: [`n${node} ${isFirst ? 'restarts, and ' : ''}${predicate}.`, ...reasons],
+    nodes: [node],
+    captions: { [node]: REPLAY_CAPTION },
+  };
+}
+
+const listIf = (condition: boolean, sentence: string): string[] => (condition ? [sentence] : []);
+
+/** The board highlights the ends of a range. */
+const endsOf = ({ first, last }: EntryRange): Slot[] => (first === last ? [first] : [first, last]);
+
+const RAFT_UNAPPLIED_REASON = 'Raft does not store the commit index, so only a leader can tell which entries are committed.';
+const HARMLESS_CUT_REASON = 'That is harmless: a node acknowledges a record only after fsync, so no other node relies on it.';
+
+function describeRestoredEntries(claim: RecoveryClaims['entries-restored'], t: Vocabulary): [string, ...string[]] {
+  const { first, last, count, entry, isWitness, isSafe } = claim;
+  const place = `${t.slotPreposition} ${nameRange(t.slot, first, last)}`;
+  const unapplied = `, but does not apply ${count === 1 ? 'it' : 'them'}`;
+  if (isRaft(t)) return [`restores ${entry ? nameEntry(entry) : `${count} entries`} ${place}${unapplied}`, RAFT_UNAPPLIED_REASON];
+  const votes = entry ? `its ${phrase('vote for:noun')} ${nameEntry(entry)}` : `its ${count} ${phrase('votes')}`;
+  if (t.oneValue)
+    return [`restores ${votes}`, ...listIf(isSafe, `That ${phrase('vote:counted')} may belong to a quorum, so it must survive the crash.`)];
+  if (isWitness) return [`restores ${votes} ${place}`, 'A witness has no state, so it applies nothing.'];
+  return [
+    `restores ${votes} ${place}${unapplied}`,
+    `None of its records says that ${count === 1 ? 'this entry is' : 'these entries are'} chosen${isSafe ? ', and a node applies only chosen entries' : ''}.`,
+  ];
+}
+
+/** Returns what several nodes do, and why. */
+function describeCommonAction({ action, isSafe }: RecoveryClaims['nodes-recover'], t: Vocabulary): [string, ...string[]] {
+  switch (action) {
+    case 'tail-cut':
+      return ['each cut off a torn record from an earlier crash', ...listIf(isSafe, HARMLESS_CUT_REASON)];
+    case 'damage-found':
+      return ['each find a damaged record, and cannot trust their disks'];
+    case 'disk-found-empty':
+      return ['find their disks empty'];
+    case 'checkpoint-loaded':
+      return [`load their ${t.checkpoint.plural}`];
+    case 'promise-restored':
+      return isRaft(t)
+        ? ['read all their records, and restore their terms and votes', ...listIf(isSafe, 'So none of them can vote twice in a term.')]
+        : ['read all their records, and restore their promises', `Each takes the highest ${t.ballot.singular} on its disk.`];
+    case 'promise-misread':
+      return ['read all their records, but do not restore the promises on their disks'];
+    case 'entries-replayed':
+      return ['replay their logs', `Each applies the entries that it knows to be chosen, in ${t.slot.singular} order.`];
+    case 'entries-restored':
+      if (isRaft(t)) return ['restore their logs, but apply no entry', RAFT_UNAPPLIED_REASON];
+      if (t.oneValue) return [`restore their ${phrase('votes')}`];
+      return [`restore ${phrase('votes')} that they do not apply`, 'None of their records says that those entries are chosen.'];
+  }
+}
+
+export const RECOVERY_WORDINGS: Wordings<RecoveryClaims> = {
+  'power-restored': () => ({
+    label: 'Power failure',
+    text: ['The power fails, and every node restarts with an empty memory.', 'Each must rebuild its state from its own disk.'],
+  }),
+  'tail-cut': (claim, t) =>
+    wordAction(
+      'tail-cut',
+      claim,
+      t,
+      'cuts off a torn record',
+      'The crash interrupted that write, so its checksum is wrong.',
+      ...listIf(claim.isHarmless, HARMLESS_CUT_REASON),
+    ),
+  'damage-found': (claim, t) =>
+    wordAction(
+      'damage-found',
+      claim,
+      t,
+      'finds a damaged record',
+      `Record ${claim.lsn} has a wrong checksum, although ${claim.isLast ? 'it is marked as completely written' : 'later records follow it'}.`,
+      'So it is not a torn write, and other nodes may rely on it.',
+    ),
+  'disk-found-empty': (claim, t) =>
+    wordAction(
+      'disk-found-empty',
+      claim,
+      t,
+      'finds its disk empty',
+      'Every disk starts with an identity record, so this one has lost its contents.',
+    ),
+  'checkpoint-loaded': (claim, t) =>
+    wordAction(
+      'checkpoint-loaded',
+      claim,
+      t,
+      `loads its ${t.checkpoint.singular}`,
+      claim.isWitness
+        ? `A witness has no state, so that only tells it that the log is chosen up to slot ${claim.slot}.`
+        : `That restores its state after ${nameRange(t.slot, claim.slot)}${describeValues(claim.values, ':')}.`,
+    ),
+  'promise-restored'(claim, t) {
+    const { ballot, votedFor, isSafe } = claim;
+    const word = (restored: string, ...reasons: string[]): Wording =>
+      wordAction('promise-restored', claim, t, `restores ${restored}`, ...reasons);
+    if (votedFor === undefined)
+      return word(
+        `its promise for ${nameBallot(ballot, t)}`,
+        `It reads all its records, and takes the highest ${t.ballot.singular}${isSafe ? ', because it must still reject lower ones' : ''}.`,
+      );
+    if (votedFor === 0) return word(nameBallot(ballot, t), 'Its disk has no vote in that term.');
+    const vote = `its vote for ${votedFor === claim.node ? 'itself' : `n${votedFor}`}`;
+    return word(formatWordList([nameBallot(ballot, t), vote]), ...listIf(isSafe, 'So it cannot vote for another candidate in that term.'));
+  },
+  'promise-misread': (claim, t) =>
+    wordAction(
+      'promise-misread',
+      claim,
+      t,
+      `restores ${claim.ballot.round === 0 ? 'no promise' : `a promise for ${nameBallot(claim.ballot, t)}`}`,
+      `But the highest promise on its disk is for ${nameBallot(claim.stored, t)}.`,
+    ),
+  'entries-replayed'(claim, t) {
+    const { first, last, count, entry, overwritten, isDuplicate } = claim;
+    const entries = entry ? nameEntry(entry) : pluralize(count, 'entry', 'entries');
+    const effects = [
+      ...(overwritten ? [`That overwrites${describeValues([overwritten], '')}.`] : []),
+      ...listIf(isDuplicate === true, 'It treats that command as a duplicate, so its state stays the same.'),
+    ];
+    const predicate = `applies ${entries} from ${nameRange(t.slot, first, last)} again`;
+    return { ...wordAction('entries-replayed', claim, t, predicate, ...effects), slots: endsOf(claim) };
+  },
+  'marked-chosen': ({ first, last }, t) => ({
+    text:
+      first === last
+        ? `Its records show that the entry ${formatInSlot(first, t)} is chosen.`
+        : `Its records show that ${nameRange(t.slot, first, last)} are chosen, so it replays them in order.`,
+  }),
+  'entries-restored': (claim, t) => ({
+    ...wordAction('entries-restored', claim, t, ...describeRestoredEntries(claim, t)),
+    slots: endsOf(claim),
+  }),
+  'nodes-recover'(claim, t) {
+    const { action, nodes } = claim;
+    const [predicate, ...reasons] = describeCommonAction(claim, t);
+    return {
+      label: LABELS[action](t),
+      text: [`${formatNodeNames(nodes)} ${predicate}.`, ...reasons],
+      nodes,
+      captions: captionEachNode(nodes, REPLAY_CAPTION),
+    };
+  },
+  'replay-progress': ({ node, cursor, isTailCut, memory }) => ({
+    text: [],
+    replay: [{ node, cursor, isTailCut, memory: { ...memory, values: memory.values.map(([key, value]) => formatStateItem(key, value)) } }],
+  }),
+};
