@@ -32,6 +32,7 @@ const POINTS: Readonly<Record<string, ClaimKind>> = {
   'heavy-tail': 'timeout-too-short',
   'nearest-quorum': 'remote-quorum',
   'checkpoints-coordinated': 'checkpoint-round-ended',
+  'log-replay': 'restart',
   'checkpoint-recovery': 'restart',
   'members-pause': 'in-effect',
   'members-window': 'takes-effect',

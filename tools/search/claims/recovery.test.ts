@@ -192,7 +192,12 @@ describe('the substeps of a recovery', () => {
   it('show what rule code has failed to restore', async () => {
     await loadRuleSandbox();
     const script = afterTwoWrites().replace('\n', '\nrules api=1\ncode function restore() {}\n').replace('command x=2 to n1', '');
-    expect(tell(script, 'crash n3', 'restart n3')).toMatchInlineSnapshot();
+    expect(tell(script, 'crash n3', 'restart n3')).toMatchInlineSnapshot(`
+      [
+        "n3 restarts, and restores no promise. But the highest promise on its disk is for ballot 1.n1.",
+        "n3 has restarted from its disk. It now has no promise, and no vote.",
+      ]
+    `);
   });
 
   it('do not call a torn record harmless if the node may have acknowledged it', () => {

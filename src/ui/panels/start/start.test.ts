@@ -141,7 +141,7 @@ describe('the built-in scenarios', () => {
     ['compaction', /^slow-follower$/],
     ['noop', /^(failover|lost-accept)$/],
     ['prevote', /^chain$/],
-    ['WAL', /^(torn-write|slow-minority|checkpoint-recovery)$/],
+    ['WAL', /^(torn-write|slow-minority|log-replay)$/],
     ['exactly once', /retr/],
     ['what happens when the dsik is full?', /^disk-full$/],
     ['gc pause', /^paused$/],
