@@ -1,5 +1,6 @@
 // The frame that a first visit shows while the engine downloads.
 import type { Page } from '@playwright/test';
+import type { EngineRequestMessage } from '../../src/runtime/host/protocol.ts';
 import { holdScripts } from '../support/hold-scripts.ts';
 import { LabPage } from '../support/lab.ts';
 import { expect, test } from '../support/new-user.ts';
@@ -61,16 +62,24 @@ test('a shortcut waits too, and Space plays', async ({ lab, page }) => {
   await expect(lab.button('Pause')).toBeVisible();
 });
 
-test('left alone, the story plays on from a step that has been read', async ({ lab, page }) => {
+test('left alone, the story starts with the time for which the step has been read', async ({ lab, page }) => {
   await page.clock.install();
   const release = await openWithoutEngine(page);
-  const second = await page.locator('.step-cell').nth(1).getAttribute('title');
+  await expect(lab.headline()).toBeVisible();
+  const requests = await page.evaluateHandle(() => {
+    const sent: EngineRequestMessage[] = [];
+    const post = Reflect.get(Worker.prototype, 'postMessage') as (this: Worker, message: unknown) => void;
+    Worker.prototype.postMessage = function (message: EngineRequestMessage) {
+      sent.push(message);
+      post.call(this, message);
+    };
+    return sent;
+  });
   await page.clock.fastForward(30_000);
   await expect(page.getByRole('region', { name: 'Opening the run' })).toHaveCount(0);
   await release();
   await lab.ready();
-  await lab.pause();
-  await expect(lab.headline()).toHaveText(second!);
+  expect((await requests.jsonValue()).find((request) => request.type === 'play')?.readMillis).toBeGreaterThanOrEqual(30_000);
 });
 
 test('a failed download replaces the frame with the error', async ({ page }) => {
@@ -98,6 +107,8 @@ test('a link, a preference and a stored run never show the frame', async ({ brow
     await page.evaluate(async () => {
       for (const area of [localStorage, sessionStorage]) area.clear();
       for (const name of await caches.keys()) await caches.delete(name);
+      const root = (await navigator.storage.getDirectory()) as FileSystemDirectoryHandle & { keys(): AsyncIterable<string> };
+      for await (const name of root.keys()) await root.removeEntry(name, { recursive: true });
     });
   };
   const visits: readonly (readonly [fragment: string, prepare?: (page: Page) => Promise<unknown>])[] = [
