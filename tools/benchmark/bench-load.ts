@@ -1,10 +1,11 @@
-// Benchmarks of the zoomed-out board: five nodes at the load slider's maximum, first keeping up and then overloaded.
+// Benchmarks of the zoomed-out board and of Records: five nodes at the load slider's maximum, first keeping up and then overloaded.
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
 import { quantile } from 'd3-array';
 import type {} from '../../src/app/console.ts';
+import type { BoardView } from '../../src/core/history/run-annotations.ts';
 import { sampleFrames } from './bench-board.ts';
 import type { BenchOptions } from './bench-options.ts';
 import { limitSamples, metricWithUpperLimit, type BenchMetric } from './bench-sections.ts';
@@ -16,8 +17,24 @@ const PAUSE_MS = 500;
 const RESPONSE_TARGET_MS = 100;
 const MEMORY_LIMIT_MB = 1000;
 
+async function measureFrameRate(page: Page, name: string, { rounds }: BenchOptions): Promise<BenchMetric[]> {
+  const { frames, changed } = await page.evaluate(sampleFrames, rounds * ROUND_MS);
+  return [
+    { name: `${name}: animation frames`, value: frames, unit: 'a second', aim: 'at least 55', holds: frames >= 55 },
+    { name: `${name}: frames in which the picture moves`, value: changed, unit: 'a second' },
+  ];
+}
+
+async function switchDiskCard(page: Page, label: string, view: BoardView): Promise<void> {
+  await page.getByRole('button', { name: label, exact: true }).click();
+  await page.waitForFunction((wanted) => window.synod.playing() && window.synod.frame()!.board?.view === wanted, view);
+}
+
 async function measurePlay(page: Page, name: string, options: BenchOptions): Promise<BenchMetric[]> {
-  const { frames, changed } = await page.evaluate(sampleFrames, options.rounds * ROUND_MS);
+  const withSlots = await measureFrameRate(page, name, options);
+  await switchDiskCard(page, 'Records', 'records');
+  const withRecords = await measureFrameRate(page, `${name}, with Records`, options);
+  await switchDiskCard(page, 'Slots', 'both');
   const slider = page.getByRole('slider', { name: 'load' });
   const responses: number[] = [];
   for (let i = 0; i < limitSamples(GESTURES, options); i++) {
@@ -26,8 +43,8 @@ async function measurePlay(page: Page, name: string, options: BenchOptions): Pro
   }
   await slider.evaluate(timeLoadSlider, 'End');
   return [
-    { name: `${name}: animation frames`, value: frames, unit: 'a second', aim: 'at least 55', holds: frames >= 55 },
-    { name: `${name}: frames in which the picture moves`, value: changed, unit: 'a second' },
+    ...withSlots,
+    ...withRecords,
     { name: `${name}: the load slider, median`, value: quantile(responses, 0.5)!, unit: 'ms' },
     metricWithUpperLimit(RESPONSE_TARGET_MS, `${name}: the load slider, p95`, quantile(responses, 0.95)!, 'ms'),
   ];
