@@ -101,7 +101,8 @@ test('the clock waits while a disk is open', async ({ lab, page }) => {
   await lab.nextUntil('waits for commands');
   await lab.playButton().click();
   await expect.poll(() => page.evaluate(() => window.synod.playing())).toBe(true);
-  await lab.button('Stored rows of n2').press('Enter');
+  await lab.button('Records of n2').press('Enter');
+  await lab.button('Disk of n2').press('Enter');
   await lab.waitUntilPaused();
   await page.getByRole('dialog', { name: 'Disk of n2' }).press('Escape');
   await expect.poll(() => page.evaluate(() => window.synod.playing())).toBe(true);
@@ -142,7 +143,7 @@ test.describe('on a phone', () => {
     await lab.world(`${HEALTHY_SCENARIO}run until acknowledged 30`);
     await page.evaluate(() => window.synod.toTip());
     const cell = page.getByRole('gridcell', { name: /^n2, slot/ }).first();
-    await lab.button('Stored rows of n2').press('Home');
+    await lab.button('Records of n2').press('Home');
     const readSlot = async (): Promise<number> => Number(/(?<=slot )\d+/.exec((await cell.getAttribute('aria-label'))!)![0]);
     await expect.poll(readSlot).toBe(1);
     const y = (await cell.boundingBox())!.y + 10;

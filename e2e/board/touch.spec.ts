@@ -22,7 +22,7 @@ test('a message that has arrived can be dropped, and a node has its menu', { tag
 
   await lab.card(1).press('Enter');
   await page.getByRole('menuitem', { name: 'More', exact: true }).press('Enter');
-  await expect(page.getByRole('menuitem', { name: /^Show the stored rows/ })).toBeFocused();
+  await expect(page.getByRole('menuitem', { name: /^Show the records/ })).toBeFocused();
   await choose(page, /^Take a checkpoint/);
   await lab.nextUntil('saves a checkpoint');
 });

@@ -72,7 +72,7 @@ test('a short phone shows the log rows of up to five nodes without scrolling', a
   await lab.openPaused();
   for (const nodes of [3, 5]) {
     await lab.world(HEALTHY_SCENARIO.replace('cluster 3', `cluster ${nodes}`));
-    for (const node of [1, nodes]) await expect(lab.button(`Stored rows of n${node}`)).toBeInViewport({ ratio: 0.99 });
+    for (const node of [1, nodes]) await expect(lab.button(`Records of n${node}`)).toBeInViewport({ ratio: 0.99 });
     await expect(page.getByRole('slider', { name: 'Playhead' })).toBeInViewport();
   }
 });

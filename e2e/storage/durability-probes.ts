@@ -1,4 +1,5 @@
 // Reads the database directly, as a check that is independent of the app. Functions passed to `page.evaluate` must be self-contained.
+import type { StoredRow } from '../../src/runtime/storage/run-database.ts';
 
 /**
  * Commands that one node has stored: those in votes and learned entries (as `session#sequence`), and each session's highest checkpointed
@@ -40,6 +41,20 @@ export async function readStoredCommands(name: string): Promise<readonly NodeSto
       checkpointed.set(session, Math.max(sequence, checkpointed.get(session) ?? 0));
   }
   return rows.length === 0 ? null : nodes.map((n) => ({ commands: [...n.commands], checkpointed: [...n.checkpointed] }));
+}
+
+/** Returns all disk rows, ordered by node and LSN. `readStoredCommands` is faster for a long run, because it returns less. */
+export async function readStoredRows(name: string): Promise<readonly StoredRow[]> {
+  if (!(await indexedDB.databases()).some((d) => d.name === name)) return [];
+  const resultOf = <T>(request: IDBRequest<T>): Promise<T> =>
+    new Promise((resolve, reject) => {
+      request.onsuccess = () => resolve(request.result);
+      request.onerror = () => reject(new Error(String(request.error)));
+    });
+  const db = await resultOf(indexedDB.open(name));
+  const rows: unknown = db.objectStoreNames.contains('rows') ? await resultOf(db.transaction('rows').objectStore('rows').getAll()) : [];
+  db.close();
+  return rows as StoredRow[];
 }
 
 /** The number of commands acknowledged to each client so far. */

@@ -3,6 +3,7 @@
 import { expect, test, type Page } from '@playwright/test';
 import type {} from '../../src/app/console.ts';
 import { corruptRow, deleteDatabase, deleteNodeRows, deleteBackupJournal } from '../../src/runtime/storage/testing/tampering.ts';
+import type { StoredRow } from '../../src/runtime/storage/run-database.ts';
 import { findPageText } from '../support/lab.ts';
 import { CHROMIUM_OPTIONS } from '../playwright-config.ts';
 import {
@@ -12,7 +13,7 @@ import {
   startKillableBrowser,
   type KillableBrowser,
 } from '../support/real-browser.ts';
-import { findLostCommands, readStoredCommands, readClientAckCounts, type ClientAckCounts } from './durability-probes.ts';
+import { findLostCommands, readStoredCommands, readStoredRows, readClientAckCounts, type ClientAckCounts } from './durability-probes.ts';
 
 const KILLS = Number(process.env['SYNOD_KILLS'] ?? 2);
 const QUORUM = 3;
@@ -22,6 +23,18 @@ const HIGH_LOAD_SCENARIO = [
   'title A loaded run',
   'cluster 5 seed=23 clients=8 think=1ms delay=2ms jitter=1ms sync=1ms loss=1% client-timeout=300ms',
   '',
+].join('\n');
+
+/** Ends with a checkpoint on n1, and a damaged record on the crashed n3. */
+const FAULTY_DISKS_SCENARIO = [
+  'title Faulty disks',
+  'cluster 3 clients=0',
+  'timeout n1',
+  'run until leader n1',
+  ...['x=1', 'y=2', 'x=3'].map((write) => `command ${write} to n1; run 200ms`),
+  'checkpoint n1; run 200ms',
+  'command z=4 to n1; run 200ms',
+  'crash n3; damage n3 3; run 200ms',
 ].join('\n');
 
 test('SIGKILL twice in a row, at random times under load', async ({ baseURL }) => {
@@ -76,6 +89,61 @@ test('SIGKILL, with IndexedDB deleted from the profile before the second restart
     await removeBrowserProfile(profile);
   }
 });
+
+test('after SIGKILL, the drawn records are the rows in IndexedDB', async ({ baseURL }) => {
+  const profile = await makeBrowserProfile();
+  let browser = await startKillableBrowser(CHROMIUM_OPTIONS.executablePath, profile);
+  try {
+    await browser.page.goto(baseURL!);
+    await waitForApp(browser.page);
+    await browser.page.evaluate((text) => window.synod.openScenario('Faulty disks', text), FAULTY_DISKS_SCENARIO);
+    await browser.page.evaluate(() => window.synod.pause().then(() => window.synod.digest()));
+    const db = await databaseOf(browser.page);
+    await browser.kill();
+    browser = await startKillableBrowser(CHROMIUM_OPTIONS.executablePath, profile);
+    const { page } = browser;
+    await openBlankPage(page, baseURL!);
+    let found: readonly unknown[] = [];
+    await expect(async () => void (found = await page.evaluate(readStoredRows, db))).toPass();
+    // The kill may have lost the last writes to localStorage, which say that the run is paused.
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.goto(baseURL!);
+    await waitForApp(page);
+    await page.evaluate(() => window.synod.toTip());
+    await page.getByRole('button', { name: 'Records', exact: true }).click();
+    const rows = await page.evaluate(readStoredRows, db);
+    expect(rows.filter(({ text }) => text.endsWith(' damaged'))).toHaveLength(1);
+    // A run that was rebuilt from the backup journal has not been compared.
+    const reading = found.length === 0 ? '' : ` On reopening, ${found.length} were read and verified.`;
+    await expect(page.locator('.records-footer p')).toHaveText(`The synced records are stored in IndexedDB.${reading}`);
+    await expectDrawnRecords(page, rows);
+    await browser.quit();
+  } finally {
+    await browser.kill();
+    await removeBrowserProfile(profile);
+  }
+});
+
+/** Walks through the records of each disk by keyboard, and compares each one's name, row and checksum with the database. */
+async function expectDrawnRecords(page: Page, rows: readonly StoredRow[]): Promise<void> {
+  const grid = page.getByRole('grid', { name: 'Records on each disk' });
+  const active = grid.locator('[data-active]');
+  for (const node of [1, 2, 3]) {
+    const disk = rows.filter((row) => row.node === node - 1);
+    await grid.press('Home');
+    for (const { lsn, text, sum } of disk) {
+      const { type, slot } = JSON.parse(text.replace(/ (torn|damaged)$/, '')) as { type: string; slot?: number };
+      const state = / (torn|damaged)$/.exec(text)?.[1] ?? 'synced';
+      const name = new RegExp(`^n${node}, record ${lsn}: ${type}${slot === undefined ? '' : `.* slot ${slot}:`}.*, ${state}$`, 'i');
+      await expect(active).toHaveAccessibleName(name);
+      await grid.press('Enter');
+      await expect(page.getByRole('region', { name: 'Selected record' }).locator('dd')).toHaveText([sum, text]);
+      await grid.press('ArrowRight');
+    }
+    await expect(active, 'no further record is drawn').toHaveAccessibleName(new RegExp(`record ${disk.at(-1)!.lsn}:`));
+    await grid.press('ArrowDown');
+  }
+}
 
 test(
   'the latest run is resumed if a crash loses IndexedDB and the last writes to localStorage',

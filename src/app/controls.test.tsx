@@ -237,16 +237,17 @@ describe('the menus', () => {
 describe('a row of the log', () => {
   const writes = Array.from({ length: 30 }, (_, i) => `command k=${i} to n1\nrun 100ms`).join('\n');
   const scenario = `cluster 3 clients=0\ntimeout n1\nrun until leader n1\n${writes}`;
-  const diskButton = () => screen.findByRole('button', { name: 'Stored rows of n2' });
+  const diskButton = () => screen.findByRole('button', { name: 'Records of n2' });
 
-  it('highlights its node and the reverse, and opens its disk', { tags: ['soak'] }, async () => {
+  it('highlights its node and the reverse, and leads to the records', { tags: ['soak'] }, async () => {
     await openScenario(scenario);
     fireEvent.pointerMove(await diskButton());
     expect(document.querySelector<HTMLElement>('[data-card][data-pointed]')?.dataset['card']).toBe('2');
     fireEvent.pointerMove(document.querySelector('[data-card="3"]')!);
     expect(document.querySelector<HTMLElement>('[data-row][data-pointed]')?.dataset['row']).toBe('3');
     fireEvent.click(await diskButton());
-    press(await screen.findByRole('dialog', { name: 'Disk of n2' }), 'Escape');
+    expect(useUiState.getState().boardView).toBe('records');
+    act(() => useUiState.setState({ boardView: 'both' }));
   });
 
   it('scrolls to slots that the frame lacks, and follows the end again', { tags: ['soak'] }, async () => {

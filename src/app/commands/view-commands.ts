@@ -4,6 +4,8 @@ import type { MessageViewModel } from '../../core/view/frame.ts';
 import { focusWhenRendered } from '../../ui/kit/focus.ts';
 import { selectItem } from '../../ui/state/controls/actions.ts';
 import { runCommand, type AppCommand } from '../../ui/state/controls/commands.ts';
+import { showRecords } from '../../ui/panels/records/show-records.ts';
+import { selectBoardView } from '../../ui/state/page/board-view.ts';
 import { latestSimFrame } from '../../ui/state/engine/frame-source.ts';
 import { useRunState } from '../../ui/state/engine/run-state.ts';
 import {
@@ -47,13 +49,19 @@ export const VIEW_COMMANDS = {
     shortcut: { key: 'Q', group: 'View', exitsEmbed: true },
     run: toggleDiagram,
   },
+  records: {
+    label: 'Show the records on disk',
+    tooltip: 'Each node’s write-ahead log, in the order written.',
+    keywords: 'WAL write-ahead log IndexedDB durable stored rows checksum',
+    run: showRecords,
+  },
   filter: { label: 'Filter the events', shortcut: { key: '/', group: 'View', exitsEmbed: true }, run: focusEventFilter },
   clear: { label: 'Close the drawer, or clear the selection', shortcut: { key: 'Escape', group: 'View' }, run: handleEscape },
 } satisfies Record<string, AppCommand>;
 
 function toggleDiagram(): void {
   const { closed, beside, view, boardView } = useUiState.getState();
-  if (view === 'guided') return useUiState.setState({ boardView: boardView === 'space-time' ? 'both' : 'space-time' });
+  if (view === 'guided') return selectBoardView(boardView === 'space-time' ? 'both' : 'space-time');
   showLogOrSpaceTimeView(beside === 'log' || closed.includes('log') ? 'space-time' : 'log');
   setPanelOpen('log', true);
 }
@@ -92,11 +100,12 @@ export function findAdjacentMessageId(
   return order.at(next % order.length)!.id;
 }
 
-/** Handles Escape by dismissing one thing: the audience view, a focused field, the editor, the answer to "Why?", the selection or the drawer. */
+/** Handles Escape by dismissing one thing: a record's row, the audience view, a focused field, the editor, the answer to "Why?", the selection or the drawer. */
 function handleEscape(): void {
   const focused = document.activeElement ?? document.body;
-  const { selection, drawer, lecture } = useUiState.getState();
-  if (lecture === 'hall') runCommand('endLecture');
+  const { selection, selectedRecord, drawer, lecture } = useUiState.getState();
+  if (selectedRecord !== null) useUiState.setState({ selectedRecord: null });
+  else if (lecture === 'hall') runCommand('endLecture');
   else if (focused instanceof HTMLElement && focused.matches('input, textarea')) leaveField(focused);
   else if (useCaptionEditor.getState().isOpen) closeCaptionEditor();
   else if (drawer !== null && focused.closest('#drawer') !== null) closeDrawer();

@@ -17,14 +17,14 @@ import './phone.css';
 import { ActionBar } from '../../ui/panels/guided/ActionBar.tsx';
 import { useMode } from '../../ui/state/engine/run-mode.ts';
 
-const LogOrAcceptors = lazyComponent(async () => (await import('../../ui/panels/log/LogPanel.tsx')).LogOrAcceptors);
+const PhoneLogPanel = lazyComponent(async () => (await import('../../ui/panels/log/LogPanel.tsx')).PhoneLogPanel);
 const SpaceTime = lazyComponent(async () => (await import('../../ui/panels/space-time/SpaceTimePanel.tsx')).SpaceTimePanel);
 
 type PanelName = Exclude<PhoneTab, 'lesson'> | 'stage';
 
 const PANELS: Readonly<Record<PanelName, { readonly label: string; readonly Content: ComponentType }>> = {
   stage: { label: 'Cluster', Content: ClusterPanel },
-  log: { label: 'Log', Content: LogOrAcceptors },
+  log: { label: 'Log', Content: PhoneLogPanel },
   'space-time': { label: 'Space–time', Content: SpaceTime },
   events: { label: 'Events', Content: EventList },
   inspector: { label: 'Selected', Content: Inspector },

@@ -224,6 +224,7 @@ const requestSchema = v.variant('type', [
       }),
     ]),
   }),
+  withFields('stored-record', { node: nodeIdSchema, lsn: integer(1, 1_000_000_000) }),
   withFields('stored-rows', { node: nodeIdSchema, from: integer(0, 1_000_000_000), count }),
   // Describes how the node recovered from its disk at `event`. Returns up to `count` steps, starting at `from`.
   withFields('recovery', {

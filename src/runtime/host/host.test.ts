@@ -311,6 +311,16 @@ describe('queries', () => {
     expect(await page.request('stored-rows', query)).toEqual(earlier);
   });
 
+  it('reads a record from IndexedDB only at the latest event', async () => {
+    const page = await HostTestPage.open();
+    await page.request('step', { unit: 'commit', direction: 1 });
+    const { text, sum } = (await page.request('stored-rows', { node: 1, from: 0, count: 1 })).rows[0]!;
+    expect(await page.request('stored-record', { node: 1, lsn: 1 })).toEqual({ row: { text, sum, isInIndexedDb: true } });
+    await page.request('step', { unit: 'event', direction: -1 });
+    expect(await page.request('stored-record', { node: 1, lsn: 1 })).toEqual({ row: { text, sum, isInIndexedDb: false } });
+    expect(await page.request('stored-record', { node: 1, lsn: 999 })).toEqual({ row: null });
+  });
+
   it('describes a slot and shows the requested log window', { tags: ['slow'] }, async () => {
     const page = await HostTestPage.open();
     await page.request('step', { unit: 'commit', direction: 1 });

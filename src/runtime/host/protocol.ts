@@ -76,6 +76,8 @@ interface ReplyValues {
   events: readonly DescribedEvent[];
   'find-events': { readonly events: readonly DescribedEvent[]; readonly searchedBackTo: EventNumber; readonly done: boolean };
   why: WhyAnswer;
+  /** `row` is null if the disk has no such record at the displayed event. */
+  'stored-record': { readonly row: StoredRecord | null };
   'stored-rows': {
     readonly kind: 'memory' | 'indexeddb';
     readonly total: number;
@@ -290,6 +292,14 @@ export interface RunViewModel {
   /** The error message, if the engine halted on an internal bug or on `ruleFailure`. */
   readonly halted: string | null;
   readonly ruleFailure?: RuleFailure;
+}
+
+/** The stored form of a disk record. */
+export interface StoredRecord {
+  readonly text: string;
+  readonly sum: string;
+  /** Whether the row was read from IndexedDB. Otherwise it was encoded from the simulated disk. */
+  readonly isInIndexedDb: boolean;
 }
 
 export type StorageState =

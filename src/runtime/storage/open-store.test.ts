@@ -222,7 +222,7 @@ describe('[D8] unrecoverable loss', () => {
       await putRawRecord({ name, table: 'journal', key: [0, 0] });
       machine.files.bytes.clear();
       const after = await machine.start();
-      expect(after.found).toMatchObject({ kind: 'run', rebuilt: true, lostDisks: [3] });
+      expect(after.found).toMatchObject({ kind: 'run', rebuilt: true, lostDisks: [3], verifiedRowCount: null });
       expect(ids(after)).toEqual(['storage-restarted', 'storage-disk-lost']);
       expect(after.world.node(3)).toMatchObject({ status: 'damaged' });
       expect(texts(after)[0]).toEqual(texts(before)[0]);
@@ -365,6 +365,7 @@ describe('platform failures', () => {
     });
     const second = await machine.start();
     expect([second.store.readOnly, ids(second)]).toEqual([true, ['storage-read-only']]);
+    expect(second.found).toMatchObject({ verifiedRowCount: null });
     await expect(second.applyInput({ kind: 'heal' })).rejects.toMatchObject({ reason: 'read-only' });
     await first.run(500);
     await first.store.close();

@@ -1,10 +1,11 @@
 // UI state: selection, hover, panels and theme. Preferences are persisted on this device and validated when read; invalid values are
 // ignored.
 import { create } from 'zustand';
-import type { ClientId, EventNumber, NodeId, Slot } from '../../base/index.ts';
+import type { ClientId, EventNumber, Lsn, NodeId, Slot } from '../../base/index.ts';
 import type { BoardView } from '../../core/history/run-annotations.ts';
 import type { BoardHighlight } from '../../core/view/board/board-scene.ts';
-import type { EventFilter } from '../../runtime/host/protocol.ts';
+import type { RecordAnchor } from '../../core/view/records/model.ts';
+import type { EventFilter, StoredRecord } from '../../runtime/host/protocol.ts';
 import type { ContentItem } from './content/content-items.ts';
 import type { DialogName, DrawerName } from './feature-registry.ts';
 import { defaultView, readPreferences, savePreferences, type StoredPreferences } from './persistence/preferences.ts';
@@ -20,6 +21,13 @@ export type SelectedItem =
   | { readonly kind: 'client'; readonly client: ClientId }
   /** A node's recovery from disk at `event`. */
   | { readonly kind: 'recovery'; readonly node: NodeId; readonly event: EventNumber };
+
+export interface SelectedRecord {
+  readonly node: NodeId;
+  readonly lsn: Lsn;
+  /** Undefined while it loads, and null if the disk no longer has the record. It is part of the state, because the projector has no engine. */
+  readonly row?: StoredRecord | null;
+}
 
 /** A closable panel next to the cluster diagram. */
 export type PanelName = 'log' | 'events' | 'inspector';
@@ -49,8 +57,11 @@ export interface UiState extends StoredPreferences {
   eventFilter: EventFilter;
   /** First visible slot of the log grid, or null to follow the end of the log. */
   logFirst: Slot | null;
-  /** The board's content, unless a lesson or bookmark chooses it. */
-  boardView: BoardView;
+  /** Identifies the view of the displayed bookmark, if the user has chosen another view there. */
+  dismissedView: string | null;
+  /** The rows of records that the user has scrolled. */
+  recordAnchors: readonly RecordAnchor[];
+  selectedRecord: SelectedRecord | null;
   phoneTab: PhoneTab;
   /** Zoom of the space-time diagram in pixels per millisecond. Null means automatic. */
   diagramScale: number | null;
@@ -85,6 +96,9 @@ export const useUiState = create<UiState>()((): UiState => ({
   presenter: false,
   view: defaultView(readPreferences()),
   boardView: 'both',
+  dismissedView: null,
+  recordAnchors: [],
+  selectedRecord: null,
   eventFilter: { text: '', topics: [], actor: 0, notableOnly: true },
   logFirst: null,
   closed: [],

@@ -17,6 +17,8 @@ export interface BoardDrawing {
   readonly cluster: BoardCluster | null;
   readonly log?: PlacedLog;
   readonly records?: PlacedRecords;
+  /** Where the page's switch goes on a board that has neither a log nor records. */
+  readonly switchCorner?: Point;
   /** The rows of the disks on the zoomed-out board, which has no log. */
   readonly disks?: readonly { readonly node: NodeId; readonly box: CenteredBox }[];
 }

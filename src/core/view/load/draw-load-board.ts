@@ -62,6 +62,7 @@ export function drawStreamingCluster(scene: BoardScene, load: LoadFrame, area: B
 export function drawLoadBoard(scene: BoardScene, load: LoadFrame, area: BoardArea): BoardDrawing {
   const parts = splitBoard(area, scene.frame.nodes.length);
   const streams = drawStreamingCluster(scene, load, parts.cluster);
-  const { shapes, disks } = drawLoadPanel(scene, load, parts.log, parts.x, parts.y);
-  return { shapes: [...streams.shapes, ...shapes], cluster: streams.cluster, disks };
+  const top = area.controls?.switchHeight ?? 0;
+  const { shapes, disks } = drawLoadPanel(scene, load, { ...parts.log, height: parts.log.height - top }, parts.x, parts.y + top);
+  return { shapes: [...streams.shapes, ...shapes], cluster: streams.cluster, disks, switchCorner: { x: parts.x, y: parts.y } };
 }

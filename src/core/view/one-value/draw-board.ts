@@ -42,11 +42,16 @@ export function splitOneValueBoard(scene: BoardScene, area: BoardArea): ReturnTy
 export function drawOneValueBoard(scene: BoardScene, view: BoardView, area: BoardArea): BoardDrawing {
   if (view === 'log') return { shapes: drawTable(scene, layOutTableAlone(area, scene.frame)), cluster: null };
   const part = view === 'cluster' || scene.frame.board?.history === undefined ? null : findClusterArea(scene, area);
-  const cluster = drawOneValueCluster(scene, part ?? area);
-  if (part === null) return { shapes: cluster.shapes, cluster };
+  const switchHeight = view === 'cluster' ? 0 : (area.controls?.switchHeight ?? 0);
+  if (part === null) {
+    const height = area.height - switchHeight;
+    const cluster = drawOneValueCluster(scene, { ...area, height });
+    return { shapes: cluster.shapes, cluster, ...(switchHeight > 0 && { switchCorner: { x: 0, y: height } }) };
+  }
+  const cluster = drawOneValueCluster(scene, part);
   const [x, y] = part.width < area.width ? [part.width + area.fontSize * GAP_BESIDE, 0] : [0, part.height + area.fontSize * 0.3];
-  const diagram = drawLatestRows(scene, { ...area, width: area.width - x, height: area.height - y });
-  return { shapes: [...cluster.shapes, makeGroupShape(x, y, diagram)], cluster };
+  const diagram = drawLatestRows(scene, { ...area, width: area.width - x, height: area.height - y - switchHeight });
+  return { shapes: [...cluster.shapes, makeGroupShape(x, y + switchHeight, diagram)], cluster, switchCorner: { x, y } };
 }
 
 function describeNode(scene: BoardScene, node: NodeViewModel): string {

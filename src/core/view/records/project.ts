@@ -84,7 +84,7 @@ function restoreDisk(disk: Disk, truncated: readonly RemovedRow[], nextLsn: Lsn)
 }
 
 /** Returns the number of rows whose LSN is below `lsn`. */
-function countRowsBefore({ rows }: Disk, lsn: Lsn): number {
+export function countRowsBefore({ rows }: Disk, lsn: Lsn): number {
   let [low, high] = [0, rows.length];
   while (low < high) {
     const middle = (low + high) >> 1;

@@ -3,6 +3,7 @@ import { formatAddress, formatDigest, type NodeId } from '../../../base/index.ts
 import { diskRowsAtRecovery, recoveredNodes } from '../../../core/narration/recovery.ts';
 import { nodeStateReaderOf, type AnyWorld } from '../../../core/sim/index.ts';
 import { protocolPresentationOf } from '../../../core/trace/protocol-presentation.ts';
+import { countRowsBefore } from '../../../core/view/records/project.ts';
 import type { RunStore } from '../../storage/persistent-store.ts';
 import { encodeStoredRow } from '../../storage/row-codec.ts';
 import type { StoredRow } from '../../storage/run-database.ts';
@@ -32,6 +33,19 @@ export const listStoredRows: RunQuery<'stored-rows'> = async (run, { node, from,
       ...cached.slice(first, first + count - rows.length).map(({ lsn, text, sum }) => ({ lsn, text, sum, synced: false })),
     ],
   };
+};
+
+export const readStoredRecord: RunQuery<'stored-record'> = async ({ timeline, recorder }, { node, lsn }) => {
+  await recorder.commit(timeline);
+  const { world, event } = timeline.shown;
+  const disk = world.nodes[node - 1]?.disk;
+  const index = disk === undefined ? 0 : countRowsBefore(disk, lsn);
+  const [encoded] = encodeDiskRows(world, node, index, 1).rows;
+  if (encoded?.lsn !== lsn) return { row: null };
+  const isStored = encoded.synced && event === timeline.live.event && recorder.store.kind === 'indexeddb' && !recorder.readOnly;
+  const [stored] = isStored ? await recorder.store.rows(node, index, 1) : [];
+  const { text, sum } = stored ?? encoded;
+  return { row: { text, sum, isInIndexedDb: stored !== undefined } };
 };
 
 export const reportDigest: RunQuery<'digest'> = async ({ timeline, recorder }) => {

@@ -4,7 +4,7 @@ import { addNode, sendSimInput, sendSimInputs } from '../../state/controls/actio
 import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import { hasNetworkFault, describeInFlightMessage, describeNodeStatus } from '../../../core/view/describe-cluster.ts';
 import type { MenuItem } from '../../kit/Menu.tsx';
-import { openDiskDialog } from '../../state/ui-state.ts';
+import { showRecords } from '../records/show-records.ts';
 import {
   describeDeferredMessage,
   getArrivedMessageActions,
@@ -97,16 +97,11 @@ function linkItems(a: number, b: number, frame: Frame): readonly MenuItem[] {
 
 function nodeItems(node: NodeViewModel, frame: Frame): readonly MenuItem[] {
   const { common, other } = getNodeActions(node, frame);
-  const rows = {
-    label: 'Show the stored rows',
-    sentence: 'Lists the rows that this disk stores.',
-    icon: HardDrive,
-    run: () => openDiskDialog(node.id),
-  };
+  const records = { label: 'Show the records', sentence: 'Shows the write-ahead log on each disk.', icon: HardDrive, run: showRecords };
   return [
     { heading: `n${node.id}, ${describeNodeStatus(node)}` },
     ...common,
-    { more: [rows, ...other, { heading: 'Disk faults' }, ...getDiskActions(node)] },
+    { more: [records, ...other, { heading: 'Disk faults' }, ...getDiskActions(node)] },
   ];
 }
 

@@ -1,6 +1,6 @@
 // The board: a large drawing of the cluster, the log, the space-time diagram or the load. Nodes and named messages open their menus.
 import { Network } from 'lucide-react';
-import { useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { Micros } from '../../../base/units.ts';
 import type { BoardView } from '../../../core/history/run-annotations.ts';
 import type { BoardArea, BoardHighlight, BoardScene } from '../../../core/view/board/board-scene.ts';
@@ -21,6 +21,7 @@ import { useUiState, type UiState } from '../../state/ui-state.ts';
 import { useWhyQuestion, type OpenQuestion } from '../../state/controls/why-question.ts';
 import { describeOpeningProgress } from '../start/describe-status.ts';
 import { BoardDescription } from './BoardDescription.tsx';
+import { measureSwitch, reserveCardControls } from './card-controls-room.ts';
 import { useBoardControls } from './use-board-controls.ts';
 import { useBoardRenderer } from './use-board-renderer.ts';
 import { useBoardSize } from './use-board-size.ts';
@@ -33,6 +34,8 @@ import { secondStageComponent } from '../load-second-stage.ts';
 const BoardTargets = secondStageComponent((stage) => stage.BoardTargets);
 const LogTargets = secondStageComponent((stage) => stage.LogTargets);
 const DiskTargets = secondStageComponent((stage) => stage.DiskTargets);
+const DiskViewSwitch = secondStageComponent((stage) => stage.DiskViewSwitch);
+const RecordControls = secondStageComponent((stage) => stage.RecordControls);
 
 /** How a board with two parts is divided. */
 export interface BoardSplit {
@@ -49,6 +52,8 @@ export interface BoardProps {
   readonly ignoresStep?: boolean;
   /** Offers "Why?" on cells, nodes and clients. The explanation card must be shown too. */
   readonly canAsk?: boolean;
+  /** Offers the switch between the slots and the records. */
+  readonly hasSwitch?: boolean;
   /** Receives null if the board has one part. */
   readonly onSplit?: (split: BoardSplit | null) => void;
 }
@@ -57,7 +62,9 @@ export function Board(props: BoardProps) {
   const frame = useRunState((s) => s.frame);
   const ref = useRef<HTMLDivElement>(null);
   // The size is known before the first frame arrives, so that frame is drawn in one render.
-  const size = useBoardSize(ref);
+  const measured = useBoardSize(ref);
+  const { hasSwitch = false } = props;
+  const size = useMemo(() => measured && { ...measured, controls: reserveCardControls(measured, hasSwitch) }, [measured, hasSwitch]);
   const view = props.view ?? frame?.board?.view ?? 'both';
   return (
     <div
@@ -94,6 +101,7 @@ function BoardPicture(props: BoardPictureProps) {
   const lessonHighlight = useUiState((c) => c.lessonHighlight);
   const selection = useUiState((c) => c.selection);
   const firstLogSlot = useUiState((c) => c.logFirst ?? undefined);
+  const selectedRecord = useUiState((c) => c.selectedRecord ?? undefined);
   const hidesBallots = useUiState((c) => c.hidesBallots);
   const isPlaying = useRunState((s) => s.playing);
   const renderer = useBoardRenderer();
@@ -110,6 +118,7 @@ function BoardPicture(props: BoardPictureProps) {
     showsRatesOnly,
     canAsk,
     firstLogSlot,
+    selectedRecord,
     highlight: highlightOf({ lessonHighlight, selection }),
     colors: CSS_THEME_COLORS,
   };
@@ -170,7 +179,7 @@ interface MovingPictureProps extends Pick<BoardPictureProps, 'view' | 'size'> {
 
 /** The part of the board that follows the playhead on every animation frame. */
 function MovingPicture(props: MovingPictureProps) {
-  const { published, sceneAt, draw, motion, canAsk, isHeld } = props;
+  const { published, sceneAt, draw, motion, canAsk, isHeld, size } = props;
   const isTooFast = useRunState((s) => s.playing && s.speed > 1);
   const isPlaying = useRunState((s) => s.playing);
   const atPlayhead = sceneAt(usePlayhead(published, isTooFast ? null : frameSource));
@@ -178,6 +187,7 @@ function MovingPicture(props: MovingPictureProps) {
   const scene = { ...atPlayhead, streamTime: useStreamTime(isPlaying && !showsRatesOnly && frame.board?.load !== undefined) };
   const drawing = isHeld ? null : draw(scene);
   useSplitReport(drawing, props);
+  const corner = size?.controls?.switchWidth ? (drawing?.switchCorner ?? drawing?.records ?? drawing?.log) : undefined;
   return (
     <>
       <svg className="board-picture notranslate" data-moving={motion !== null || undefined} aria-hidden>
@@ -187,6 +197,8 @@ function MovingPicture(props: MovingPictureProps) {
         {drawing !== null && (
           <>
             {drawing.cluster && <BoardTargets frame={frame} cluster={drawing.cluster} canAsk={canAsk} />}
+            {corner && <DiskViewSwitch style={{ left: corner.x, top: corner.y, ...measureSwitch(size!) }} />}
+            {drawing.records && <RecordControls layout={drawing.records} frame={frame} area={size!} />}
             {drawing.log && <LogTargets layout={drawing.log} frame={frame} canAsk={canAsk} />}
             {drawing.disks && <DiskTargets disks={drawing.disks} />}
           </>

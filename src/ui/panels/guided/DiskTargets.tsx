@@ -1,7 +1,8 @@
 // Invisible buttons over the disks of the zoomed-out board.
 import { memo } from 'react';
 import type { BoardDrawing } from '../../../core/view/board/draw-board.ts';
-import { openDiskDialog, useUiState } from '../../state/ui-state.ts';
+import { showRecordsOnClick } from '../records/show-records.ts';
+import { useUiState } from '../../state/ui-state.ts';
 
 interface DiskTargetsProps {
   readonly disks: NonNullable<BoardDrawing['disks']>;
@@ -14,12 +15,11 @@ const MemoizedTargets = memo(
         key={node}
         type="button"
         className="board-target"
-        title={`Show the stored rows of n${node}`}
-        aria-label={`Stored rows of n${node}`}
-        aria-haspopup="dialog"
+        title={`Show the records of n${node}`}
+        aria-label={`Records of n${node}`}
         data-disk={node}
         style={{ left: x - w / 2, top: y - h / 2, width: w, height: h }}
-        onClick={() => openDiskDialog(node)}
+        onClick={showRecordsOnClick}
       />
     ));
   },
@@ -27,6 +27,6 @@ const MemoizedTargets = memo(
 );
 
 export function DiskTargets({ disks }: DiskTargetsProps) {
-  // The projector's window has no engine that could supply the stored rows.
+  // The projector's window takes no input.
   return useUiState((c) => c.lecture === 'projector') ? null : <MemoizedTargets disks={disks} />;
 }

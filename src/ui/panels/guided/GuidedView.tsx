@@ -4,6 +4,7 @@ import { ChevronDown, X } from 'lucide-react';
 import { Button, ToolButton } from '../../kit/Button.tsx';
 import { Menu, type MenuAction, type MenuItem } from '../../kit/Menu.tsx';
 import { pausePlayback } from '../../state/playback/playback.ts';
+import { selectBoardView } from '../../state/page/board-view.ts';
 import { lazyComponent } from '../../state/page/lazy-component.ts';
 import { findCurrentBookmark, findQuestionRoom, useIsHiddenByQuestion } from '../../state/lecture/open-question.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
@@ -99,12 +100,14 @@ export function GuidedView({ isPhone, isReading }: GuidedViewProps) {
 }
 
 function BoardViewMenu() {
-  const current = useRunState((s) => s.frame?.board?.view);
-  const views = useBoardViews().map(({ value: view, label }): MenuItem => ({
-    label,
-    checked: view === (current ?? 'both'),
-    run: () => useUiState.setState({ boardView: view, lessonHighlight: null }),
-  }));
+  const current = useRunState((s) => s.frame?.board?.view ?? 'both');
+  // The records belong to the view with both cards, whose switch chooses them.
+  const views = useBoardViews()
+    .filter(({ value }) => value !== 'records')
+    .map(({ value, label }): MenuItem => {
+      const checked = value === (current === 'records' ? 'both' : current);
+      return { label, checked, run: () => selectBoardView(checked ? current : value) };
+    });
   return (
     <Menu items={[LEGEND_ITEM, 'line', ...views]} align="end">
       <Button className="board-view-menu" variant="quiet" size="sm" aria-label="View">

@@ -33,7 +33,7 @@ interface GridProps {
 }
 
 function listGridRows(frame: Frame, { log, slots }: PlacedLog): GridRow[] {
-  // Beyond the next free slot, a click on a row opens its disk.
+  // Beyond the next free slot, there is nothing to ask about.
   const usedSlots = slots.filter((slot, column) => column === 0 || slot <= log.last + 1);
   return [...log.rows.map(({ node }) => node), null].map((node) => ({
     node,
@@ -64,7 +64,7 @@ export function LogTargets({ layout, frame, canAsk }: LogTargetsProps) {
     scrollLogTo(null);
     return () => scrollLogTo(null);
   }, [stepKey]);
-  // The projector's window has no engine that could supply other slots or stored rows.
+  // The projector's window has no engine that could supply other slots.
   return useUiState((c) => c.lecture === 'projector') ? null : <MemoizedTargets layout={layout} rows={rows} />;
 }
 

@@ -1,10 +1,9 @@
-// Shows the stored rows and the state of one node's disk. Unlike the inspector, it is available in every view.
+// Shows the state of one node's disk, and offers its faults. Unlike the inspector, it is available in every view.
 import { Dialog } from '../../kit/Dialog.tsx';
 import { HiddenByQuestion } from '../../kit/HiddenByQuestion.tsx';
 import { useRunState } from '../../state/engine/run-state.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { DiskDetails } from './DiskDetails.tsx';
-import { StoredLog } from './StoredLog.tsx';
 import './inspector.css';
 
 export function DiskDialog() {
@@ -12,12 +11,11 @@ export function DiskDialog() {
   const frame = useRunState((s) => s.frame);
   const node = frame?.nodes.find((n) => n.id === id);
   return (
-    <Dialog title={`Disk of n${id}`} width="wide">
+    <Dialog title={`Disk of n${id}`}>
       <HiddenByQuestion source="inspector">
         {frame !== null && node !== undefined && (
           <div className="kit-sections">
             <DiskDetails node={node} config={frame.config} />
-            <StoredLog node={id} written={node.disk.written} synced={node.disk.synced} />
           </div>
         )}
       </HiddenByQuestion>

@@ -28,7 +28,6 @@ import { FlightDetails } from './FlightDetails.tsx';
 import { DiskDetails } from './DiskDetails.tsx';
 import { getNodeActions, listAllActions } from '../cluster/cluster-actions.ts';
 import { optionalNodeProperties, oneValueNodeProperties } from './node-properties.ts';
-import { StoredLog } from './StoredLog.tsx';
 import { RecoveryDetails, LastRecovery } from './RecoveryDetails.tsx';
 import type { FollowerIndexes } from '../../../core/sim/types.ts';
 import './inspector.css';
@@ -126,7 +125,9 @@ function NodeDetails({ id, frame }: { readonly id: number; readonly frame: Frame
       {node.followers !== undefined && node.followers.length > 0 && <FollowerTable followers={node.followers} />}
       <LastRecovery node={id} event={frame.event} />
       <DiskDetails node={node} config={frame.config} />
-      <StoredLog node={id} written={node.disk.written} synced={node.disk.synced} />
+      <div>
+        <CommandButton command="records" size="sm" />
+      </div>
     </div>
   );
 }

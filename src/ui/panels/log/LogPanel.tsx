@@ -1,6 +1,8 @@
-// Shows either the log or the space-time diagram, as selected in the header. The choice is persisted, but a lesson that highlights the log
+// Shows the log, the records or the space-time diagram, as selected in the header. The choice is persisted, but a lesson that highlights the log
 // overrides it.
 import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { HardDrive } from 'lucide-react';
+import { ToolButton } from '../../kit/Button.tsx';
 import { PanelBoundary } from '../../kit/Boundaries.tsx';
 import { KeyHint } from '../../kit/KeyHint.tsx';
 import { lazyComponent } from '../../state/page/lazy-component.ts';
@@ -8,15 +10,19 @@ import { showLogOrSpaceTimeView, useUiState, type UiState } from '../../state/ui
 import { Segmented } from '../../kit/ChoiceControls.tsx';
 import { LogGrid } from './LogGrid.tsx';
 import { AcceptorPanel } from './AcceptorPanel.tsx';
+import { RecordsPanel } from '../records/RecordsPanel.tsx';
+import { selectBoardView, useShowsRecords } from '../../state/page/board-view.ts';
 import { useMode } from '../../state/engine/run-mode.ts';
 
 const SpaceTime = lazyComponent(async () => (await import('../space-time/SpaceTimePanel.tsx')).SpaceTimePanel);
 
 export function LogPanel() {
   const view = useUiState((c) => (c.lessonHighlight?.panel === 'log' ? 'log' : c.beside));
-  const [chosen, setChosen] = useState(false);
-  const heading = <ViewSwitch value={view} wasJustUsed={chosen} onChosen={setChosen} />;
-  if (view === 'log') return <LogOrAcceptors heading={heading} />;
+  const showsRecords = useShowsRecords();
+  const [chosen, setChosen] = useState<ViewSwitchProps['value'] | null>(null);
+  const value = view === 'log' && showsRecords ? 'records' : view;
+  const heading = <ViewSwitch value={value} wasJustUsed={chosen === value} onChosen={setChosen} />;
+  if (view === 'log') return <DiskPanel heading={heading} />;
   return (
     <PanelBoundary loading={<div className="kit-panel" aria-hidden />} onClose={() => showLogOrSpaceTimeView('log')}>
       <SpaceTime heading={heading} />
@@ -24,15 +30,28 @@ export function LogPanel() {
   );
 }
 
-export function LogOrAcceptors({ heading }: { readonly heading?: ReactNode }) {
-  return useMode().hasLog ? <LogGrid heading={heading} /> : <AcceptorPanel heading={heading} />;
+/** A phone's tabs take most of the header, so one button switches to the records and back. */
+export function PhoneLogPanel() {
+  const showsRecords = useShowsRecords();
+  const toggle = (): void => selectBoardView(showsRecords ? 'both' : 'records');
+  return (
+    <DiskPanel
+      heading={<ToolButton className="records-toggle" icon={HardDrive} label="Records" pressed={showsRecords} onClick={toggle} />}
+    />
+  );
+}
+
+function DiskPanel({ heading }: { readonly heading: ReactNode }) {
+  const { hasLog } = useMode();
+  if (useShowsRecords()) return <RecordsPanel heading={heading} />;
+  return hasLog ? <LogGrid heading={heading} /> : <AcceptorPanel heading={heading} />;
 }
 
 interface ViewSwitchProps {
-  readonly value: UiState['beside'];
-  /** Whether the user has just used this control to switch between the log and the space-time diagram. */
+  readonly value: UiState['beside'] | 'records';
+  /** Whether the user has just used this control to switch to another view. */
   readonly wasJustUsed: boolean;
-  readonly onChosen: (chosen: boolean) => void;
+  readonly onChosen: (chosen: ViewSwitchProps['value'] | null) => void;
 }
 
 /** Switching views remounts this control along with the panel header, so it restores its own focus. */
@@ -42,7 +61,7 @@ function ViewSwitch({ value, wasJustUsed, onChosen }: ViewSwitchProps) {
   useEffect(() => {
     if (!wasJustUsed) return;
     box.current?.querySelector<HTMLElement>('[data-state=checked]')?.focus();
-    onChosen(false);
+    onChosen(null);
   }, [wasJustUsed, onChosen]);
   return (
     <div ref={box} className="log-which">
@@ -52,6 +71,7 @@ function ViewSwitch({ value, wasJustUsed, onChosen }: ViewSwitchProps) {
         value={value}
         options={[
           { value: 'log', label: views.log },
+          { value: 'records', label: 'Records' },
           {
             value: 'space-time',
             label: (
@@ -62,8 +82,9 @@ function ViewSwitch({ value, wasJustUsed, onChosen }: ViewSwitchProps) {
           },
         ]}
         onChange={(next) => {
-          showLogOrSpaceTimeView(next);
-          onChosen(true);
+          if (next !== 'space-time') selectBoardView(next === 'records' ? next : 'both');
+          showLogOrSpaceTimeView(next === 'records' ? 'log' : next);
+          onChosen(next);
         }}
       />
     </div>

@@ -1,11 +1,12 @@
-// The invisible controls over a drawn log. A row highlights its node and opens its disk, and the whole area scrolls.
+// The invisible controls over a drawn log. A row highlights its node, its label leads to the records, and the whole area scrolls.
 import { useEffect, useRef, useState, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
 import type { PlacedLog } from '../../../core/view/board/draw-log.ts';
 import { countHiddenSlots, rowTop, slotColumn } from '../../../core/view/board/log-layout.ts';
 import { usePointedNode } from '../../state/page/pointed-node.ts';
-import { openDiskDialog } from '../../state/ui-state.ts';
-import { logWindowOf } from './log-navigation.ts';
-import { scrollLogBy, useScrolledSlots, useScrollGestures } from './log-scrolling.ts';
+import { showRecordsOnClick } from '../records/show-records.ts';
+import { logWindowOf, maxFirstSlot } from './log-navigation.ts';
+import { scrollLogBy, useScrolledSlots } from './log-scrolling.ts';
+import { useScrollGestures } from './use-scroll-gestures.ts';
 import { useTerms } from '../../state/engine/run-mode.ts';
 import './row-targets.css';
 
@@ -27,7 +28,10 @@ export function RowTargets({ layout, followsEnd, children }: RowTargetsProps) {
   const t = useTerms();
   const ref = useRef<HTMLDivElement>(null);
   const window = logWindowOf(layout);
-  useScrollGestures(ref, window, followsEnd);
+  useScrollGestures(ref, {
+    canScroll: (direction) => (direction < 0 ? window.first > window.start : window.first < maxFirstSlot(window)),
+    scrollBy: (distance) => scrollLogBy(window, distance, followsEnd),
+  });
   useScrolledSlots(window);
   const pointed = usePointedNode((s) => s.node);
   // An element that is removed gets no event when the pointer leaves.
@@ -67,11 +71,9 @@ export function RowTargets({ layout, followsEnd, children }: RowTargetsProps) {
           key={node}
           aria-hidden
           className="log-row-target"
-          title={`Show the stored rows of n${node}`}
           data-row={node}
           data-pointed={pointed === node || undefined}
           style={{ top: rowTop(layout, row), height: rowHeight }}
-          onClick={() => openDiskDialog(node)}
         />
       ))}
       <div role="toolbar" aria-label="Disks" aria-orientation="vertical" data-own-keys>
@@ -80,16 +82,15 @@ export function RowTargets({ layout, followsEnd, children }: RowTargetsProps) {
             key={node}
             type="button"
             className="log-disk-target"
-            title={`Show the stored rows of n${node}`}
-            aria-label={`Stored rows of n${node}`}
-            aria-haspopup="dialog"
+            title={`Show the records of n${node}`}
+            aria-label={`Records of n${node}`}
             data-row={node}
             data-disk={node}
             tabIndex={row === Math.min(focusedRow, log.rows.length - 1) ? 0 : -1}
             style={{ top: rowTop(layout, row), width: columns.slots.left, height: rowHeight }}
             onFocus={() => setFocusedRow(row)}
             onKeyDown={onKeyDown}
-            onClick={() => openDiskDialog(node)}
+            onClick={showRecordsOnClick}
           />
         ))}
       </div>

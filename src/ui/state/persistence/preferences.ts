@@ -1,5 +1,6 @@
 // Preferences and page layout, stored in localStorage. User content is stored by content-store.ts.
 import * as v from 'valibot';
+import type { BoardView } from '../../../core/history/run-annotations.ts';
 import { readPersistedStoreState, writeLocalJson } from './local-storage.ts';
 import type { DrawerName } from '../feature-registry.ts';
 
@@ -36,6 +37,8 @@ const PreferencesSchema = {
   presenter: v.boolean(),
   /** The guided view, or the full set of panels. */
   view: v.picklist(['guided', 'panels']),
+  /** The board's content, unless a lesson or bookmark chooses it. Only the records outlast a reload, because their switch shows the way back. */
+  boardView: v.custom<BoardView>((view) => view === 'records'),
   /** Name of the open drawer, or null. app/features.ts checks that a drawer of this name exists. */
   drawer: v.nullable(v.custom<DrawerName>((name) => typeof name === 'string')),
   /** Panels that the user has closed. */

@@ -51,7 +51,7 @@ export async function openDialogAfterTransitions(dialog: DialogName): Promise<vo
 export function endRunScope(oldNotices: readonly PageNotice[]): void {
   // The palette stays open, because the rest of a query that is being typed would otherwise trigger letter shortcuts.
   if (useUiState.getState().dialog !== 'palette' && !keepsDialog) closeDialog();
-  useUiState.setState({ selection: null, hoverCommand: '', hoverFlight: null, logFirst: null });
+  useUiState.setState({ selection: null, hoverCommand: '', hoverFlight: null, logFirst: null, recordAnchors: [], selectedRecord: null });
   useUrlParams.setState({}, true);
   useRunState.setState(({ notices }) => ({ notices: notices.filter((n) => outlivesRun(n) || !oldNotices.includes(n)) }));
   for (const reset of resets) reset();

@@ -105,7 +105,7 @@ export function closeProjector(): void {
 }
 
 interface SharedLectureState {
-  readonly ui: Pick<UiState, 'selection' | 'hoverCommand' | 'hoverFlight' | 'theme' | 'notation'>;
+  readonly ui: Pick<UiState, 'selection' | 'selectedRecord' | 'hoverCommand' | 'hoverFlight' | 'theme' | 'notation'>;
   /** True while the board plays the motion to another step. */
   readonly isMoving: boolean;
   readonly responses: Readonly<Partial<Record<string, BookmarkResponse>>>;
@@ -115,8 +115,8 @@ interface SharedLectureState {
 }
 
 function getSharedState(): SharedLectureState {
-  const { selection, hoverCommand, hoverFlight, theme, notation } = useUiState.getState();
-  const ui = { selection, hoverCommand, hoverFlight, theme, notation };
+  const { selection, selectedRecord, hoverCommand, hoverFlight, theme, notation } = useUiState.getState();
+  const ui = { selection, selectedRecord, hoverCommand, hoverFlight, theme, notation };
   const isMoving = useStepMotion.getState().motion !== null;
   const { course, isSuspended } = useNotation.getState();
   const stores = { responses: useBookmarkResponses.getState(), rule: usePseudocodeVisibility.getState(), audience: useAudience.getState() };
