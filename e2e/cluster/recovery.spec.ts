@@ -1,9 +1,9 @@
-// The step-by-step recovery view (rule D7), including a checkpoint and a torn tail.
+// The steps of a recovery on the board (rule D7), and the links to them from All panels.
 import { TEST_SCENARIOS } from '../../src/core/scenario/scenarios-testing.ts';
 import { expect, test } from '../support/lab.ts';
 
 test(
-  'by keyboard: a node restarts from a checkpoint, and its recovery is stepped through',
+  'by keyboard: the inspector leads to the steps of a recovery from a checkpoint',
   { tag: ['@shared', '@ci'] },
   async ({ lab, page }) => {
     await lab.openWorld(TEST_SCENARIOS.recovery);
@@ -11,42 +11,33 @@ test(
     await keyboard.press('2');
     await keyboard.press('r');
     await expect(lab.card(2)).toHaveAttribute('data-status', 'up');
-    const inspector = page.locator('[data-part="inspector"]');
-    await inspector.getByRole('button', { name: 'Step through the recovery' }).focus();
+    await lab.button('Step through the recovery').focus();
     await keyboard.press('Enter');
-    await expect(inspector.getByRole('heading', { name: 'Recovery of n2' })).toBeVisible();
-    const list = inspector.getByRole('group', { name: /^Recovery, step by step/ });
-    await expect(list).toBeFocused();
-    const currentStep = list.locator('[aria-current="step"]');
-    await expect(currentStep).toContainText('this is n2’s own disk');
-    const soFar = inspector.locator('.recovery-so-far');
-    await expect(soFar).toContainText('promisednothing');
-    await keyboard.press('ArrowDown');
-    await expect(currentStep).toContainText('the newest checkpoint is loaded. It contains the state after slot 15');
-    await expect(soFar).toContainText('applied up toslot 15');
-    await keyboard.press('End');
-    await expect(currentStep).toContainText('n2 has recovered. It has promised ballot');
-    const { node } = await page.evaluate(() => ({ node: window.synod.frame()!.nodes.find((n) => n.id === 2)! }));
-    await expect(soFar).toContainText(`promised${node.promised!.text}`);
-    await expect(soFar).toContainText(`applied up toslot ${node.appliedIndex}`);
-    await keyboard.press('ArrowUp');
-    await expect(currentStep).toContainText('is applied again');
-    await keyboard.press('Space');
-    await expect(lab.button('Pause')).toBeVisible();
+    await expect(page.getByText('n2 restarts, and loads its checkpoint.').first()).toBeVisible();
+    expect(await page.evaluate(() => window.synod.frame()!.board!.view)).toBe('records');
+    await keyboard.press('ArrowRight');
+    await expect(page.getByText('n2 restores its promise').first()).toBeVisible();
   },
 );
 
-test('opened from the restart event, recovery first truncates a torn tail', { tag: '@shared' }, async ({ lab, page }) => {
+test('opened from the restart event, recovery first cuts off a torn record', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(TEST_SCENARIOS['torn-tail']);
   await page.keyboard.press('3');
   await page.keyboard.press('r');
   await expect(lab.card(3)).toHaveAttribute('data-status', 'up');
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'how n3 recovered' }).first().click();
-  const list = page.getByRole('group', { name: /^Recovery, step by step/ });
-  await expect(list.getByRole('listitem').first()).toContainText(/^truncatedRecord \d+ \(a vote for .* fails its checksum/);
-  await page.getByRole('button', { name: 'Next step' }).click();
-  await expect(list.locator('[aria-current="step"]')).toContainText('this is n3’s own disk');
-  await page.getByRole('button', { name: 'Inspect n3' }).click();
-  await expect(page.getByRole('heading', { name: 'Node n3' })).toBeVisible();
+  await page.getByRole('button', { name: 'step through the recovery' }).first().click();
+  await expect(page.getByText('n3 restarts, and cuts off a torn record.').first()).toBeVisible();
+});
+
+test('a run about recovery opens in Records, also after a reload, and the next run does not', async ({ lab, page }) => {
+  const shownView = (): Promise<string | undefined> => page.evaluate(() => window.synod.frame()?.board?.view);
+  await lab.open('#world=log-replay');
+  await expect.poll(shownView).toBe('records');
+  await lab.digest();
+  await page.goto('about:blank');
+  await lab.open();
+  await expect.poll(shownView).toBe('records');
+  await page.evaluate(() => (location.hash = 'world=failover'));
+  await expect.poll(shownView).toBe('both');
 });

@@ -28,11 +28,11 @@ test(
       await lab.waitUntilPaused();
     });
 
-    await test.step('the old leader restarts, and the inspector shows its recovery', async () => {
+    await test.step('the old leader restarts, and the inspector leads to its recovery on the board', async () => {
       await lab.card(leader).click();
       await page.keyboard.press('r');
       await lab.button('Step through the recovery').click();
-      await expect(page.getByRole('heading', { name: `Recovery of n${leader}` })).toBeVisible();
+      await expect(page.getByText(`n${leader} restarts, and`).first()).toBeVisible();
     });
 
     await test.step('the next visit restores the run', async () => {

@@ -138,7 +138,6 @@ describe('nothing is in the default notation', { tags: ['soak'] }, () => {
       { kind: 'slot', slot: 1, node: 2 },
       { kind: 'client', client: USER_CLIENT_ID },
       { kind: 'event', event },
-      { kind: 'recovery', node: 5, event },
     ];
     for (const selection of selections) await expectConverted({ selection, closed: [] });
   });

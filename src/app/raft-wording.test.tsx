@@ -154,7 +154,6 @@ describe('a Raft run uses no Paxos terms', () => {
     slot: () => ({ kind: 'slot', slot: currentFrame().log.commitIndex, node: 2 }),
     client: () => ({ kind: 'client', client: currentFrame().clients[0]!.id }),
     event: () => ({ kind: 'event', event: restartEvent() }),
-    recovery: () => ({ kind: 'recovery', node: 1, event: restartEvent() }),
   };
   it.each(Object.entries(selections))('in the %s inspector', async (_, select) => {
     await show({ selection: select() });

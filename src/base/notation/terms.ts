@@ -83,7 +83,7 @@ export interface Terms {
     readonly votesInBallot: string;
     readonly hasVoted: (entry: string | null, slot: number) => string;
   };
-  /** Names of disk records in the recovery view. */
+  /** Names of disk records. */
   readonly records: Readonly<Record<'promise' | 'vote' | 'votes', string>>;
 
   /** IDs of this protocol's SPEC.md rules, for citation in protocol-independent UI text. */

@@ -21,7 +21,7 @@ export interface DescribedEvent {
   /** ID of the client command involved (`c1#7`), or ''. `slot` is the log slot involved, or 0. */
   readonly command: string;
   readonly slot: number;
-  /** Nodes that recovered from disk in this event, if any. The per-record details are fetched on demand. */
+  /** Nodes that recovered from disk in this event, if any. */
   readonly recovered?: readonly number[];
   /** The reply to `command`, if its client receives it in this event. */
   readonly reply?: ClientReply;

@@ -1,7 +1,6 @@
-import type { EventRecord, DiskRow, AnyProtocol, SimNode } from '../sim/types.ts';
+import type { AnyProtocol } from '../sim/types.ts';
 import type { ProtocolEventLines } from './exports/event-line-data.ts';
 import type { ItfModel } from './exports/itf-values.ts';
-import type { RecoveryStep } from '../narration/recovery.ts';
 import { ProtocolRegistry, type HasProtocolName, type ProtocolName } from '../sim/protocol/protocol-registry.ts';
 import { PROTOCOL_NARRATORS, type ProtocolNarrator } from '../narration/narration-helpers.ts';
 import { FRAME_BUILDERS, type ProtocolFrameBuilder } from '../view/protocol-view.ts';
@@ -12,8 +11,6 @@ export interface ProtocolPresentation<P extends AnyProtocol> {
   readonly view: ProtocolFrameBuilder<P>;
   /** Formats a state change reported by a node as compact text, for the golden files of scenario tests. */
   formatNote(note: P['note'], run: HasProtocolName): string;
-  /** Explains a restart step by step, from the disk records before it (including torn ones) and the node's state after it. */
-  describeRecovery(rows: readonly DiskRow<P>[], node: SimNode<P>, record: EventRecord<P>): readonly RecoveryStep[];
   readonly eventLines: ProtocolEventLines<P>;
   makeItfModel(): ItfModel<P>;
 }

@@ -2,7 +2,6 @@ import type { ProtocolPresentation } from '../../core/trace/protocol-presentatio
 import { PAXOS_EVENT_LINES } from './exports/event-lines.ts';
 import { PaxosItfModel } from './exports/itf.ts';
 import { PAXOS_NARRATOR } from './presentation/describe-paxos.ts';
-import { describePaxosRecovery } from './presentation/describe-recovery.ts';
 import { formatPaxosDecision } from './presentation/format-paxos-notes.ts';
 import type { MultiPaxos } from './simulation/multi-paxos.ts';
 import { PAXOS_FRAME_BUILDER } from './presentation/paxos-view.ts';
@@ -11,7 +10,6 @@ export const PAXOS_PRESENTATION: ProtocolPresentation<MultiPaxos> = {
   narrator: PAXOS_NARRATOR,
   view: PAXOS_FRAME_BUILDER,
   formatNote: formatPaxosDecision,
-  describeRecovery: describePaxosRecovery,
   eventLines: PAXOS_EVENT_LINES,
   makeItfModel: () => new PaxosItfModel(),
 };

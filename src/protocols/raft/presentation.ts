@@ -1,7 +1,6 @@
 import type { ProtocolPresentation } from '../../core/trace/protocol-presentation.ts';
 import { RAFT_EVENT_LINES } from './exports/event-lines.ts';
 import { RaftItfModel } from './exports/itf.ts';
-import { describeRaftRecovery } from './presentation/describe-raft-recovery.ts';
 import { RAFT_NARRATOR } from './presentation/describe-raft.ts';
 import { formatRaftDecision } from './presentation/format-raft-notes.ts';
 import { RAFT_FRAME_BUILDER } from './presentation/raft-view.ts';
@@ -11,7 +10,6 @@ export const RAFT_PRESENTATION: ProtocolPresentation<Raft> = {
   narrator: RAFT_NARRATOR,
   view: RAFT_FRAME_BUILDER,
   formatNote: formatRaftDecision,
-  describeRecovery: (rows, { node }) => describeRaftRecovery(rows, node),
   eventLines: RAFT_EVENT_LINES,
   makeItfModel: () => new RaftItfModel(),
 };

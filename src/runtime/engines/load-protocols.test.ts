@@ -64,13 +64,6 @@ it('executes no old run before the earlier engines are loaded', async () => {
   expect(loadAndSetUpScenario('engine 6\nrun 1ms').ok).toBe(true);
 });
 
-it('loads the description of a recovery', async () => {
-  const page = await openPage();
-  await page.request('input', { input: { kind: 'power-failure' } });
-  const { total } = await page.request('recovery', { node: 1, event: page.frame.frame.event - 1, from: 0, count: 10 });
-  expect(total).toBeGreaterThan(0);
-});
-
 it('loads Raft for a new cluster', async () => {
   const page = await openPage();
   await page.request('open-config', { title: 'New', config: { ...DEFAULT_CONFIG, protocol: 'raft' } });

@@ -226,14 +226,6 @@ const requestSchema = v.variant('type', [
   }),
   withFields('stored-record', { node: nodeIdSchema, lsn: integer(1, 1_000_000_000) }),
   withFields('stored-rows', { node: nodeIdSchema, from: integer(0, 1_000_000_000), count }),
-  // Describes how the node recovered from its disk at `event`. Returns up to `count` steps, starting at `from`.
-  withFields('recovery', {
-    node: nodeIdSchema,
-    event: eventNumberSchema,
-    from: integer(0, 1_000_000_000),
-    count,
-    atPlayhead: v.optional(v.boolean()),
-  }),
   // Returns the current branch's messages, syncs and events between `from` and `to`, for the space-time diagram. If there are too many,
   // returns those around `about`. A newer request cancels a pending one, which replies null.
   withFields('space-time', { from: microsSchema, to: microsSchema, about: microsSchema, heartbeats: v.boolean() }),

@@ -7,7 +7,6 @@ import type { ScriptPreparation } from '../../core/scripts/plan-script.ts';
 import type { TrendSeries } from '../../core/metrics/trend.ts';
 import type { GoalProgress } from '../../core/scenario/goal-tracker.ts';
 import type { DescribedEvent, TimelineMarker } from '../../core/narration/described-event.ts';
-import type { RecoveryStep } from '../../core/narration/recovery.ts';
 import type { WhyAnswer } from '../../core/steps/why/answer-why.ts';
 import type { MessageViewModel, Frame, NodeStatus } from '../../core/view/frame.ts';
 import type { SpaceTimeData } from '../../core/view/space-time/model.ts';
@@ -83,7 +82,6 @@ interface ReplyValues {
     readonly total: number;
     readonly rows: readonly { readonly lsn: number; readonly text: string; readonly sum: string; readonly synced: boolean }[];
   };
-  recovery: { readonly at: Micros; readonly total: number; readonly steps: readonly RecoveryStep[] };
   'space-time': (SpaceTimeData & { readonly branch: number }) | null;
   'past-flight': {
     readonly flight: MessageViewModel;

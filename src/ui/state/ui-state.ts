@@ -18,9 +18,7 @@ export type SelectedItem =
   | { readonly kind: 'flight'; readonly flight: number; readonly sentBy?: EventNumber }
   | { readonly kind: 'slot'; readonly slot: Slot; readonly node: NodeId | null }
   | { readonly kind: 'event'; readonly event: EventNumber }
-  | { readonly kind: 'client'; readonly client: ClientId }
-  /** A node's recovery from disk at `event`. */
-  | { readonly kind: 'recovery'; readonly node: NodeId; readonly event: EventNumber };
+  | { readonly kind: 'client'; readonly client: ClientId };
 
 export interface SelectedRecord {
   readonly node: NodeId;

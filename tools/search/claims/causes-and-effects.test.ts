@@ -67,7 +67,10 @@ const CASES: Readonly<Record<string, Case>> = {
   },
   'the restarts of an acceptor and a proposer': {
     script: `${ONE_VALUE}; propose n4 tea; run 15ms; crash n1; crash n4; restart n1; restart n4`,
-    tells: ['n1 restarts from its disk. It does not know whether', 'n4 restarts from its disk. It does not know which value it wanted'],
+    tells: [
+      'n1 has restarted from its disk. It does not know whether',
+      'n4 has restarted from its disk. It does not know which value it wanted',
+    ],
     falsified: ['restart', { wasProposer: undefined }],
   },
   'two entries that are applied in one slot': {
@@ -87,7 +90,7 @@ const CASES: Readonly<Record<string, Case>> = {
   },
   'a node that has just installed a checkpoint': {
     script: `${withLeader('3 exact checkpoint=1')}; crash n3; command x=1; run 200ms; restart n3; run until applied 1 on n3; isolate n2; heal; run 50ms; power failure`,
-    tells: ['installs', 'load their checkpoints of slot 1'],
+    tells: ['installs', 'have loaded their checkpoints of slot 1'],
     omits: /healed.*behind/,
   },
   'a write on the condition that its key is absent': {

@@ -108,7 +108,7 @@ const CASES: readonly (readonly [string, Case])[] = [
     'a slow clock': { script: 'lease-no-bound', tells: 'The clock of n3 runs', falsified: ['slow-clock', { node: 2 }] },
     'a torn record': {
       script: 'torn-write',
-      tells: 'n3 discards the torn record',
+      tells: 'It has cut off a torn record',
       falsified: ['torn-record', { isRemoved: false }],
     },
     'the second region': {

@@ -38,8 +38,8 @@ const PHRASES: Readonly<Record<string, readonly string[]>> = {
     'does not send it again yet',
   ],
   'raft-lost-snapshot': ['n2 had begun the snapshot', 'does not send it again yet', 'n3 had the snapshot of index 3, but lost it'],
-  'power-failure-in-checkpoint': ['The power fails', 'n2 and n3 had begun the checkpoint of slot 2 but not written it'],
-  'raft-power-failure-in-checkpoint': ['The power fails', 'n2 and n3 had begun the snapshot of index 3 but not written it'],
+  'power-failure-in-checkpoint': ['The power has failed', 'n2 and n3 had begun the checkpoint of slot 2 but not written it'],
+  'raft-power-failure-in-checkpoint': ['The power has failed', 'n2 and n3 had begun the snapshot of index 3 but not written it'],
   'raft-stale-snapshot-saved': ['n2 is asked to take a snapshot', 'It loses', 'the snapshot of index 2'],
   'coordinated-witness': [
     'starts a coordinated checkpoint',

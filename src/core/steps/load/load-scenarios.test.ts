@@ -35,7 +35,7 @@ eachByTier(it, { slow: 1 }, ['raft-under-load', 'under-load'])('%s tells each ph
       /keeps up with 180 .* latency of 1\d ms.*With group commit/,
       /now reply before their fsync, which is unsafe/,
       /keeps up with 180 .* latency of [34](\.\d)? ms.*no reply waits for a disk/,
-      /The power fails/,
+      /The power has failed/,
       /the writes? (is|are) lost\. At least \d more acknowledged write/,
     ].map((pattern): unknown => expect.stringMatching(pattern)),
   );

@@ -9,6 +9,7 @@ import { isNodeDown, type BoardScene } from './board-scene.ts';
 import { hides } from './conclusions.ts';
 import { listValueWordings } from './draw-cell.ts';
 import { chosenCellAt, diskContentsOf, findSlotMarks, foldedLogOf, shownCellAt } from './log-content.ts';
+import { withRestoredMemory } from './replay-state.ts';
 import { lastSlotOfColumn, toColumnNumber, toColumnSlot } from './no-op-range.ts';
 
 const nameEntry = (cell: LogCellViewModel, t: Terms): string =>
@@ -117,7 +118,7 @@ export function describeBoardLog(
     const contents = diskContentsOf(log, node);
     const report = takeover?.reports.find((candidate) => candidate.node === node.id);
     return [
-      describeDiskAndMemory(node, contents, t),
+      describeDiskAndMemory(withRestoredMemory(scene, node), contents, t),
       ...(contents.checkpoint === null ? [] : [describeCheckpoint(node.id, contents.checkpoint, t)]),
       ...(report === undefined
         ? describeRow(`Log of n${node.id}`, (slot) => shownCellAt(scene, log, node.id, slot))

@@ -20,7 +20,7 @@ import {
   type CellBox,
   type Label,
 } from './draw-cell.ts';
-import { appliedStateOf, replayOf } from './replay-state.ts';
+import { replayOf, runningReplayOf, withRestoredMemory } from './replay-state.ts';
 
 /** A disk is slow if its latency is at least this multiple of the fastest disk's. */
 const SLOW_FACTOR = 2;
@@ -72,7 +72,8 @@ export function findDiskCondition(
 
 export function drawFsync(box: CellBox, scene: BoardScene, node: NodeViewModel, contents: DiskContents): ImageShape[] {
   const { frame, colors: c, timeMicros } = scene;
-  const { sync, replay, syncMicros, battery } = node.disk;
+  const { sync, syncMicros, battery } = node.disk;
+  const replay = runningReplayOf(scene, node);
   if (replay !== undefined) return drawProgress(box, ['replaying', 'replay'], elapsedFraction(replay.began, replay.dueAt, timeMicros));
   if (sync !== null) {
     const [share, wordings] = [elapsedFraction(sync.began, sync.dueAt, timeMicros), wordSyncDuration(sync.dueAt - sync.began)];
@@ -111,7 +112,7 @@ export function drawStateMachineValues(
 ): ImageShape[] {
   const { colors: c } = scene;
   const { slot, checkpoint } = termsOf(scene.frame.config);
-  const { values, appliedIndex } = appliedStateOf(scene, node);
+  const { values, appliedIndex } = withRestoredMemory(scene, node);
   const draw = (color: string, wordings: readonly string[], detail: Label | null = null): ImageShape[] =>
     drawLabels({ ...box, fontSize: box.fontSize * 0.875 }, { wordings, color }, detail, 'start');
   if (isNodeDown(node)) return draw(c.bad, [node.status === 'crashed' ? 'lost' : 'stopped']);

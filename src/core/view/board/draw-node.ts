@@ -6,6 +6,7 @@ import { elapsedFraction } from '../flight-motion.ts';
 import type { NodeViewModel } from '../frame.ts';
 import { isNodeDown, type BoardScene } from './board-scene.ts';
 import { circleShape, crossPath, fittedText, toPath, type ClusterLayout } from './cluster-layout.ts';
+import { withRestoredMemory } from './replay-state.ts';
 
 const ORIGIN = { x: 0, y: 0 };
 /** Sizes in multiples of the node's radius. */
@@ -36,7 +37,8 @@ export function drawHighlights({ colors, frame, highlight, pointedFlight }: Boar
     });
 }
 
-export function drawNode(scene: BoardScene, layout: ClusterLayout, node: NodeViewModel): ImageShape {
+export function drawNode(scene: BoardScene, layout: ClusterLayout, inFrame: NodeViewModel): ImageShape {
+  const node = withRestoredMemory(scene, inFrame);
   const { colors: c } = scene;
   const { radius, fontSize, minFontSize } = layout;
   const { x, y } = layout.nodes.get(node.id)!;

@@ -10,6 +10,7 @@ import { isNodeDown, type BoardScene } from './board-scene.ts';
 import { hasTimedOut } from './draw-node.ts';
 import { compareBallots } from '../../../consensus/ballot.ts';
 import { diskContentsOf, boardLogOf } from './log-content.ts';
+import { runningReplayOf, withRestoredMemory } from './replay-state.ts';
 
 /** The command of a button in the picture. */
 export interface Repair {
@@ -34,7 +35,7 @@ export const NOTE_KINDS = ['role', 'repair', 'promise', 'waiting', 'property', '
 export function listNodeNotes(scene: BoardScene, node: NodeViewModel, isAlone: boolean): NodeNote[] {
   return [
     ...describeRole(scene, node),
-    ...(isAlone ? describeRow(scene, node) : describeForgottenPromise(scene, node)),
+    ...(isAlone ? describeRow(scene, withRestoredMemory(scene, node)) : describeForgottenPromise(scene, node)),
     ...describeActivity(scene, node),
     ...describeProperties(scene, node),
   ];
@@ -77,7 +78,7 @@ function describeRow({ frame, colors: c, hidesBallots, traffic }: BoardScene, no
   notes.push(...noteIf('property', c.bad, disk.failsNextSync === true && 'fsync will fail'));
   notes.push(...noteIf('property', c.bad, disk.unwritten !== undefined && 'fsync failed'));
   notes.push(...noteIf('property', c.bad, disk.battery === 'failed' && 'battery failed'));
-  if (values !== undefined && values.count > 0 && disk.replay === undefined && traffic === undefined) {
+  if (values !== undefined && values.count > 0 && traffic === undefined) {
     const list = (count: number): string =>
       values.first.slice(0, count).sort().join(' ') + (count < values.count ? ` +${values.count - count}` : '');
     notes.push({ kind: 'state', color: c.ink, wordings: values.first.map((_, i) => list(values.first.length - i)) });
@@ -112,7 +113,7 @@ function describeActivity(scene: BoardScene, node: NodeViewModel): NodeNote[] {
   }
   // A caption is true only at its own step.
   const caption = step?.event === frame.event ? step.captions?.[node.id] : undefined;
-  return noteIf('activity', c.ink2, caption ?? (node.disk.replay !== undefined && 'replays its log'));
+  return noteIf('activity', c.ink2, caption ?? (runningReplayOf(scene, node) !== undefined && 'replays its log'));
 }
 
 function describeProperties({ frame, colors: c, timeMicros }: BoardScene, node: NodeViewModel): NodeNote[] {

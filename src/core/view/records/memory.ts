@@ -4,7 +4,7 @@ import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import { isNodeDown, type BoardScene } from '../board/board-scene.ts';
 import { hides } from '../board/conclusions.ts';
 import { formatPromise, listValueWordings, type Label } from '../board/draw-cell.ts';
-import { appliedStateOf, replayOf } from '../board/replay-state.ts';
+import { replayOf, withRestoredMemory } from '../board/replay-state.ts';
 import type { StoredPromise } from '../disk-contents.ts';
 import type { NodeViewModel } from '../frame.ts';
 import { toBallotViewModel } from '../labels.ts';
@@ -48,7 +48,7 @@ function wordAppliedState(scene: BoardScene, node: NodeViewModel): Label[] {
   if (hides(scene, 'state')) return [{ wordings: ['?'], color: c.ink3 }];
   if (node.witness === true) return [{ wordings: ['no state', 'none'], color: c.ink3 }];
   const replay = replayOf(scene, node.id);
-  const { values, appliedIndex } = appliedStateOf(scene, node);
+  const { values, appliedIndex } = withRestoredMemory(scene, node);
   const isRestored = replay?.cursor?.action === 'apply' || replay?.cursor?.action === 'checkpoint';
   const { slot } = termsOf(frame.config);
   return [

@@ -43,7 +43,6 @@ export const PRIMARY_BACKUP_PRESENTATION: ProtocolPresentation<PrimaryBackup> = 
     wait: () => null,
   },
   formatNote,
-  describeRecovery: () => [],
   eventLines: { headerFields: () => ({ protocol: 'primary-backup' }), noteToLines: () => [] },
   makeItfModel: () => ({ types: {}, variables: () => ({}), encodeMessage: () => null }),
 };

@@ -1,8 +1,6 @@
-// Queries about the nodes' disks: their rows, their recovery, and whether browser storage has the same rows.
-import { formatAddress, formatDigest, type NodeId } from '../../../base/index.ts';
-import { diskRowsAtRecovery, recoveredNodes } from '../../../core/narration/recovery.ts';
-import { nodeStateReaderOf, type AnyWorld } from '../../../core/sim/index.ts';
-import { protocolPresentationOf } from '../../../core/trace/protocol-presentation.ts';
+// Queries about the nodes' disks: their rows, and whether browser storage has the same rows.
+import { formatDigest, type NodeId } from '../../../base/index.ts';
+import type { AnyWorld } from '../../../core/sim/index.ts';
 import { countRowsBefore } from '../../../core/view/records/project.ts';
 import type { RunStore } from '../../storage/persistent-store.ts';
 import { encodeStoredRow } from '../../storage/row-codec.ts';
@@ -10,7 +8,6 @@ import type { StoredRow } from '../../storage/run-database.ts';
 import type { RunQuery } from '../handler-context.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { EngineReplies } from '../protocol.ts';
-import { UserFacingError } from '../rejected-error.ts';
 
 /** Rows read per batch when comparing disks with the store. */
 const COMPARE_BATCH_ROWS = 2000;
@@ -52,20 +49,6 @@ export const reportDigest: RunQuery<'digest'> = async ({ timeline, recorder }) =
   await recorder.commitAtTip(timeline);
   const { world, event } = timeline.shown;
   return { digest: formatDigest(world.digest()), event, disksMatchStore: await disksMatch(timeline.live.world, recorder.store) };
-};
-
-/** Describes how a node recovered from its disk by replaying the event on a copy of the state. */
-export const replayRecovery: RunQuery<'recovery'> = ({ timeline }, { node, event, from, count }) => {
-  if (event >= timeline.tipEvent)
-    throw new UserFacingError(`There is no event ${event} in this branch; expected one below ${timeline.tipEvent}.`);
-  const moment = timeline.momentAt(event);
-  const before = moment.world.clone();
-  const record = moment.step(timeline.current.journal)!;
-  if (!recoveredNodes(nodeStateReaderOf(before).common(record)).includes(node))
-    throw new UserFacingError(`${formatAddress(node)} does not recover from its disk at event ${event}.`);
-  const after = moment.world.node(node);
-  const steps = protocolPresentationOf(before.config).describeRecovery(diskRowsAtRecovery(before, record, node), after, record);
-  return { at: record.at, total: steps.length, steps: steps.slice(from, from + count) };
 };
 
 function cachedRows({ timeline }: LiveRun, node: NodeId): StoredRow[] {

@@ -11,7 +11,7 @@ import { queueQuery, type RequestHandler, type RequestHandlerMap, type RunQuery 
 import type { EngineRequest } from '../protocol.ts';
 import { unwrapOrReject, UserFacingError } from '../rejected-error.ts';
 import { checkHistory } from './check-history.ts';
-import { listStoredRows, readStoredRecord, replayRecovery, reportDigest } from './disk-queries.ts';
+import { listStoredRows, readStoredRecord, reportDigest } from './disk-queries.ts';
 import { findEvents, findPastFlight, listEvents } from './event-queries.ts';
 import { collectSpaceTimeData } from './space-time-query.ts';
 
@@ -33,7 +33,6 @@ export const queryHandlers = {
   'stored-record': queued(readStoredRecord),
   'stored-rows': queued(listStoredRows),
   digest: queued(reportDigest),
-  recovery: queued(replayRecovery),
 
   trend: async (context) => {
     const { branch, tip, tipAt, observer } = await context.trend.toTip(context, () => new TrendCollector());

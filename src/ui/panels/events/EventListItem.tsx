@@ -140,11 +140,11 @@ const EventRow = memo(function EventRow({ item, shown, later, messageRole, isTab
             </button>
           </span>
         )}
-        {item.recovered?.map((node) => (
-          <button key={node} type="button" className="event-link" data-act="recovery" data-of={node} tabIndex={tabIndex}>
-            how n{node} recovered
+        {item.recovered !== undefined && (
+          <button type="button" className="event-link" data-act="recovery" tabIndex={tabIndex}>
+            step through the recovery
           </button>
-        ))}
+        )}
       </div>
       {!shown && (
         <button

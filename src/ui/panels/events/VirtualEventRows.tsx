@@ -2,7 +2,8 @@
 import { useEffect, useMemo, useRef, useState, type KeyboardEvent, type MouseEvent, type RefObject } from 'react';
 import { formatTime, currentNotation, longestNameLength, type EventNumber } from '../../../base/index.ts';
 import type { EventFilter } from '../../../runtime/host/protocol.ts';
-import { setHoveredCommand, seekToEvent, selectItem, showRecovery } from '../../state/controls/actions.ts';
+import { setHoveredCommand, seekToEvent, selectItem } from '../../state/controls/actions.ts';
+import { showRecovery } from '../../state/playback/show-recovery.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
 import { useUiState, openRulesDialog } from '../../state/ui-state.ts';
 import { EventListItem, ResumeFollowButton, useSelectedMessageEvents, type EventFeedProps } from './EventListItem.tsx';
@@ -37,11 +38,11 @@ function handleEventRowClick(actions: EventRowActions, e: MouseEvent): void {
   const row = target.closest<HTMLElement>('[data-event]');
   if (row === null) return;
   const event = Number(row.dataset['event']);
-  const { act, cause, rules, of } = target.closest<HTMLElement>('[data-act]')?.dataset ?? {};
+  const { act, cause, rules } = target.closest<HTMLElement>('[data-act]')?.dataset ?? {};
   actions.activate(event);
   if (act === 'cause') jumpToEvent(actions, Number(cause));
   else if (act === 'rules') openRulesDialog(rules!.split(' '));
-  else if (act === 'recovery') showRecovery(Number(of), event);
+  else if (act === 'recovery') void showRecovery(event);
   else if (act === 'seek' || e.shiftKey) jumpToEvent(actions, event);
   else selectItem({ kind: 'event', event });
 }

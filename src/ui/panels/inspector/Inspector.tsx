@@ -20,7 +20,7 @@ import {
   seekAction,
   type PropertyEntry,
 } from './PropertyList.tsx';
-import { seekToEvent, selectItem, showRecovery } from '../../state/controls/actions.ts';
+import { seekToEvent, selectItem } from '../../state/controls/actions.ts';
 import { engine } from '../../state/engine/engine-client.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useLatestReply } from '../../state/engine/use-reply.ts';
@@ -28,7 +28,7 @@ import { FlightDetails } from './FlightDetails.tsx';
 import { DiskDetails } from './DiskDetails.tsx';
 import { getNodeActions, listAllActions } from '../cluster/cluster-actions.ts';
 import { optionalNodeProperties, oneValueNodeProperties } from './node-properties.ts';
-import { RecoveryDetails, LastRecovery } from './RecoveryDetails.tsx';
+import { LastRecovery, recoveryAction } from './LastRecovery.tsx';
 import type { FollowerIndexes } from '../../../core/sim/types.ts';
 import './inspector.css';
 import { useState, type ReactNode } from 'react';
@@ -175,8 +175,7 @@ function EventDetails({ event }: { readonly event: number }) {
     const run = (): void => selectItem({ kind: 'event', event: cause });
     actions.push({ label: `Because of ${e.causeText}`, sentence: 'Selects the event that caused this one.', run });
   }
-  const sentence = 'Shows how the node replays each record on its disk.';
-  for (const node of recovered) actions.push({ label: `How n${node} recovered`, sentence, run: () => showRecovery(node, event) });
+  if (recovered.length > 0) actions.push(recoveryAction(event));
   return (
     <div className="kit-sections inspector-body">
       <div className="inspector-top">
@@ -255,8 +254,6 @@ function titleOf(s: SelectedItem, t: Terms): string {
       return `Client ${formatAddress(s.client)}`;
     case 'event':
       return `Event ${formatEventNumber(s.event)}`;
-    case 'recovery':
-      return `Recovery of n${s.node}`;
   }
 }
 
@@ -280,8 +277,6 @@ function Details({ selection, frame }: { readonly selection: SelectedItem; reado
       return <ClientDetails key={selection.client} id={selection.client} frame={frame} />;
     case 'event':
       return <EventDetails key={selection.event} event={selection.event} />;
-    case 'recovery':
-      return <RecoveryDetails key={`${selection.node} ${selection.event}`} node={selection.node} event={selection.event} />;
   }
 }
 

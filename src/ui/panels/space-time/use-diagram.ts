@@ -94,7 +94,7 @@ const toOptions = (
   reducedMotion: boolean,
 ): DiagramOptions => ({
   chosen: {
-    event: selection?.kind === 'event' || selection?.kind === 'recovery' ? selection.event : null,
+    event: selection?.kind === 'event' ? selection.event : null,
     flight: selection?.kind === 'flight' ? selection.flight : null,
     slot: selection?.kind === 'slot' ? selection.slot : null,
     node: selection?.kind === 'node' || selection?.kind === 'slot' ? selection.node : null,

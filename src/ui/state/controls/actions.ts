@@ -9,7 +9,7 @@ import { engine, EngineLostError } from '../engine/engine-client.ts';
 import { dismissNotice, showNotice } from '../page/notices.ts';
 import { useRunState } from '../engine/run-state.ts';
 import { coalesceCalls } from '../page/throttle.ts';
-import { setPanelOpen, useUiState, type SelectedItem } from '../ui-state.ts';
+import { useUiState, type SelectedItem } from '../ui-state.ts';
 import { offerAtEndOfOldRun, offerToContinueOldRun } from '../runs/old-run.ts';
 
 /** Limits pending steps, so that holding down a key does not build a long queue. */
@@ -239,11 +239,6 @@ function withSender(selection: SelectedItem | null): SelectedItem | null {
 /** Sets the selection without switching tabs, for views that show the details themselves. */
 export function selectWithoutTabSwitch(selection: SelectedItem | null): void {
   useUiState.setState({ selection });
-}
-/** Opens the inspector on a node's recovery from disk at `event`. */
-export function showRecovery(node: NodeId, event: EventNumber): void {
-  setPanelOpen('inspector', true);
-  useUiState.setState({ selection: { kind: 'recovery', node, event }, phoneTab: 'inspector' });
 }
 export function setHoveredCommand(command: string, flight: number | null = null): void {
   const now = useUiState.getState();

@@ -73,12 +73,6 @@ export const INSPECTOR_SCREENSHOTS: ScreenshotSetups = {
     await restartAndSelectNode(t);
     await scrollToHeading(t, /recover|back/i);
   },
-  'inspector-recovery': async (t) => {
-    await restartAndSelectNode(t);
-    await t.inspector().getByRole('button', { name: 'Step through the recovery' }).click();
-    await expect(t.page.getByRole('group', { name: /^Recovery, step by step/ })).toBeVisible();
-    await t.page.keyboard.press('ArrowDown');
-  },
   'inspector-prepare': message('leader-dies', 'Prepare', 'Prepare'),
   'inspector-promise': message('leader-dies', 'Promise', 'Promise'),
   'inspector-accept': message('lost-accept', 'Accept', 'Accept'),

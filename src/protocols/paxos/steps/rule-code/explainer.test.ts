@@ -9,9 +9,6 @@ import { openSteppedScenario, type SteppedRun } from '../../../../core/steps/tes
 import { answerWhy } from '../../../../core/steps/why/answer-why.ts';
 import type { Step } from '../../../../core/view/board/step.ts';
 import { loadRuleSandbox } from '../../../../runtime/sandbox/load-sandbox.ts';
-import { describePaxosRecovery } from '../../presentation/describe-recovery.ts';
-import { diskRowsAtRecovery } from '../../../../core/narration/recovery.ts';
-import { asPaxosWorld } from '../../simulation/paxos-world.ts';
 import { listNodeNotes } from '../../../../core/view/board/node-notes.ts';
 import { sceneAtEnd } from '../../../../core/view/board/cluster-testing.ts';
 
@@ -109,19 +106,6 @@ it('explains a vote that is on disk but was not restored', () => {
       "n2 and n3 vote for x=1 in slot 1 (ballot 1.n1).",
       "x=1 is now chosen in slot 1: n1 and n2 have synced it to disk.",
       "Your restore goes wrong at n2: it leaves n2’s memory with no vote in slot 1. It was given the record of a vote for x=1 in slot 1 (ballot 1.n1), while n2 has no vote in slot 1. A restart must restore the last vote of each slot, with its ballot and value.",
-    ]
-  `);
-
-  const before = asPaxosWorld(source.momentAt(start - 1).world);
-  const after = before.clone();
-  const record = after.apply({ kind: 'restart', node: 2 }, after.now);
-  const recovery = describePaxosRecovery(diskRowsAtRecovery(before, record, 2), after.node(2), record);
-  expect(recovery.map(({ text }) => notate(text))).toMatchInlineSnapshot(`
-    [
-      "Record 1: this is n2’s own disk.",
-      "Record 2: restore receives a promise for ballot 1.n1. n2 then has no promise.",
-      "Record 3: restore receives a vote for x=1 in slot 1. n2 then has no promise, and no vote there.",
-      "n2 has recovered. It has restored no promise. Its commit index is 0 and its applied index is 0. It does not know the leader.",
     ]
   `);
 });

@@ -1,12 +1,12 @@
 // Checks every statement in the lesson "Crash recovery" against the simulation.
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
+import { openSteppedScenario } from '../../../../../core/steps/testing.ts';
+import { scenarioUpToLessonStop } from '../stop-scenario.ts';
 import { formatBallot } from '../../../../../consensus/ballot.ts';
 import { isMember } from '../../../../../protocols/paxos/algorithm/configuration.ts';
 import { findChosenOnDisks } from '../../../../../protocols/paxos/simulation/disk-votes-testing.ts';
 import type { World } from '../../../../../core/sim/world.ts';
-import { diskRowsAtRecovery } from '../../../../../core/narration/recovery.ts';
-import { describePaxosRecovery } from '../../../../../protocols/paxos/presentation/describe-recovery.ts';
 import { getCourseLesson } from '../course-testing.ts';
 import {
   appliedIndexes,
@@ -192,12 +192,17 @@ describe('Crash recovery', () => {
     });
   });
 
-  it('the recovery steps match the text of the third stop', () => {
-    const before = simulateToLessonStop(recovery, 1).world;
-    const at = simulateToLessonStop(recovery, 2);
-    const record = at.records.at(-1)!;
-    const steps = describePaxosRecovery(diskRowsAtRecovery(before, record, 3), at.world.node(3), record);
-    expect(steps.map((s) => s.kind)).toEqual(['cut', 'identity', 'checkpoint', 'vote', 'vote', 'vote', 'applied', 'applied', 'end']);
+  it('the substeps of the recovery match the text of the third stop', () => {
+    const { index, start } = openSteppedScenario(scenarioUpToLessonStop(recovery, 2));
+    const substeps = [...index.between(start, start)][0]!.substeps!;
+    expect(substeps.map(({ kind, slots }) => [kind, ...slots!].join(' '))).toEqual([
+      'tail-cut',
+      'checkpoint-loaded',
+      'promise-restored',
+      'entries-replayed 4',
+      'entries-replayed 5',
+      'entries-restored 6',
+    ]);
   });
 
   it('n1 had counted none of the votes that n3 lost', () => {

@@ -1,17 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { TimelineMarker } from '../../../core/narration/described-event.ts';
-import { findLastRecovery, recoveryStepForKey } from './RecoveryDetails.tsx';
-
-describe('recovery keyboard navigation', () => {
-  it('moves by one, by ten or to either end, and stays in range', () => {
-    expect(recoveryStepForKey('ArrowDown', 3, 5)).toBe(4);
-    expect(recoveryStepForKey('ArrowDown', 4, 5)).toBe(4);
-    expect(recoveryStepForKey('ArrowLeft', 0, 5)).toBe(0);
-    expect(recoveryStepForKey('PageDown', 3, 50)).toBe(13);
-    expect([recoveryStepForKey('Home', 3, 5), recoveryStepForKey('End', 3, 5)]).toEqual([0, 4]);
-    expect(recoveryStepForKey('x', 3, 5)).toBeNull();
-  });
-});
+import { findLastRecovery } from './LastRecovery.tsx';
 
 describe('findLastRecovery', () => {
   const mark = (event: number, kind: TimelineMarker['kind'], actor: number): TimelineMarker => ({
