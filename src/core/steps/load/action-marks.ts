@@ -21,6 +21,10 @@ const POLICY_NAMES: Readonly<Record<WorldConfig['syncPolicy'], string>> = {
   background: 'background fsync',
 };
 
+/** A script fires an election timer only when it is due anyway. */
+const isMarked = ({ input: { kind }, script }: InputJournalEntry): boolean =>
+  !UNMARKED_KINDS.includes(kind) && !(kind === 'election-timer' && script !== undefined && script.role !== 'touch');
+
 const setsLoad = ({ input }: InputJournalEntry): boolean => input.kind === 'set' && LOAD_FIELDS.includes(input.field);
 
 /** Finding the other settings of the load reads the whole journal, so that is done once for each entry. */
@@ -52,9 +56,7 @@ function wordInput(input: SimulationInput, { config }: AnyWorld): readonly strin
 /** Returns one mark for each instant after `from` at which there were inputs, oldest first. */
 export function listActionMarks({ world, event }: Moment, journal: readonly InputJournalEntry[], from: Micros): ActionMark[] {
   const end = partitionPoint(journal.length, (i) => journal[i]!.event < event);
-  const entries = journal
-    .slice(Math.max(0, end - MAX_INPUTS), end)
-    .filter(({ at, input }) => at > from && !UNMARKED_KINDS.includes(input.kind));
+  const entries = journal.slice(Math.max(0, end - MAX_INPUTS), end).filter((entry) => entry.at > from && isMarked(entry));
   const marks = [...groupBy(entries, ({ at }) => at).values()].map((group) => {
     const load = group.findLast(setsLoad);
     // When the load slider starts the clients, it also sets the share of reads, and may start an election.

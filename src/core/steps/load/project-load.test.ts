@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { diskRowsBetween, findChosenByQuorum, nodeStateReaderOf } from '../../sim/index.ts';
 import { loadScenesAt, overloadAndCure } from '../../view/load/load-testing.ts';
+import { listActionMarks } from './action-marks.ts';
 import { openSteppedScenario } from '../testing.ts';
 
 describe.each(['', 'protocol=raft'])('the load frame of an overload and its cure %s', (options) => {
@@ -84,6 +85,15 @@ it('gives one mark to the inputs of one instant, and to a dragged slider', () =>
   ];
   const [scene] = loadScenesAt([OPEN_LOAD, ...script].join('\n'), [3100]);
   expect(scene!.load.marks.map(({ wordings }) => wordings[0])).toEqual(['load 200/s', 'fsync 9 ms', 'no load, fsync 1 ms']);
+});
+
+it('does not mark the election timer that a script fires', () => {
+  const { source } = openSteppedScenario('cluster 3 clients=0\nrun 10ms\nelection-timer n1\nrun 10ms');
+  const entry = source.journal[0]!;
+  const moment = source.momentAt(entry.event + 1);
+  const script = { name: 'election', isChapter: true, role: 'main', start: 0, stageEnds: [1], nextInput: null, node: 0, slot: 0 } as const;
+  expect(listActionMarks(moment, [entry], 0)).toHaveLength(1);
+  expect(listActionMarks(moment, [{ ...entry, script }], 0)).toEqual([]);
 });
 
 it('moves the time axis once the run is longer than it', () => {

@@ -15,6 +15,7 @@ import {
   type TimeChart,
 } from '../drawing/time-chart.ts';
 import type { ActionMark, LoadFrame } from './load-frame.ts';
+import { placeMarkLabels } from './mark-labels.ts';
 
 type LoadHistory = Pick<LoadFrame, 'from' | 'to' | 'points' | 'recent' | 'marks'>;
 
@@ -126,38 +127,10 @@ function drawOutages({ points, from }: LoadHistory, axis: TimeAxis, top: number,
   ];
 }
 
-interface MarkLabel {
-  readonly marks: readonly ActionMark[];
-  readonly content: string;
-  readonly start: number;
-  readonly width: number;
-}
-
-/** Centers one label over the marks. If even their short wordings do not fit, it names only the latest marks. */
-function placeMarkLabel(marks: readonly ActionMark[], axis: TimeAxis): MarkLabel {
-  const widthOf = (content: string): number => estimateTextWidth(content, axis.fontSize) + axis.fontSize * 0.8;
-  const short = marks.map(({ wordings }) => wordings.at(-1)!);
-  const contents = [
-    marks.map(({ wordings }) => wordings[0]).join(', '),
-    ...short.map((_, first) => [...(first === 0 ? [] : ['…']), ...short.slice(first)].join(', ')),
-  ];
-  const content = contents.find((text) => widthOf(text) <= axis.right) ?? contents.at(-1)!;
-  const width = widthOf(content);
-  const center = (positionOfTime(axis, marks[0]!.at) + positionOfTime(axis, marks.at(-1)!.at)) / 2;
-  return { marks, content, width, start: Math.max(0, Math.min(axis.right - width, center - width / 2)) };
-}
-
-/** Draws the labels above the height `y`. Labels that would overlap become one, which lists the actions in order. */
+/** Draws the labels above the height `y`. */
 function drawMarkLabels(marks: readonly ActionMark[], axis: TimeAxis, y: number): ImageShape[] {
   const { fontSize, colors: c } = axis;
-  const labels: MarkLabel[] = [];
-  const overlapsLast = ({ start }: MarkLabel): boolean => labels.slice(-1).some((last) => last.start + last.width + fontSize * 0.3 > start);
-  for (const mark of marks) {
-    let label = placeMarkLabel([mark], axis);
-    while (overlapsLast(label)) label = placeMarkLabel([...labels.pop()!.marks, ...label.marks], axis);
-    labels.push(label);
-  }
-  return labels.flatMap(({ content, start, width }) => [
+  return placeMarkLabels(marks, axis).flatMap(({ content, start, width }) => [
     rectShape(start, y - fontSize * 1.4, width, fontSize * 1.3, fontSize * 0.65, { fill: c.cell }),
     textShape(start + width / 2, y - fontSize * 0.4, content, fontSize, c.ink, { weight: 500, anchor: 'middle' }),
   ]);
