@@ -1,4 +1,4 @@
-// Each protocol's rules as pseudocode. Only the page loads it, on demand.
+// Each protocol's rules as pseudocode. The page loads it on demand.
 import type { RuleCatalog } from '../core/rules/rule.ts';
 import { paxosRules } from './paxos/presentation/paxos-rules.ts';
 import { RAFT_RULES } from './raft/presentation/raft-rules.ts';

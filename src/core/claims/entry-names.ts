@@ -26,3 +26,9 @@ export function nameEntry(entry: Entry, determiner: 'a' | 'that' = 'a'): string 
   const { commands } = entry;
   return commands.length === 1 ? nameOperation(commands[0]!.operation, determiner) : `${determiner} batch of ${commands.length} commands`;
 }
+
+/** Names a compare-and-set like the write that it attempts. */
+export function nameEntryBriefly(entry: Entry): string {
+  const only = entry.type === 'commands' && entry.commands.length === 1 ? entry.commands[0]!.operation : null;
+  return only?.op === 'cas' ? nameOperation({ op: 'put', key: only.key, value: only.value }) : nameEntry(entry);
+}

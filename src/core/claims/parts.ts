@@ -1,6 +1,7 @@
 // What the claims of all topics share: their data, the phrases from which they are worded, and the result of wording them.
 import {
   capitalize,
+  formatInteger,
   formatWordList,
   majorityOf,
   formatAddress,
@@ -24,9 +25,10 @@ import {
   type Operation,
 } from '../../consensus/index.ts';
 import type { AnyMessageType } from '../sim/messages/table.ts';
+import type { AnyRuleSwitch } from '../sim/protocol/protocol-registry.ts';
 import { formatNodeNames, formatSlotRanges } from '../narration/narration-helpers.ts';
 import type { MessageContent } from '../sim/messages/content.ts';
-import { nameEntry } from './entry-names.ts';
+import { nameEntryBriefly } from './entry-names.ts';
 import type { ReplayProgress } from './replay-progress.ts';
 
 export interface MessageRef {
@@ -137,6 +139,8 @@ export interface Vocabulary extends Terms {
   readonly hidesBallots?: true;
   /** Leaves the measured rates and latency to the load chart. */
   readonly isBesideChart?: true;
+  /** Returns the line of pseudocode that a rule switch removes. */
+  readonly findRemovedLine?: (ruleSwitch: AnyRuleSwitch) => string | undefined;
 }
 
 /** A message to draw. `late` marks one that is still in flight and that the step's decision did not wait for. */
@@ -201,6 +205,12 @@ export function nameOtherBallot(order: 'higher' | 'earlier', ballot: Ballot, t: 
 /** `in ballot 2.n1`, `with proposal number 2.n1` or `in term 2`. */
 export const inBallot = (ballot: Ballot, t: Vocabulary): string => `${t.ballotPreposition} ${nameBallot(ballot, t)}`;
 
+/** `the line “wait for fsync”`. The switch of a rule that the current engine lacks has no line. */
+export function nameRemovedLine(ruleSwitch: AnyRuleSwitch, t: Vocabulary): string {
+  const line = t.findRemovedLine?.(ruleSwitch);
+  return line === undefined ? 'one line of their rules' : `the line “${line}”`;
+}
+
 /** `slots 7–9`, or `indexes 7–9`. */
 export const nameSlots = (slots: readonly Slot[], t: Terms): string => formatSlotRanges(slots, t.slot);
 
@@ -211,10 +221,19 @@ export const slotsOf = (entries: readonly { readonly slot: Slot }[]): Slot[] => 
 
 const MAX_NAMED_ENTRIES = 4;
 
-export function nameEntries(entries: readonly SlotEntry[]): string {
-  if (entries.length > 1 && entries.every((e) => e.entry.type === 'noop')) return 'no-ops';
-  const names = entries.map((e) => nameEntry(e.entry));
-  return formatWordList(names, MAX_NAMED_ENTRIES);
+/** Adjacent no-ops are counted. A write's condition is left out, because it matters only when the write is executed. */
+export function nameEntries(slots: readonly SlotEntry[]): string {
+  const entries = slots.map(({ entry }) => entry);
+  const isNoop = (i: number): boolean => entries[i]?.type === 'noop';
+  if (entries.length > 1 && entries.every((_, i) => isNoop(i))) return 'no-ops';
+  const starts = [...entries.keys()].filter((i) => !(isNoop(i) && isNoop(i - 1)));
+  const names = starts.map((start, i) => {
+    const count = (starts[i + 1] ?? entries.length) - start;
+    return count > 1 ? `${count} no-ops` : nameEntryBriefly(entries[start]!);
+  });
+  if (names.length <= MAX_NAMED_ENTRIES) return formatWordList(names);
+  const rest = entries.length - starts[MAX_NAMED_ENTRIES - 1]!;
+  return formatWordList([...names.slice(0, MAX_NAMED_ENTRIES - 1), `${formatInteger(rest)} more`]);
 }
 
 /** `n1 is paused, and n5 is down`. Unlike a list of words, it has a comma before the last clause. */

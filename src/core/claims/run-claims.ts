@@ -25,6 +25,7 @@ import {
   nameEntries,
   slotsOf,
   joinClauses,
+  nameRemovedLine,
   nameSlots,
   type ClientCommand,
   type MessageRef,
@@ -186,13 +187,13 @@ export const RUN_WORDINGS: Wordings<RunClaims> = {
     ];
     return { text: `In this run, ${parts.length === 2 ? parts.join(', and ') : formatWordList(parts, MAX_NAMED_CONDITIONS)}.` };
   },
-  unsafe({ protocol, causes, isBrief }, { oneValue }) {
+  unsafe({ protocol, causes, isBrief }, t) {
     const first = causes[0]!;
     const more = causes.length > 1 ? ` (and ${causes.length - 1} more)` : '';
     if (first === 'replies-before-sync' || first === 'disjoint-quorums')
       return { text: `The run has an unsafe setting${more}: ${UNSAFE_SETTINGS[first]}.` };
-    const description = isBrief ? '.' : `: ${lowercaseFirst(describeRuleSwitch({ protocol, oneValue }, first))}`;
-    return { text: `The run breaks a rule on purpose, with the switch “${first}”${more}${description}` };
+    const description = isBrief ? '.' : `: ${lowercaseFirst(describeRuleSwitch({ protocol, oneValue: t.oneValue }, first))}`;
+    return { text: `On purpose, the nodes skip ${nameRemovedLine(first, t)}${more}${description}` };
   },
   routine: ({ slots, commands, isChosen }, t) => ({
     label: pluralize(commands, 'command'),

@@ -60,3 +60,9 @@ export const SHARED_RULES = {
   },
   check: { codes: [], heading: 'after every event:', lines: { check: 'check the invariants', stop: 'if one is violated: stop the run' } },
 } as const satisfies Readonly<Record<string, Rule>>;
+
+/** Returns the first line that a rule switch removes. */
+export function findRemovedLine(catalog: Partial<RuleCatalog>, ruleSwitch: AnyRuleSwitch): string | undefined {
+  const lines = Object.values(catalog).flatMap((rule) => Object.values(rule.lines));
+  return lines.find((line) => typeof line !== 'string' && line[1] === ruleSwitch)?.[0]?.trim();
+}

@@ -4,7 +4,7 @@ import type { Moment } from '../history/moment.ts';
 import type { InputJournalEntry } from '../sim/index.ts';
 import { compareStepPositions, type Step } from '../view/board/step.ts';
 import { insertStep, type Detector } from './detector.ts';
-import { makeLoadReminderStep } from './load/load-steps.ts';
+import { adaptStepToLoad, makeLoadReminderStep } from './load/load-steps.ts';
 import { ONE_VALUE_STEPS } from './consensus/one-value-steps.ts';
 import { foldRoutineWrites, withoutUnfinishedWrite } from './consensus/routine-writes.ts';
 import { foldStoredReplies, withoutUnfinishedRetries } from './consensus/stored-replies.ts';
@@ -48,6 +48,7 @@ export class BlockScan {
   private hasRunEnded = false;
   /** The time at which the block begins, once the scan has come that far. */
   private startAt: Micros = 0;
+  private startLoad: Pick<Moment['load'], 'isHeavy' | 'current'> = { isHeavy: false, current: null };
   /** The last result of `scanPast`. One frame asks for it several times. */
   private prefix: { readonly scanned: EventNumber; readonly steps: readonly Step[] } = { scanned: 0, steps: [] };
 
@@ -136,7 +137,9 @@ export class BlockScan {
   private toBlockSteps(steps: readonly Step[], { vocabulary }: Detector, end: EventNumber): Step[] {
     const isInBlock = ({ event }: Step): boolean => blockIndexOfEvent(event) === this.blockIndex;
     const folded = foldStoredReplies(foldRoutineWrites(steps, this.source.journal, vocabulary, isInBlock), vocabulary, isInBlock);
-    return (this.writeDetails?.addTo(folded, end, vocabulary) ?? folded).filter(isInBlock);
+    return (this.writeDetails?.addTo(folded, end, vocabulary) ?? folded)
+      .filter(isInBlock)
+      .map((step) => adaptStepToLoad(step, this.startLoad));
   }
 
   private advanceWhile(continues: () => boolean): void {
@@ -147,7 +150,10 @@ export class BlockScan {
         detector.observe(moment.record!);
         this.writeDetails?.observe(moment.record!, source);
       } else this.hasRunEnded = true;
-      if (moment.event === this.blockIndex * BLOCK_EVENTS) this.startAt = moment.at;
+      if (moment.event === this.blockIndex * BLOCK_EVENTS) {
+        this.startAt = moment.at;
+        this.startLoad = { isHeavy: moment.load.isHeavy, current: moment.load.current };
+      }
     }
   }
 }

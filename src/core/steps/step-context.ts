@@ -1,4 +1,5 @@
 // What the code that finds steps can see, and how it makes claims. A step is found as a list of claims, whose first is its headline.
+import type { RuleCatalog } from '../rules/rule.ts';
 import type { EventNumber, NodeId, Slot } from '../../base/index.ts';
 import {
   NO_BALLOT,
@@ -56,6 +57,8 @@ export interface StepContext<P extends AnyProtocol = AnyProtocol> {
 export interface ProtocolSteps<P extends AnyProtocol> {
   /** Set if the protocol has a story. */
   readonly captions?: StoryCaptions;
+  /** The pseudocode, from which a step quotes a removed line. */
+  rules(): RuleCatalog;
   /** Whether choosing an entry also chooses all entries before it. */
   readonly choosesPrefix: boolean;
   /** Returns the steps for one note of the acting node. Notes come in causal order, and so do their steps. */

@@ -2,6 +2,7 @@
 import type { NodeId } from '../../../base/index.ts';
 import type { ClaimWordingOverrides } from '../../claims/claim.ts';
 import type { Moment } from '../../history/moment.ts';
+import type { RuleCatalog } from '../../rules/rule.ts';
 import { ProtocolRegistry } from '../../sim/protocol/protocol-registry.ts';
 import type { InputJournalEntry } from '../../sim/types.ts';
 import type { Detector } from '../detector.ts';
@@ -9,6 +10,7 @@ import type { Findings, Inquiry } from '../why/inquiry.ts';
 
 export interface OneValueSteps {
   readonly wordings: ClaimWordingOverrides;
+  rules(): Partial<RuleCatalog>;
   makeDetector(moment: Moment, journal: readonly InputJournalEntry[]): Detector;
   explainNode(inquiry: Inquiry, node: NodeId): Findings;
   /** Explains an acceptor's vote, or the chosen value if `node` is null. */

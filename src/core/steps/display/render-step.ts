@@ -8,12 +8,15 @@ import { makeLogCell, toBallotViewModel } from '../../view/labels.ts';
 import type { WorldConfig } from '../../sim/config/config.ts';
 import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import { ONE_VALUE_STEPS } from '../consensus/one-value-steps.ts';
+import { findRemovedLine } from '../../rules/rule.ts';
+import { protocolStepsOf } from '../step-context.ts';
 import { ruleCodeSupport } from '../../../consensus/rule-sandbox.ts';
 import { MAX_SUBSTEPS } from '../../history/step-position.ts';
 
 export const vocabularyOf = (config: WorldConfig): RunVocabulary => ({
   ...termsOf(config),
   ...(config.oneValue && { oneValue: true }),
+  findRemovedLine: (name) => findRemovedLine((config.oneValue ? ONE_VALUE_STEPS.get() : protocolStepsOf(config)).rules(), name),
   wordings: { ...(config.oneValue && ONE_VALUE_STEPS.get().wordings), ...(config.rules && ruleCodeSupport().steps.wordings) },
 });
 

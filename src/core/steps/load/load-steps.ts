@@ -2,6 +2,7 @@
 import { USER_CLIENT_ID, type EventNumber } from '../../../base/index.ts';
 import { clientOfSession } from '../../../consensus/index.ts';
 import type { Claim, ClaimKind } from '../../claims/claim.ts';
+import { LOAD_STATE_LABELS } from '../../claims/load-claims.ts';
 import type { Moment } from '../../history/moment.ts';
 import { countAppliedInputs, findRunningScript } from '../../history/running-script.ts';
 import type { LoadChange } from '../../metrics/load/load-report.ts';
@@ -44,6 +45,18 @@ export function isStepShownUnderLoad([headline]: Claims, moment: Moment, journal
   if (!ROUTINE_KINDS.has(headline!.kind)) return isDisturbed(moment, journal) || (awaitsUser(moment) && isAboutUser(headline!));
   const last = journal[countAppliedInputs(journal, event) - 1];
   return findRunningScript(journal, event - 1) !== undefined || (last?.input.kind === 'checkpoint' && event - last.event < DETAIL_EVENTS);
+}
+
+/**
+ * Under heavy load, operation is normal only while the cluster keeps up, and the caption of a crash beside the chart says only what is
+ * lost. Any other step is returned as it is.
+ */
+export function adaptStepToLoad(step: Step, { isHeavy, current }: Pick<Moment['load'], 'isHeavy' | 'current'>): Step {
+  if (!isHeavy) return step;
+  if (step.kind === 'crash') return { ...step, sentencesBesideChart: step.sentences.slice(0, 1) };
+  const state = current?.report.state ?? 'keeping-up';
+  const isMisnamed = step.episode === NORMAL_OPERATION_EPISODE && step.kind !== 'load' && state !== 'keeping-up';
+  return isMisnamed ? { ...step, episode: LOAD_STATE_LABELS[state] } : step;
 }
 
 function claimChange({ report, setup, event }: LoadChange): Claims {
@@ -112,7 +125,7 @@ export function makeLoadReminderStep(moment: Moment, since: Pick<Step, 'event' |
     change === null || !load.isConfirmed || !isWorthStep(change)
       ? [{ kind: 'time-passes', micros: at - since.at, events: [since.event - 1, event - 1] }]
       : [claimUnchanged(change, moment), ...claimChange(change).map((claim): Claim => ({ ...claim, isImplied: true }))];
-  return { ...makeStep(claims, moment, { event, index: 0, at }), foldedInto: event };
+  return { ...adaptStepToLoad(makeStep(claims, moment, { event, index: 0, at }), load), foldedInto: event };
 }
 
 /** Under heavy load, returns an event after which no step but an update or a reminder lies, up to the moment. */

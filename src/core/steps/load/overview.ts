@@ -3,8 +3,9 @@ import type { Micros } from '../../../base/index.ts';
 import type { Moment } from '../../history/moment.ts';
 import { isSplitView, type BoardView } from '../../history/run-annotations.ts';
 import { countAppliedInputs } from '../../history/running-script.ts';
+import { LOAD_BIN_MICROS } from '../../metrics/load/load-bin.ts';
 import type { InputJournalEntry } from '../../sim/types.ts';
-import { isOverviewStep, type Step } from '../../view/board/step.ts';
+import { isOverviewStep, stepSeconds, wordBesideChart, type Step } from '../../view/board/step.ts';
 import type { StepIndex } from '../step-index.ts';
 
 /** Virtual seconds per real second. A new caption gets reading time, and ten seconds still show a trend of about four. */
@@ -31,5 +32,13 @@ export function findOverviewStep(
   return null;
 }
 
-export const overviewRate = (now: Micros, caption: Step | null): number =>
-  caption !== null && now - caption.at < READING_MICROS ? RATE.afterStep : RATE.steady;
+const isFaultStep = ({ kind, claims: [first] }: Step): boolean =>
+  kind === 'crash' || kind === 'restart' || (first?.kind === 'input' && first.input.kind === 'power-failure');
+
+export function overviewRate(now: Micros, caption: Step | null): number {
+  if (caption === null || now - caption.at >= READING_MICROS) return RATE.steady;
+  // The report at the end of the bin can replace the caption of a fault, which must have been read by then.
+  const untilReport = LOAD_BIN_MICROS - (caption.at % LOAD_BIN_MICROS);
+  if (!isFaultStep(caption) || now - caption.at >= untilReport) return RATE.afterStep;
+  return Math.min(RATE.afterStep, untilReport / 1_000_000 / stepSeconds(wordBesideChart(caption)));
+}

@@ -12,7 +12,7 @@ import {
 } from '../../../consensus/index.ts';
 import type { Claim } from '../../claims/claim.ts';
 import type { MessageRef } from '../../claims/parts.ts';
-import { nameEntry, nameOperation } from '../../claims/entry-names.ts';
+import { nameEntry, nameEntryBriefly, nameOperation } from '../../claims/entry-names.ts';
 import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import { ballotColor, type ThemeColors } from '../drawing/colors.ts';
 import type { BallotViewModel, Frame } from '../frame.ts';
@@ -42,8 +42,10 @@ function listMentions(part: unknown, outerBallot: Ballot | null = null): readonl
   if (isBallot(part)) return [{ kind: 'ballot', ballot: part }];
   if (isMessage(part)) return [{ kind: 'message', name: part.type, ballot: part.ballot }, ...listMentions(part.ballot)];
   if (isOperation(part)) return [{ kind: 'value', name: nameOperation(part), cellText: formatShortOperation(part), ballot: null }];
-  if (isEntry(part))
-    return [{ kind: 'value', name: part.type === 'noop' ? 'no-op' : nameEntry(part), cellText: formatEntry(part), ballot: outerBallot }];
+  if (isEntry(part)) {
+    const names = new Set(part.type === 'noop' ? ['no-op'] : [nameEntry(part), nameEntryBriefly(part)]);
+    return [...names].map((name) => ({ kind: 'value', name, cellText: formatEntry(part), ballot: outerBallot }));
+  }
   const ballot = 'ballot' in part && isBallot(part.ballot) ? part.ballot : outerBallot;
   // The term of a Raft entry is a plain number.
   const terms = 'term' in part && typeof part.term === 'number' ? [{ round: part.term, node: 0 }] : [];

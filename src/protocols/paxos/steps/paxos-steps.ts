@@ -1,4 +1,5 @@
 // Maps the notes of a Multi-Paxos node to steps, and its messages to rounds of voting.
+import { paxosRules } from '../presentation/paxos-rules.ts';
 import type { NodeId } from '../../../base/index.ts';
 import { nodesInBitmask } from '../../../core/checks/findings.ts';
 import type { SlotVote } from '../../../core/claims/parts.ts';
@@ -291,6 +292,7 @@ function findElectionRequest(c: Context): Claims {
 }
 
 export const PAXOS_STEPS: ProtocolSteps<MultiPaxos> = {
+  rules: paxosRules,
   configurations: collectConfigurations,
   electorates({ world, memory }, id, phase, slot) {
     const { node } = world.node(id);

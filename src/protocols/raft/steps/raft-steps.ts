@@ -1,4 +1,5 @@
 // Maps the notes of a Raft server to steps, and its messages to rounds of voting.
+import { RAFT_RULES } from '../presentation/raft-rules.ts';
 import { majorityOf } from '../../../base/index.ts';
 import { nodesInBitmask } from '../../../core/checks/findings.ts';
 import { isUnsafeConfig } from '../../../core/sim/config/config.ts';
@@ -125,6 +126,7 @@ function explainResignation(c: Context, { term, why }: Note<'resign'>): Claims {
 }
 
 export const RAFT_STEPS: ProtocolSteps<Raft> = {
+  rules: () => RAFT_RULES,
   configurations: () => [],
   electorates({ world, record }, id, _phase, slot) {
     const { log } = world.node(id).node;

@@ -63,7 +63,7 @@ export async function breakLine(request: BreakLineRequest, context: JobContext<n
   const deadline = context.elapsedMs() + SHRINK_MILLIS;
   const { journal: continuation } = await shrinkUntil(found, context, () => context.elapsedMs() > deadline);
   const harmful = replayToHarm(start, checks, [...prefix, ...continuation]);
-  return harmful && toBrokenRun({ ...run, title: `${run.title}, with the switch “${ruleSwitch}”` }, harmful, earlier, event + 1);
+  return harmful && toBrokenRun({ ...run, title: `${run.title}, with a line removed` }, harmful, earlier, event + 1);
 }
 
 /** Runs a stored example: a scenario with a title, which ends in harm. */

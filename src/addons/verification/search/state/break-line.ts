@@ -90,6 +90,6 @@ export function ruleExampleOf(source: HasProtocolName, ruleSwitch: AnyRuleSwitch
   const { id, config, terms } = modeOf(source);
   const matches = (text: string): boolean =>
     text.split(/\s/).includes(`break=${ruleSwitch}`) && (/protocol=(\S+)/.exec(text)?.[1] ?? DEFAULT_PROTOCOL) === config.protocol;
-  const title = `title ${terms.title} with the switch “${ruleSwitch}”`;
+  const title = `title ${terms.title} with a line removed`;
   return `${title}\n${EXAMPLES_BY_MODE[id].split('\n\n').find(matches)!}`;
 }
