@@ -4,8 +4,19 @@ import { expect, test } from '../support/lab.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
-const listClippedTexts = (page: Page): Promise<(string | null)[]> =>
-  page.locator('.fitted-text').evaluateAll((all) => all.filter((e) => e.scrollHeight > e.clientHeight).map((e) => e.textContent));
+/** Names each caption that is smaller than 14 px, or that is cut without a way to the rest. */
+const listUnreadableTexts = (page: Page): Promise<(string | null)[]> =>
+  page
+    .locator('.explanation .fitted-text')
+    .evaluateAll((all) =>
+      all
+        .filter(
+          (e) =>
+            [...e.querySelectorAll('h2, p')].some((text) => parseFloat(getComputedStyle(text).fontSize) < 14) ||
+            (e.scrollHeight > e.clientHeight && (e.tabIndex !== 0 || !e.hasAttribute('data-continues'))),
+        )
+        .map((e) => e.textContent),
+    );
 
 for (const viewport of [
   { width: 1366, height: 650 },
@@ -25,7 +36,7 @@ for (const viewport of [
       while ((await lab.frame()).board?.story?.next !== null || (await lab.frame()).board?.step?.kind !== 'summary') {
         await lab.next();
         expect(await board.boundingBox()).toEqual(box);
-        await expect.poll(() => listClippedTexts(page)).toEqual([]);
+        await expect.poll(() => listUnreadableTexts(page)).toEqual([]);
         await expect(page.locator(isPhone ? '.step-markers li' : '.step-episode')).toHaveCount(5);
       }
       await expect(page.locator('.story-controls')).toBeInViewport({ ratio: 1 });
@@ -96,3 +107,32 @@ for (const viewport of [
     });
   });
 }
+
+test('a caption that is too long keeps its size, ends between two lines, and scrolls by keyboard', async ({ lab, page }) => {
+  await page.setViewportSize({ width: 360, height: 640 });
+  await lab.open();
+  const board = page.locator('.board');
+  await lab.world('cluster 3 clients=0\ntimeout n1\nrun until leader n1');
+  const box = await board.boundingBox();
+  const caption = page.locator('.explanation-text');
+  await caption
+    .locator('p')
+    .first()
+    .evaluate((p) => p.append(' A translation makes the caption longer.'.repeat(12)));
+  await expect(caption.locator('.fitted-more')).toBeInViewport({ ratio: 1 });
+  expect(await listUnreadableTexts(page)).toEqual([]);
+  expect(await board.boundingBox()).toEqual(box);
+  const lines = await caption.evaluate((e) => e.clientHeight / parseFloat(getComputedStyle(e.querySelector('h2')!).lineHeight));
+  expect(Math.abs(lines - Math.round(lines))).toBeLessThan(0.1);
+  await expect(async () => {
+    await caption.press('ArrowDown');
+    expect(await caption.locator('.fitted-more').isVisible()).toBe(false);
+  }).toPass({ intervals: [50] });
+});
+
+test('the group commit switch stays while it is off', async ({ lab, page }) => {
+  await lab.open();
+  await lab.world('cluster 3 clients=0 sync-policy=each\ntimeout n1\nrun until leader n1');
+  await page.getByRole('switch', { name: 'Group commit' }).click();
+  await expect(page.getByRole('switch', { name: 'Group commit' })).toBeChecked();
+});

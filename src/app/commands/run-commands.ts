@@ -67,7 +67,11 @@ function startOver(): Promise<void> {
 }
 
 async function switchToStory(mode: Mode): Promise<void> {
-  await (await import('../../ui/state/runs/open-story.ts')).openStory(mode);
+  const [{ openStory }, { switchMode }] = await Promise.all([
+    import('../../ui/state/runs/open-story.ts'),
+    import('../../ui/state/runs/switch-mode.ts'),
+  ]);
+  await switchMode(() => openStory(mode));
 }
 
 async function playBuiltInScenario(id: string): Promise<void> {
@@ -124,5 +128,6 @@ async function switchProtocol(protocol: ProtocolName): Promise<void> {
   if (switchesToStory(state)) return switchToStory(modeOf({ protocol }));
   // This also drops the broken rules that the other protocol does not have.
   const config = applyDraftToConfig(state.frame.config, { fields: { protocol }, switches: null });
-  await openNewCluster(formatRunTitleFromConfig(config), config);
+  const { switchMode } = await import('../../ui/state/runs/switch-mode.ts');
+  await switchMode(async () => (await openNewCluster(formatRunTitleFromConfig(config), config)).ok);
 }
