@@ -119,7 +119,7 @@ test('corrections reach a student who has started, and no work is lost', async (
     await visit(student, server.address);
     await page.keyboard.press('Escape');
     await expectHomework(page, '0 of 1');
-    await student.notice('Your teacher changed the starting run').getByRole('button', { name: 'Open my earlier work' }).click();
+    await student.pressInNotice('Your teacher changed the starting run', 'Open my earlier work');
     await expectHomework(page, '2 of 2');
   });
 
@@ -208,6 +208,6 @@ test('a tab that is corrected after another tab offers the work of that tab', as
   await writeAnswer(second);
   await second.page.close();
   await page.reload();
-  await lab.notice('You have another corrected copy').getByRole('button', { name: 'Open my earlier work' }).click();
+  await lab.pressInNotice('You have another corrected copy', 'Open my earlier work');
   await expectHomework(page, '0 of 2');
 });

@@ -65,7 +65,7 @@ for (const release of ['0.2.0', '0.3.0']) {
     const lab = new LabPage(await profile.newPage());
     const address = moveToRevision(server, 2);
     await expectNoWork(lab, address);
-    await lab.notice(OFFER).getByRole('button', { name: 'Copy my work here' }).click();
+    await lab.pressInNotice(OFFER, 'Copy my work here');
     await expectLessonAnswer(lab.page, 'step 2 of 3');
     await expectWork(lab, address);
     await profile.close();

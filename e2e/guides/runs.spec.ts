@@ -49,7 +49,7 @@ test(
     await test.step('a link, and the web page that its notice offers', async () => {
       await lab.menuButton('Share').click();
       const link = await lab.copyLink(page.getByRole('menuitem', { name: /^Copy a link/ }));
-      const webPage = await lab.download(() => lab.button('Save as a web page').click());
+      const webPage = await lab.download(() => lab.pressInNotice('Link copied', 'Save as a web page'));
       await writeFile(info.outputPath(webPage.name), webPage.bytes);
       await expectSameRun(await openInNewProfile(link));
       await expectSameRun(await openInNewProfile(pathToFileURL(info.outputPath(webPage.name)).href));

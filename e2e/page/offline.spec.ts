@@ -53,7 +53,7 @@ test('an exported web page has the build of its page, offline and right after a 
   const version = (await page.locator('meta[name="stand-alone.html"]').getAttribute('data-version'))!;
   const exportPage = async (): Promise<string> => {
     await lab.command('Copy a link to this run');
-    return (await lab.download(() => lab.button('Save as a web page').click())).text;
+    return (await lab.download(() => lab.pressInNotice('Link copied', 'Save as a web page'))).text;
   };
   await site.stop();
   expect(await exportPage()).toContain(version);

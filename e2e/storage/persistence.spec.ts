@@ -128,10 +128,10 @@ test('reloads with full storage lose nothing, and show one notice that can store
     expect((await lab.run()).acts).toBe(acts);
   }
   await act('restart');
-  await notices.getByRole('button', { name: 'Try again' }).click();
+  await lab.pressInNotice(/not saved/, 'Try again');
   await expect(notices).toHaveText([/^Your work is still not saved/]);
   await setQuota({});
-  await notices.getByRole('button', { name: 'Try again' }).click();
+  await lab.pressInNotice(/not saved/, 'Try again');
   await expect(notices).toHaveText([/^Your work is saved again/]);
   await reload();
   expect(await lab.run()).toMatchObject({ acts: acts + 1, storage: { kind: 'indexeddb' } });

@@ -311,6 +311,15 @@ export class LabPage {
       .filter({ has: this.page.getByRole('heading', { name: title }) });
   }
 
+  /** Presses a notice's button. Opens the list of notices first if the header has no room for that button. */
+  async pressInNotice(title: string | RegExp, label: string): Promise<void> {
+    const notices = this.page.getByRole('region', { name: 'Notices' });
+    await expect(notices.getByRole('heading', { name: title, includeHidden: true })).toBeAttached();
+    const button = this.notice(title).getByRole('button', { name: label });
+    if (!(await button.isVisible())) await notices.getByRole('button', { expanded: false }).click();
+    await button.click();
+  }
+
   event(text: string | RegExp): Locator {
     return this.page.locator('.event-text').filter({ hasText: text });
   }

@@ -3,7 +3,7 @@ import { findUrlFragments, verbatim, type FragmentParams } from '../base/index.t
 import { SUPPORTED_FORMS_ADVICE } from '../core/syntax/detect-sequence.ts';
 import { classifyText, opensInTableEditor } from '../runtime/files/file-kinds.ts';
 import { OPENED_FILES_MESSAGE } from '../runtime/files/opened-files.ts';
-import { openTraceFile, showImportError } from '../ui/state/runs/open-file.ts';
+import { dismissImportError, openTraceFile, showImportError } from '../ui/state/runs/open-file.ts';
 import { useReplaceRunPrompt } from '../ui/state/runs/unsaved-changes.ts';
 import { isSelfContainedLink, navigate } from './router.ts';
 import { listFeatureHooks, type DroppedFiles } from '../ui/state/feature-registry.ts';
@@ -31,6 +31,7 @@ const UNRECOGNIZED_TEXT_MESSAGE = [
 /** Handles files that were dropped, or pasted from a file manager. */
 export async function importDroppedFiles(dropped: DroppedFiles): Promise<void> {
   if (isConfirmationOpen()) return;
+  dismissImportError();
   for (const importDrop of listFeatureHooks('importDrop')) if (await importDrop(dropped)) return;
   const [file] = dropped.files;
   if (file === undefined) showImportError(`The dropped or pasted item is not a file or text. ${OPENED_FILES_MESSAGE}`);
@@ -40,13 +41,14 @@ export async function importDroppedFiles(dropped: DroppedFiles): Promise<void> {
 export async function importPastedContent(pasted: DropOrPasteContent): Promise<void> {
   if (pasted.files.length + pasted.folders.length > 0) return importDroppedFiles(pasted);
   const classified = classifyImportedText(pasted.text);
-  if (isConfirmationOpen()) return;
+  if (isConfirmationOpen() || classified.kind === 'nothing') return;
+  dismissImportError();
   if (classified.kind === 'link') await navigate(classified.params);
   else if (classified.kind === 'trace')
     await openTraceFile({ name: 'The pasted text', text: classified.text }, { offersPlayback: true, continues: true });
   // As a file, the text keeps its case and its line numbers, which the cleaning of a scenario would change.
   else if (classified.kind === 'table') await openTraceFile(new File([pasted.text], 'The pasted text'));
-  else if (classified.kind === 'refused') showImportError(classified.why);
+  else showImportError(classified.why);
 }
 
 /** Classifies text by its syntax only. The content is validated when it is opened. */

@@ -1,4 +1,5 @@
 // Commands that change the selection or the visible panels.
+import { dismissLatestNotice, dismissNotice, findLatestError } from '../../ui/state/page/notices.ts';
 import { sortByArrival } from '../../core/view/flight-motion.ts';
 import type { MessageViewModel } from '../../core/view/frame.ts';
 import { focusWhenRendered } from '../../ui/kit/focus.ts';
@@ -100,18 +101,21 @@ export function findAdjacentMessageId(
   return order.at(next % order.length)!.id;
 }
 
-/** Handles Escape by dismissing one thing: a record's row, the audience view, a focused field, the editor, the answer to "Why?", the selection or the drawer. */
+/** Handles Escape by dismissing one thing. What has the focus comes before an error, and any other notice comes last. */
 function handleEscape(): void {
   const focused = document.activeElement ?? document.body;
   const { selection, selectedRecord, drawer, lecture } = useUiState.getState();
+  const error = findLatestError();
   if (selectedRecord !== null) useUiState.setState({ selectedRecord: null });
-  else if (lecture === 'hall') runCommand('endLecture');
+  else if (lecture === 'hall' && error === undefined) runCommand('endLecture');
   else if (focused instanceof HTMLElement && focused.matches('input, textarea')) leaveField(focused);
   else if (useCaptionEditor.getState().isOpen) closeCaptionEditor();
   else if (drawer !== null && focused.closest('#drawer') !== null) closeDrawer();
+  else if (error !== undefined) dismissNotice(error.id);
   else if (useWhyQuestion.getState().open !== null) closeWhy();
   else if (selection !== null) selectItem(null);
   else if (drawer !== null) closeDrawer();
+  else dismissLatestNotice();
 }
 
 /** Moves focus from a field to its enclosing region, which receives the next key. */

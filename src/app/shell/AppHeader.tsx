@@ -53,14 +53,18 @@ export function AppHeader({ isPhone }: { readonly isPhone: boolean }) {
         <h1 translate="no">Synod</h1>
         {!isPhone && <ProtocolMenu />}
       </div>
-      <div className="shell-titles">
-        {announcedCourse !== null && !isPhone && <a href="#course">{verbatim(announcedCourse.title)}</a>}
-        <p className="shell-run-title" title={shownTitle}>
-          {shownTitle}
-        </p>
+      <div className="shell-status">
+        <div className="shell-titles">
+          {announcedCourse !== null && !isPhone && <a href="#course">{verbatim(announcedCourse.title)}</a>}
+          <p className="shell-run-title" title={shownTitle}>
+            {shownTitle}
+          </p>
+        </div>
+        <NoticeBoundary>
+          <StatusRow place="header" />
+        </NoticeBoundary>
+        <PageNotices />
       </div>
-      <NoticeBoundary>{isGuided && <StatusRow place="header" />}</NoticeBoundary>
-      <PageNotices />
       <nav className="shell-menus" aria-label="Main">
         <InvariantStatus />
         <StorageWarning />

@@ -1,8 +1,9 @@
-// One full-width status banner.
+// One status banner.
 import { ChevronDown, ChevronUp, type LucideIcon } from 'lucide-react';
-import { useState, type ReactNode } from 'react';
+import { useRef, useState, type ReactNode } from 'react';
 import { Button, ToolButton } from '../../ui/kit/Button.tsx';
 import { CommandButton } from '../../ui/kit/CommandButton.tsx';
+import { useLightDismiss } from '../../ui/kit/use-light-dismiss.ts';
 import type { CommandId } from '../../ui/state/feature-registry.ts';
 import type { NoticeAction } from '../../ui/state/engine/run-state.ts';
 
@@ -10,7 +11,7 @@ interface BannerProps {
   readonly tone: 'info' | 'warn' | 'bad';
   readonly icon: LucideIcon;
   readonly title: string;
-  /** Replaces the title and the text on a phone's guided view, so that the action fits on the same line. */
+  /** Replaces the title and the text on a phone, so that the action fits on the same line. */
   readonly shortTitle?: string;
   readonly broken?: boolean;
   readonly action?: CommandId | NoticeAction | false | undefined;
@@ -18,10 +19,12 @@ interface BannerProps {
 }
 
 export function Banner({ tone, icon: Icon, title, shortTitle = title, broken = false, action, children }: BannerProps) {
-  // Phones and the guided view collapse the text, to leave room for the board.
+  const ref = useRef<HTMLDivElement>(null);
+  // The whole text opens over the page, so that it moves nothing.
   const [expanded, setExpanded] = useState(false);
+  useLightDismiss(ref, expanded, () => setExpanded(false));
   return (
-    <div className={`band${broken ? ' band-broken' : ''}`} data-tone={tone}>
+    <div ref={ref} className={`band${broken ? ' band-broken' : ''}`} data-tone={tone}>
       <Icon className="kit-icon" aria-hidden />
       <p className="band-text" data-whole={expanded || undefined} data-short={shortTitle !== title || undefined}>
         <b>{title}</b>

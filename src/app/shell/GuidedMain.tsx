@@ -38,7 +38,7 @@ export function GuidedMain({ mode }: { readonly mode: LayoutMode }) {
     <div ref={ref} className="guided-main" data-reading={isReading || undefined}>
       {guide !== null && (
         <div className="guided-guide" hidden={isPhone && (!isReading || hasSheet)}>
-          <NoticeBoundary>{hasBanners && <StatusBanners guided />}</NoticeBoundary>
+          <NoticeBoundary>{hasBanners && <StatusBanners />}</NoticeBoundary>
           <TeachingPanel guide={guide} />
         </div>
       )}

@@ -1,6 +1,5 @@
-// The page's notices. They are in the header, or at the top of an embed.
-import { NoticeList } from '../../ui/kit/Notices.tsx';
-import { dismissNotice } from '../../ui/state/page/notices.ts';
+// The page's notices. They are in the header, or at the bottom of an embed.
+import { NoticeBar } from '../../ui/kit/NoticeBar.tsx';
 import { useOpenDialogs } from '../../ui/state/page/open-dialogs.ts';
 import { useRunState } from '../../ui/state/engine/run-state.ts';
 
@@ -9,5 +8,5 @@ export function PageNotices() {
   const isDialogOpen = useOpenDialogs(({ closers }) => closers.length > 0);
   // A banner already shows that the run is open in another tab.
   const shown = notices.filter((n) => n.id !== 'storage-read-only' && !(isDialogOpen && n.showsInDialog === true));
-  return <NoticeList notices={shown} transient onDismiss={dismissNotice} />;
+  return <NoticeBar notices={shown} />;
 }

@@ -6,7 +6,6 @@ import { lazyComponent } from '../../ui/state/page/lazy-component.ts';
 import { selectPhoneTab, useUiState, type PhoneTab } from '../../ui/state/ui-state.ts';
 import { useRunState } from '../../ui/state/engine/run-state.ts';
 import { ClusterPanel } from '../../ui/panels/cluster/ClusterPanel.tsx';
-import { StatusBanners } from './StatusBanners.tsx';
 import { Drawer } from './Drawer.tsx';
 import { clusterSizeCategory, usePhoneLayout } from '../../ui/kit/layout-mode.ts';
 import { EventList, Inspector, PanelPlaceholder, ClusterDiagramHints } from './Workspace.tsx';
@@ -46,7 +45,6 @@ export function PhoneMain() {
       data-nodes={clusterSizeCategory(nodes)}
       data-tall-log={nodes > SHORT_LOG_NODES || undefined}
     >
-      {landscape && <StatusBanners />}
       <div className="phone-above" inert={covered}>
         <PhonePanel name="stage" />
       </div>

@@ -19,7 +19,7 @@ import { StepBar } from '../../ui/panels/guided/StepBar.tsx';
 import { GuidedMain } from './GuidedMain.tsx';
 import { LiveRegion } from './LiveRegion.tsx';
 import { Popups } from './Popups.tsx';
-import { StatusBanners, StatusRow } from './StatusBanners.tsx';
+import { StatusRow } from './StatusBanners.tsx';
 import { PageNotices } from './PageNotices.tsx';
 import { WaitingStatus } from './WaitingStatus.tsx';
 import { ActionBar } from '../../ui/panels/guided/ActionBar.tsx';
@@ -61,8 +61,6 @@ export function Shell() {
     );
   const phone = mode === 'phone' && !embed;
   const guided = embed || prefersGuided;
-  // In landscape, PhoneMain shows the banners beside the cluster.
-  const landscapePhone = phone && shape === 'lying';
   return (
     <>
       <SkipLinks />
@@ -74,9 +72,11 @@ export function Shell() {
         data-guided={guided || undefined}
         data-opening={isOpening || undefined}
       >
-        {embed ? <PageNotices /> : <AppHeader isPhone={phone} />}
-        <div>
-          <NoticeBoundary>{guided ? <StatusRow place="row" /> : !landscapePhone && <StatusBanners />}</NoticeBoundary>
+        {embed ? <EmbedStatus /> : <AppHeader isPhone={phone} />}
+        <div className="shell-banners">
+          <NoticeBoundary>
+            <StatusRow place="row" />
+          </NoticeBoundary>
         </div>
         <div className="shell-middle">
           {!phone && !embed && (
@@ -107,6 +107,16 @@ export function Shell() {
     </>
   );
 }
+
+/** An embed has no header, so its notices and late banners lie over the episodes. */
+const EmbedStatus = () => (
+  <div className="shell-status">
+    <NoticeBoundary>
+      <StatusRow place="header" />
+    </NoticeBoundary>
+    <PageNotices />
+  </div>
+);
 
 function PlaybackFooter({ mode, guided }: { readonly mode: LayoutMode; readonly guided: boolean }) {
   // A lesson goes on with Next, in All panels too.

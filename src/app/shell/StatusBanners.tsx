@@ -1,4 +1,4 @@
-// Full-width banners for disabled protocol rules, a short timeout, a violation, a halted engine and a read-only run.
+// Banners for disabled protocol rules, a short timeout, a violation, a halted engine and a read-only run.
 import { History, Lock, OctagonAlert } from 'lucide-react';
 import { violatedInvariantName } from '../../core/view/labels.ts';
 import { NoticeBoundary } from '../../ui/kit/Boundaries.tsx';
@@ -13,7 +13,7 @@ import { Banner } from './Banner.tsx';
 import { useIsHiddenByQuestion } from '../../ui/state/lecture/open-question.ts';
 import { isViolationAhead } from '../../core/view/board/board-frame.ts';
 import { goToViolation } from '../../ui/state/playback/step-playback.ts';
-import { useBannerPlace, useReservesBannerRow } from './banner-place.ts';
+import { useBannerPlace } from './banner-place.ts';
 import { isElectionTimeoutTooShort } from '../../core/sim/config/election-time.ts';
 import { CONTINUE_OLD_RUN, OLD_RUN_EXPLANATION, OLD_RUN_TITLE } from '../../ui/state/runs/old-run.ts';
 
@@ -22,7 +22,7 @@ const BrokenWorldBanner = lazyComponent(async () => (await import('./BrokenWorld
 const RuleCodeBanner = lazyComponent(async () => (await import('./RuleCodeBanner.tsx')).RuleCodeBanner);
 const TimeoutBanner = lazyComponent(async () => (await import('./TimeoutBanner.tsx')).TimeoutBanner);
 
-export function StatusBanners({ guided = false }: { readonly guided?: boolean }) {
+export function StatusBanners() {
   const hasOriginalRun = useRunState((s) => selectOriginalRun(s)?.open !== undefined);
   const isUnsafe = useRunState((s) => s.frame !== null && isBrokenOnPurpose(s.frame.config));
   const hasCode = useRunState((s) => s.frame?.config.rules !== undefined);
@@ -33,25 +33,25 @@ export function StatusBanners({ guided = false }: { readonly guided?: boolean })
       <NoticeBoundary>{isTimeoutTooShort && <TimeoutBanner />}</NoticeBoundary>
       <NoticeBoundary>{hasCode && <RuleCodeBanner />}</NoticeBoundary>
       <HaltedBanner />
-      <ViolationBanner guided={guided} />
+      <ViolationBanner />
       <ReadOnlyBanner />
       <OldRunBanner />
     </div>
   );
 }
 
-/** The guided view's banners, side by side. Renders nothing unless they belong in `place`. */
+/** The banners, side by side. Renders nothing unless they belong in `place`. */
 export function StatusRow({ place }: { readonly place: 'row' | 'header' }) {
-  const isReserved = useReservesBannerRow();
   if (useBannerPlace() !== place) return null;
   return (
-    <div className="status-row" data-reserved={isReserved || undefined}>
-      <StatusBanners guided />
+    <div className="status-row">
+      <StatusBanners />
     </div>
   );
 }
 
-function ViolationBanner({ guided }: { readonly guided: boolean }) {
+function ViolationBanner() {
+  const guided = useUiState((c) => c.view === 'guided' || c.embed);
   const violation = useRunState((s) => (isViolationAhead(s.frame) ? null : (s.frame?.violation ?? null)));
   const event = useRunState((s) => s.frame?.event ?? 0);
   const continued = useRunState((s) => s.frame?.wentOn === true);

@@ -1,4 +1,4 @@
-// Where the guided view shows its banners. The place is fixed when a run opens, so that a later banner does not move the board.
+// Where the page shows its banners. The place is fixed when a run opens, so that a later banner does not move the board.
 import { create } from 'zustand';
 import { isUnsafeConfig } from '../../core/sim/config/unsafe-config.ts';
 import { useEditorNavigation } from '../../addons/build-paxos/state/editor-navigation.ts';
@@ -6,7 +6,7 @@ import { useRunState, isOldRun } from '../../ui/state/engine/run-state.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
 import { isElectionTimeoutTooShort } from '../../core/sim/config/election-time.ts';
 
-/** `row` is above the board, `header` replaces the run's title, and `lesson` is the top of the lesson's panel. */
+/** `row` is above the board, `header` is the place of the notices, and `lesson` is the top of the lesson's panel. */
 type BannerPlace = 'row' | 'header' | 'lesson';
 
 interface OpenedRun {
@@ -29,7 +29,7 @@ useRunState.subscribe(({ run, frame }, before) => {
 });
 
 /** Whether the row keeps its height even at steps without a banner. */
-export function useReservesBannerRow(): boolean {
+function useReservesBannerRow(): boolean {
   const hasBrokenLine = useRunState(({ run, original }) => run !== null && original?.of === run.id);
   // The editor opens many runs, and needs the height.
   const isEditing = useEditorNavigation((s) => s.isOpen);
@@ -38,10 +38,9 @@ export function useReservesBannerRow(): boolean {
 
 export function useBannerPlace(): BannerPlace {
   const reservesRow = useReservesBannerRow();
-  return useUiState(({ embed, lesson }) => {
-    // An embed has neither a header nor a lesson's panel.
-    if (embed) return 'row';
-    if (lesson !== '') return 'lesson';
+  return useUiState(({ embed, lesson, view }) => {
+    // In an embed and in All panels, no lesson's panel stands beside the board.
+    if (lesson !== '' && view === 'guided' && !embed) return 'lesson';
     return reservesRow ? 'row' : 'header';
   });
 }

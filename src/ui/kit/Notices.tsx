@@ -1,33 +1,27 @@
 // Dismissible notice cards. app/shell/LiveRegion.tsx announces new ones to screen readers.
-import { useEffect, useEffectEvent, useState } from 'react';
+import type { ReactNode } from 'react';
 import { CircleAlert, Info, TriangleAlert, X } from 'lucide-react';
 import { Button, ToolButton } from './Button.tsx';
-import type { PageNotice } from '../state/engine/run-state.ts';
+import type { NoticeAction, PageNotice } from '../state/engine/run-state.ts';
+import { warnsOfLoss } from '../state/page/notices.ts';
 import './notices.css';
 
 interface NoticeListProps {
   readonly notices: readonly PageNotice[];
-  /** Dismisses each notice that is neither a warning nor an error after the estimated time needed to read it. */
-  readonly transient?: boolean;
   readonly onDismiss: (id: string) => void;
 }
 
-/** Reading time, set generously for slow readers. */
-const BASE_READ_MS = 5_000;
-const READ_MS_PER_CHARACTER = 80;
-
 const ICONS = { info: Info, warning: TriangleAlert, error: CircleAlert } as const;
 
-export function NoticeList({ notices, transient = false, onDismiss }: NoticeListProps) {
+export const listNoticeActions = ({ action, otherActions = [] }: PageNotice): readonly NoticeAction[] =>
+  action === undefined ? otherActions : [action, ...otherActions];
+
+/** Shows each notice in full, for a dialog or a panel. */
+export function NoticeList({ notices, onDismiss }: NoticeListProps) {
   return (
     <section className="kit-notices" aria-label="Notices">
       {notices.map((notice) => (
-        <NoticeCard
-          key={notice.id}
-          notice={notice}
-          autoDismiss={transient && (notice.tone ?? 'info') === 'info'}
-          onDismiss={() => onDismiss(notice.id)}
-        />
+        <NoticeCard key={notice.id} notice={notice} onDismiss={() => onDismiss(notice.id)} />
       ))}
     </section>
   );
@@ -35,45 +29,31 @@ export function NoticeList({ notices, transient = false, onDismiss }: NoticeList
 
 interface NoticeCardProps {
   readonly notice: PageNotice;
-  readonly autoDismiss: boolean;
   readonly onDismiss: () => void;
+  /** Stands before the button that dismisses the notice. */
+  readonly children?: ReactNode;
 }
 
-function NoticeCard({ notice, autoDismiss, onDismiss }: NoticeCardProps) {
-  const { tone = 'info', title, text, action, otherActions = [] } = notice;
-  const actions = action === undefined ? otherActions : [action, ...otherActions];
-  // A notice stays while the pointer or the focus is on it.
-  const [isHeld, setHeld] = useState(false);
-  const dismiss = useEffectEvent(onDismiss);
-  // Allow extra time for an action button.
-  const timeoutMs = (BASE_READ_MS + text.length * READ_MS_PER_CHARACTER) * (actions.length === 0 ? 1 : 3);
-  useEffect(() => {
-    if (!autoDismiss || isHeld) return undefined;
-    const timer = setTimeout(() => dismiss(), timeoutMs);
-    return () => clearTimeout(timer);
-  }, [autoDismiss, isHeld, text, timeoutMs]);
+export function NoticeCard({ notice, onDismiss, children }: NoticeCardProps) {
+  const { tone = 'info', title, text } = notice;
   const Icon = ICONS[tone];
   return (
-    <article
-      className="kit-notice"
-      data-tone={tone}
-      onPointerEnter={() => setHeld(true)}
-      onPointerLeave={() => setHeld(false)}
-      onFocus={() => setHeld(true)}
-      onBlur={() => setHeld(false)}
-    >
+    <article className="kit-notice" data-tone={tone} data-loss={warnsOfLoss(notice) || undefined}>
       <Icon className="kit-icon" aria-hidden />
-      <div className="kit-notice-body">
-        <div className="kit-notice-text">
-          <h3>{title}</h3> <p>{text}</p>
-        </div>
-        {actions.map(({ label, run }) => (
+      <div className="kit-notice-text">
+        <h3>{title}</h3> <p>{text}</p>
+      </div>
+      <div className="kit-notice-actions">
+        {listNoticeActions(notice).map(({ label, run }) => (
           <Button key={label} size="sm" onClick={() => (run(), onDismiss())}>
             {label}
           </Button>
         ))}
       </div>
-      <ToolButton icon={X} label={`Dismiss: ${title}`} tooltip="Dismiss" onClick={onDismiss} />
+      <div className="kit-notice-tools">
+        {children}
+        <ToolButton icon={X} label={`Dismiss: ${title}`} tooltip="Dismiss" onClick={onDismiss} />
+      </div>
     </article>
   );
 }

@@ -17,11 +17,14 @@ const MAX_STEPS_WAITING = 2;
 
 /** Runs a request and shows any error as a notice titled `title`. Resolves with the reply, or null on failure. */
 export async function requestOrShowError<T>(title: string, request: () => Promise<T>, tone: 'error' | 'info' = 'error'): Promise<T | null> {
+  const id = `refused:${title}`;
   try {
-    return await request();
+    const reply = await request();
+    dismissNotice(id);
+    return reply;
   } catch (error) {
     // A worker crash is reported by a separate notice.
-    if (!(error instanceof EngineLostError)) showNotice({ id: `refused:${title}`, tone, title, text: errorMessageOf(error) });
+    if (!(error instanceof EngineLostError)) showNotice({ id, tone, title, text: errorMessageOf(error) });
     return null;
   }
 }

@@ -5,7 +5,7 @@ import type { EngineReplies } from '../../../runtime/host/protocol.ts';
 import { crashNode } from '../controls/actions.ts';
 import { engine, EngineLostError } from '../engine/engine-client.ts';
 import { refuseDuringQuestion } from '../lecture/question-guard.ts';
-import { showNotice } from '../page/notices.ts';
+import { dismissNotice, showNotice } from '../page/notices.ts';
 import { useRunState } from '../engine/run-state.ts';
 import { offerAtEndOfOldRun } from '../runs/old-run.ts';
 
@@ -24,6 +24,7 @@ export async function checkConditionAtPlayhead(condition: string): Promise<Engin
  */
 export async function runUntilCondition(condition: string, watch: boolean): Promise<boolean> {
   if (refuseDuringQuestion()) return false;
+  dismissNotice('until');
   const speed = watch ? useRunState.getState().speed : null;
   try {
     const { reached } = await engine.request('run-until', { condition, speed });

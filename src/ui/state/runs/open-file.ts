@@ -2,7 +2,7 @@
 import { errorMessageOf, errorResult, MAX_TEXT_FILE_BYTES, verbatim, type EventNumber, type Result } from '../../../base/index.ts';
 import { engine } from '../engine/engine-client.ts';
 import { listFeatureHooks } from '../feature-registry.ts';
-import { showNotice } from '../page/notices.ts';
+import { dismissNotice, showNotice } from '../page/notices.ts';
 import { replaceRun, type OpenRunResult } from './open-run.ts';
 import { useRunState, type PageNotice } from '../engine/run-state.ts';
 import { assignedBookmark } from '../lecture/bookmark-queries.ts';
@@ -43,6 +43,7 @@ export const openTraceFile = (file: ImportedFile, options: OpenFileOptions = {})
   runTransition(() => readAndOpenFile(file, { offersPlayback: file instanceof Blob, continues: file instanceof Blob, ...options }));
 
 async function readAndOpenFile(file: ImportedFile, options: OpenFileOptions): Promise<OpenRunResult> {
+  dismissImportError();
   // Only a local file may restore a user data backup: following a link must not change stored answers or preferences.
   if (file instanceof Blob) {
     for (const importFile of listFeatureHooks('importFile')) {
@@ -109,6 +110,9 @@ async function readText(file: ImportedFile): Promise<Result<string>> {
     return errorResult(errorMessageOf(error));
   }
 }
+
+/** Each attempt ends the error of the previous one, also if it opens a dialog or a lesson instead of a run. */
+export const dismissImportError = (): void => dismissNotice('open');
 
 /** Reports dropped or pasted content that cannot be opened. */
 export function showImportError(text: string, action?: PageNotice['action']): void {

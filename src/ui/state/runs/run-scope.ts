@@ -1,6 +1,7 @@
 // Discards the results and notices of a run when another run replaces it. open-run.ts ends the scope after each successful open.
 import type { DialogName } from '../feature-registry.ts';
 import { useRunState, type PageNotice } from '../engine/run-state.ts';
+import { isAboutUserData } from '../page/notices.ts';
 import { afterTransitions } from '../playback/transitions.ts';
 import { closeDialog, openDialog, useUiState } from '../ui-state.ts';
 import { useUrlParams } from '../sharing/url-params.ts';
@@ -26,13 +27,6 @@ export function scopeToRun(reset: () => void): RunScope {
   };
 }
 
-/** IDs, up to any colon, of notices that report unsaved, lost or outdated data, or whose Undo action holds the only copy of something. */
-const DATA_NOTICE_IDS =
-  /^(deleted|replaced|answers|lesson-conflict|course-(copy|work)|backup-(busy|reminder)|storage-(memory|no-second|both-gone|later-gone|out-of-reach|unreadable|not-rebuilt))(:|$)/;
-
-const outlivesRun = ({ id, tone }: PageNotice): boolean =>
-  DATA_NOTICE_IDS.test(id) || (tone === 'error' && (id === 'saved' || id === 'backup'));
-
 let keepsDialog = false;
 
 /** For opening the page's own address. A dialog that the user opens before that run has loaded belongs to no run, and stays open. */
@@ -53,6 +47,6 @@ export function endRunScope(oldNotices: readonly PageNotice[]): void {
   if (useUiState.getState().dialog !== 'palette' && !keepsDialog) closeDialog();
   useUiState.setState({ selection: null, hoverCommand: '', hoverFlight: null, logFirst: null, recordAnchors: [], selectedRecord: null });
   useUrlParams.setState({}, true);
-  useRunState.setState(({ notices }) => ({ notices: notices.filter((n) => outlivesRun(n) || !oldNotices.includes(n)) }));
+  useRunState.setState(({ notices }) => ({ notices: notices.filter((n) => isAboutUserData(n) || !oldNotices.includes(n)) }));
   for (const reset of resets) reset();
 }

@@ -26,6 +26,8 @@ import type { Frame } from '../../../../core/view/frame.ts';
 import { findQuestionRoom, useCurrentBookmark } from '../../../../ui/state/lecture/open-question.ts';
 import { useAudience } from '../state/projector.ts';
 import './lecture.css';
+import { NoticeBar } from '../../../../ui/kit/NoticeBar.tsx';
+import { warnsOfLoss } from '../../../../ui/state/page/notices.ts';
 import { FittedText } from '../../../../ui/kit/FittedText.tsx';
 import { ColoredText } from '../../../../ui/panels/guided/ColoredText.tsx';
 import { QuestionCaption } from '../../../../ui/panels/guided/QuestionCaption.tsx';
@@ -104,9 +106,10 @@ const FullScreenButton = () => (
   </button>
 );
 
-/** Controls for single-window mode. Icons only, because the audience sees them too. */
+/** Controls for single-window mode. The audience sees them too, so they are icons, and only serious notices appear. */
 function LectureControls() {
   const playing = useRunState((s) => s.playing);
+  const notices = useRunState((s) => s.notices);
   const hasBookmarks = useRunState((s) => s.run?.bookmarks.length !== 0);
   const showsRule = usePseudocodeVisibility((s) => s.isShown);
   return (
@@ -124,7 +127,9 @@ function LectureControls() {
         <IconButton icon={SkipForward} label="Skip to the next lecture step" variant="quiet" onClick={() => void skipToNextBookmark()} />
       )}
       <SpeedControl />
-      <span className="kit-spacer" />
+      <div className="hall-notices">
+        <NoticeBar notices={notices.filter((notice) => notice.tone === 'error' || warnsOfLoss(notice))} />
+      </div>
       <IconButton icon={Code} label={showsRule ? 'Hide the rule' : 'Show the rule'} variant="quiet" onClick={togglePseudocode} />
       <IconButton icon={Expand} label="Full screen" keys="present" variant="quiet" onClick={() => void toggleFullScreen()} />
       <IconButton
