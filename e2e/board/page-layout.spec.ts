@@ -112,7 +112,7 @@ test('a caption that is too long keeps its size, ends between two lines, and scr
   await page.setViewportSize({ width: 360, height: 640 });
   await lab.open();
   const board = page.locator('.board');
-  await lab.world('cluster 3 clients=0\ntimeout n1\nrun until leader n1');
+  await lab.world('title Calm\ncluster 3 clients=0\ntimeout n1\nrun until leader n1');
   const box = await board.boundingBox();
   const caption = page.locator('.explanation-text');
   await caption
@@ -132,7 +132,7 @@ test('a caption that is too long keeps its size, ends between two lines, and scr
 
 test('the group commit switch stays while it is off', async ({ lab, page }) => {
   await lab.open();
-  await lab.world('cluster 3 clients=0 sync-policy=each\ntimeout n1\nrun until leader n1');
+  await lab.world('title Calm\ncluster 3 clients=0 sync-policy=each\ntimeout n1\nrun until leader n1');
   await page.getByRole('switch', { name: 'Group commit' }).click();
   await expect(page.getByRole('switch', { name: 'Group commit' })).toBeChecked();
 });
