@@ -29,6 +29,8 @@ import { closeDialog, openDialog, useUiState } from '../ui/state/ui-state.ts';
 import { markRunSaved } from '../ui/state/runs/unsaved-changes.ts';
 import { closePage, currentFrame, renderPage, settle } from './page-testing.tsx';
 import { navigate } from './router.ts';
+import { positionOf } from '../core/view/board/step.ts';
+import { formatPageHash } from './url-sync.ts';
 
 type Stops = StoredLecture['bookmarks'];
 
@@ -157,6 +159,24 @@ eachByTier(
     expect(caption()).toContain(question.stop.question!.why);
     await perform(() => (endLecture(), useUiState.setState({ drawer: null })));
   }
+});
+
+describe('a link to a step with substeps', () => {
+  const { trace, steps } = RELEASED_LECTURES.find(({ name }) => name === 'power-failure of 0.5.0')!;
+  const displayed = () => ({ ...positionOf(currentFrame().board!.step!), claim: currentFrame().board!.step!.kind });
+
+  it.each(['adopt', 'restart', 'input'])('shows the whole step “%s”, unless it names a substep', async (claim) => {
+    const step = steps.find((each) => each.claim === claim)!;
+    const { fragment } = await buildTraceLink('', trace, step.event, step.index === 0 ? '' : `step-index=${step.index}`);
+    const follow = (link: string): Promise<void> => perform(() => (markRunSaved(), navigate(parseFragment(`#${link}`))));
+    await follow(fragment);
+    expect(displayed()).toEqual(step);
+    await follow(`${fragment}&substep=1`);
+    expect(displayed()).toMatchObject({ event: step.event, index: step.index, substep: 1 });
+    expect(formatPageHash()).toContain('&substep=1');
+    await follow(fragment);
+    expect(displayed()).toEqual(step);
+  });
 });
 
 describe('a lecture whose steps are missing', () => {

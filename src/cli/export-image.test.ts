@@ -29,7 +29,18 @@ it('draws a lecture’s first question, unless the user picks an event', { tags:
   expect((await draw('--event', String((await page.request('digest')).event))).out).toContain('x=1');
 });
 
+it('draws a substep, and names those that exist', { tags: ['slow'] }, async () => {
+  const draw = (...options: string[]): ReturnType<typeof runCli> =>
+    runCli(['export', '-', '--format', 'svg', '--caption', ...options], `${ONE_WRITE}\ncrash n2\nrestart n2`);
+  const [whole, first] = [await draw('--step-index', '0'), await draw('--substep', '1')];
+  expect([whole.out, first.code]).toEqual([(await draw()).out, 0]);
+  expect(first.out).not.toBe(whole.out);
+  expect((await draw('--substep', '50')).err).toMatch(/--substep is 50; that step of event \d+ has substeps 1 to \d/);
+  expect((await draw('--step-index', '7')).err).toContain('--step-index is 7; expected 0 at event');
+});
+
 it.each([
+  ['--format csv --substep 1', '--step-index and --substep cannot be used with csv'],
   ['--format csv --question', 'The figure options cannot be used with csv'],
   ['--format pdf --question --caption', 'a caption gives the answer'],
   ['--format pdf --log-slots 1..99', 'expected a range of 1 to 32 slots'],

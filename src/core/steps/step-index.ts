@@ -25,8 +25,8 @@ export interface StepSource {
   readonly scenarioInputCount?: number;
   /** Set if the run cannot go beyond this event. The board lists no later step. */
   readonly endEvent?: EventNumber;
-  /** Whether a lecture has a question at this whole step, so that Next, Back and Play skip its substeps. */
-  isAskedAsWhole?(position: StepPosition): boolean;
+  /** Whether the substeps of this whole step could answer a lecture's question, so that Next, Back and Play skip them. */
+  leadsToQuestion?(position: StepPosition): boolean;
   /** Returns a private copy of the state after `event` events, or of the last executed state if the run has not come that far. */
   momentAt(event: EventNumber): Moment;
   /** Returns the state after `event` events if it needs no replay. The state is shared, so do not mutate it. */
@@ -42,14 +42,14 @@ export type StepDetail = 'main' | 'stepped' | 'whole' | 'played' | 'all';
 const listsEveryStep = (detail: StepDetail): boolean => detail !== 'main' && detail !== 'stepped';
 
 /** A list that ends before a routine write does shows the write's parts. */
-function isListed(step: Step, detail: StepDetail, end: EventNumber): boolean {
+function isListed(step: Step, detail: StepDetail, end: EventNumber = Infinity): boolean {
   if (listsEveryStep(detail)) return true;
   return step.foldedInto === undefined || step.foldedInto > end || (detail === 'stepped' && isSteppedStep(step));
 }
 
 function listsSubsteps(step: Step, detail: StepDetail, source: StepSource): boolean {
   if (detail === 'all') return true;
-  return (detail === 'stepped' || (detail === 'played' && step.playsSubsteps === true)) && source.isAskedAsWhole?.(step) !== true;
+  return (detail === 'stepped' || (detail === 'played' && step.playsSubsteps === true)) && source.leadsToQuestion?.(step) !== true;
 }
 
 /** Returns the reminder or update of a block, if a search for a main step that has found none within `distance` blocks ends there. */
@@ -170,7 +170,7 @@ export class StepIndex {
     }
   }
 
-  private list(steps: readonly Step[], detail: StepDetail, end: EventNumber = Infinity): Step[] {
+  private list(steps: readonly Step[], detail: StepDetail, end?: EventNumber): Step[] {
     return steps
       .filter((step) => isListed(step, detail, end))
       .flatMap((step) => (step.substeps !== undefined && listsSubsteps(step, detail, this.source) ? listWithSubsteps(step) : step));

@@ -40,9 +40,12 @@ export function attachStops<S extends Stop, T extends StepPosition>(steps: reado
   return items.sort(compareStepPositions);
 }
 
-/** Whether the whole step at `position` has a question. Its substeps come first and would give the answer away, so they are skipped. */
-export const isAskedAsWhole = ({ event, index }: StepPosition, stops: readonly Stop[]): boolean =>
-  stops.some((stop) => stop.question !== undefined && !stop.skipped && isSamePosition(positionOfStop(stop), { event, index }));
+/** Whether this whole step, or a later one of its event, has a question. Its substeps could give the answer away, so they are skipped. */
+export const leadsToQuestion = ({ event, index }: StepPosition, stops: readonly Stop[]): boolean =>
+  stops.some(
+    (stop) =>
+      stop.question !== undefined && !stop.skipped && stop.substep === undefined && stop.event === event && (stop.step ?? 0) >= index,
+  );
 
 /**
  * The steps of a lecture, which every list, count and export uses: the stops, the steps at which Next stops, and the `last` position,
@@ -54,7 +57,7 @@ export function listLectureSteps<S extends Stop, T extends StepMarker>(
   last?: StepPosition,
 ): SequenceItem<S, T>[] {
   const items = attachStops(steps, stops);
-  const isStepped = (step: T): boolean => isSteppedStep(step) && (step.substep === undefined || !isAskedAsWhole(step, stops));
+  const isStepped = (step: T): boolean => isSteppedStep(step) && (step.substep === undefined || !leadsToQuestion(step, stops));
   return items.filter((item) => item.stop !== null || isStepped(item.step!) || isSamePosition(item, last ?? items.at(-1)!));
 }
 

@@ -98,6 +98,19 @@ export interface Step extends StepContent, StepPosition {
   readonly foldedInto?: EventNumber;
   /** Set on a substep, to the number of substeps of its whole step. */
   readonly substepCount?: number;
+  /** Set on a substep, to the claims of its whole step. */
+  readonly wholeClaims?: readonly Claim[];
+}
+
+function makeSubstep(whole: Step, substeps: readonly StepContent[], i: number): Step {
+  const { event, index, at, episode, claims, calls, foldedInto, playsSubsteps } = whole;
+  return {
+    ...(calls && { calls }),
+    ...substeps[i]!,
+    ...{ event, index, substep: i + 1, at, episode, substepCount: substeps.length, wholeClaims: claims },
+    ...(foldedInto !== undefined && { foldedInto }),
+    ...(playsSubsteps && { playsSubsteps }),
+  };
 }
 
 /** Callers compare steps by identity, so a whole step always has the same substeps. */
@@ -105,11 +118,9 @@ const listsWithSubsteps = new WeakMap<Step, readonly Step[]>();
 
 /** Returns the substeps of a whole step as steps of their own, and then the whole step. */
 export function listWithSubsteps(whole: Step): readonly Step[] {
-  const { substeps, event, index, at, episode, foldedInto, playsSubsteps } = whole;
+  const { substeps } = whole;
   if (substeps === undefined) return [whole];
-  const shared = { event, index, at, episode, ...(foldedInto !== undefined && { foldedInto }), ...(playsSubsteps && { playsSubsteps }) };
-  const toStep = (content: StepContent, i: number): Step => ({ ...content, ...shared, substep: i + 1, substepCount: substeps.length });
-  if (!listsWithSubsteps.has(whole)) listsWithSubsteps.set(whole, [...substeps.map(toStep), whole]);
+  if (!listsWithSubsteps.has(whole)) listsWithSubsteps.set(whole, [...substeps.map((_, i) => makeSubstep(whole, substeps, i)), whole]);
   return listsWithSubsteps.get(whole)!;
 }
 

@@ -52,7 +52,7 @@ export function makeStaleLecture(): StoredLecture {
   const name = 'a lecture with missing steps';
   const source = { name, text: RELEASED_LECTURES.find((lecture) => lecture.name === 'multi-paxos-failover of 0.5.0')!.trace };
   const cursor = makeRunCursor(source);
-  const steps = [...cursor.steps(0, Infinity)];
+  const steps = [...cursor.steps(0, Infinity)].filter(({ substep }) => substep === undefined);
   const next = steps.find(({ event }, i) => i > 1 && event > steps[i - 1]!.event + 1)!;
   const last = steps.findLast(({ event }) => event === next.event)!;
   const positions = [

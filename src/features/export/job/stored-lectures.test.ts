@@ -12,6 +12,8 @@ import { loadRuleSandbox } from '../../../runtime/sandbox/load-sandbox.ts';
 import { readTraceOrThrow } from '../../../runtime/traces/open-source.ts';
 import { makeRunCursor } from '../../../runtime/traces/run-walker.ts';
 import { makeStaleLecture, RELEASED_LECTURES, type RecordedStep } from './stored-lectures-testing.ts';
+import { positionOf, type StepPosition } from '../../../core/view/board/step.ts';
+import type { Bookmark } from '../../../core/history/run-annotations.ts';
 
 const STALE_LECTURE = makeStaleLecture();
 const ignoreProgress = (): void => undefined;
@@ -80,6 +82,44 @@ describe('a stop whose step is missing', () => {
   });
 });
 
+describe('a lecture from before substeps', () => {
+  const { name, trace, steps, lesson } = RELEASED_LECTURES.find((lecture) => lecture.name === 'power-failure of 0.5.0')!;
+  const file = { name, text: trace };
+  const { bookmarks } = readTraceOrThrow(file).run;
+  const listSubstepEvents = (positions: readonly StepPosition[]): number[] => [
+    ...new Set(positions.flatMap(({ event, substep }) => (substep === undefined ? [] : event))),
+  ];
+
+  it('shows the whole step at each bookmark and at each stop of its lesson', () => {
+    for (const stops of [bookmarks, lessonToBookmarks(parseLesson(lesson).lesson!, 0).bookmarks.map((stop) => ({ ...stop, branch: 0 }))]) {
+      const cursor = makeRunCursor(file);
+      const shown = listPauses({ bookmarks: stops }, cursor, 'teacher').map(
+        (pause) => seekToPause(cursor, pause, ignoreProgress).board!.step!,
+      );
+      expect(shown.map((step) => ({ ...positionOf(step), claim: step.kind }))).toEqual(steps);
+    }
+  });
+
+  it('skips the substeps before its questions at a takeover, a restart and a power failure', () => {
+    const range = { first: steps[0]!, last: steps.at(-1)! };
+    const questions = bookmarks.filter(({ question }) => question !== undefined);
+    const listExported = (stops: readonly Bookmark[]) => listPauses({ ...range, stops }, makeRunCursor(file), 'teacher');
+    expect(listSubstepEvents(listExported([]))).toEqual([...new Set(questions.map(({ event }) => event))]);
+    expect(listSubstepEvents(listExported(questions))).toEqual([]);
+    expect(traceToLessonText(file, range)).not.toContain('substep');
+  });
+
+  it('shows the state of the event for a substep that does not exist', () => {
+    const cursor = makeRunCursor(file);
+    const stop = { ...bookmarks.at(-1)!, substep: 99 };
+    const [pause] = listPauses({ bookmarks: [stop] }, cursor, 'teacher');
+    expect(seekToPause(cursor, pause!, ignoreProgress)).toMatchObject({
+      event: stop.event,
+      board: { step: null, missingStep: { substep: 99 } },
+    });
+  });
+});
+
 /** Lists the released positions that now have another step. A position may lose its step, because its stop then stands by itself. */
 function listDisplacedSteps(released: readonly RecordedStep[], current: readonly RecordedStep[]): string[] {
   return released.flatMap(({ event, index, claim }) => {
@@ -90,7 +130,9 @@ function listDisplacedSteps(released: readonly RecordedStep[], current: readonly
 
 describe('the step under a stored stop', () => {
   it.each(RELEASED_LECTURES)('is the released one in $name', ({ name, trace, steps }) => {
-    const current = [...makeRunCursor({ name, text: trace }).steps(0, Infinity)].map((step) => ({ ...step, claim: step.claims[0]!.kind }));
+    const current = [...makeRunCursor({ name, text: trace }).steps(0, Infinity)]
+      .filter(({ substep }) => substep === undefined)
+      .map((step) => ({ ...step, claim: step.claims[0]!.kind }));
     expect(listDisplacedSteps(steps, current), 'Bookmarks store step indexes, so add a step after the other steps of its event.').toEqual(
       [],
     );

@@ -30,7 +30,7 @@ import { rewordViolation } from '../queries/reword-violations.ts';
 import { findStoryProgress } from '../../../core/steps/story/progress.ts';
 import { findBranchStory, findTimelineStory, type Story } from '../../../core/steps/story/stories.ts';
 import { isOldEngine } from '../../../core/sim/engines.ts';
-import { isAskedAsWhole } from '../../../core/view/board/sequence.ts';
+import { leadsToQuestion } from '../../../core/view/board/sequence.ts';
 import { listPathBookmarks, type BranchLink } from '../../../core/history/lecture.ts';
 
 export type BoardOptions = Omit<BoardRequest, 'position' | 'zoom'> & { readonly onlyAtSteps: boolean };
@@ -280,7 +280,7 @@ export class StepCursor {
     const momentAt = (event: EventNumber): Moment => timeline.momentOf(branch, Math.min(event, branch.tipEvent));
     const source: StepSource = {
       journal: branch.journal,
-      isAskedAsWhole: (position) => isAskedAsWhole(position, this.listBookmarks(branch)),
+      leadsToQuestion: (position) => leadsToQuestion(position, this.listBookmarks(branch)),
       scenarioInputCount: this.countScenarioInputs(branch),
       ...(isOldEngine(timeline.header.config.engine) && { endEvent: storedEndOf(branch) }),
       momentAt,

@@ -17,7 +17,7 @@ import { offerToContinueOldRun } from '../../state/runs/old-run.ts';
 
 const CodeRule = lazyComponent(async () => (await import('./CodeRule.tsx')).CodeRule);
 
-/** Shows the rule of the step that the caption describes. */
+/** Shows the rule of the step that the caption describes. A substep without a rule of its own shows that of its whole step. */
 export function Pseudocode() {
   const frame = useRunState((s) => s.frame);
   const isReadOnly = useUiState((c) => c.embed || c.lecture === 'hall' || c.lecture === 'projector');
@@ -29,7 +29,9 @@ export function Pseudocode() {
         <CodeRule source={config.rules.source} step={board?.recentStep ?? null} isReadOnly={isReadOnly} />
       </Suspense>
     );
-  const rule = ruleOfStep(board?.recentStep?.claims ?? [], config, ruleCatalogOf(config));
+  const { claims = [], wholeClaims = [] } = board?.recentStep ?? {};
+  const catalog = ruleCatalogOf(config);
+  const rule = ruleOfStep(claims, config, catalog) ?? ruleOfStep(wholeClaims, config, catalog);
   const canBreak = rule?.lines.some(({ ruleSwitch }) => ruleSwitch !== null) === true;
   return (
     <div key={captionKeyOf(frame)} className="pseudocode" role="group" aria-label="Rule">
