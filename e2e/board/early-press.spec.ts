@@ -45,7 +45,7 @@ test('a click while another run opens applies to that run', async ({ lab, page }
   await raft.click();
   await lab.button('Next').click();
   await release();
-  await expect(lab.headline()).toContainText('starts term t1');
+  await expect(lab.headline()).toContainText('starts term 1');
   await lab.waitUntilPaused();
 });
 

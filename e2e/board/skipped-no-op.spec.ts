@@ -15,4 +15,7 @@ test('without the line that proposes a no-op, a chosen write is not applied', as
   await lab.nextUntil('never fills the gap');
   await expect(page.getByRole('region', { name: 'Explanation' })).toContainText('no reply');
   expect((await lab.frame()).violation).toBeNull();
+  await lab.nextUntil('has settled');
+  await expect(lab.button('Next')).toBeDisabled();
+  await expect(lab.button('Back to the original run')).toBeVisible();
 });

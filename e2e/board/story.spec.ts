@@ -55,7 +55,7 @@ test('Next stops after an experiment, and a line names the chapter that follows'
   await lab.nextUntil('Every write');
   await lab.command('Power failure');
   await lab.nextUntil('The run has settled');
-  await expect(page.locator('.story-next')).toHaveText('“Back to the story” starts chapter 3: The leader crashes');
+  await expect(page.locator('.story-next')).toHaveText('The story waits at chapter 3: The leader crashes');
   await expect(lab.button('Next')).toBeDisabled();
   await lab.button('Back to the story').click();
   await expect(lab.headline()).toContainText('crashes');
@@ -66,7 +66,7 @@ test('Next does not clear the board after a proposal of the user’s', async ({ 
   await lab.button('P2 proposes milk').click();
   await expect(lab.button('Back to the story')).toBeVisible();
   while ((await lab.frame()).board!.later.length > 0) await lab.next();
-  await expect(page.locator('.story-next')).toHaveText('“Back to the story” starts chapter 2: A late proposer');
+  await expect(page.locator('.story-next')).toHaveText('The story waits at chapter 2: A late proposer');
   await expect(lab.button('Next')).toBeDisabled();
   const { session } = await lab.run();
   await page.keyboard.press('ArrowRight');

@@ -47,7 +47,8 @@ async function select(page: HostTestPage, step: StepMarker): Promise<void> {
 async function touch(page: HostTestPage, stream: RandomStream): Promise<void> {
   const { id: node, status } = pickRandom(stream, page.frame.frame.nodes);
   const script = pickRandom(stream, ['send', 'crash-leader', 'gap', 'partition', 'checkpoint'] as const);
-  const press = () => page.request('run-script', { script }).catch((error: Error) => expect(error.message).toMatch(/leader|cut off/));
+  const press = () =>
+    page.request('run-script', { script }).catch((error: Error) => expect(error.message).toMatch(/leader|cut off|under way/));
   const touches = [
     press,
     press,

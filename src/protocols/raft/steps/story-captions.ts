@@ -26,8 +26,8 @@ import { formatBallot } from '../../../consensus/index.ts';
 const ELECTION: readonly Caption[] = [
   START_CAPTION,
   defineCaption('campaign', ({ node, ballot }) => ({
-    headline: `n${node} starts term ${formatBallot(ballot)}, an attempt to lead.`,
-    text: 'fsync saves it on disk before RequestVote asks for votes.',
+    headline: `n${node} starts term ${ballot.round} (${formatBallot(ballot)}), an attempt to lead.`,
+    text: 'fsync saves it on disk before RequestVote seeks votes.',
   })),
   defineCaption('election-request', ({ node }) => ({
     headline: `n${node} sends RequestVote.`,

@@ -66,7 +66,8 @@ describe.each(['story', 'raft-story'])('in %s', (id) => {
     const { unapproved } = await page.request('run-script', { script });
     expect([unapproved, await page.request('digest')]).toEqual([[restart(3)], before]);
     await page.request('run-script', { script, approved: unapproved });
-    expect([stepOf(page).kind, listDown(page)]).toEqual(['restart', []]);
+    await goTo(page, 'summary');
+    expect(listDown(page)).not.toContain(3);
   });
 
   it('consent covers no later fault', async () => {

@@ -40,9 +40,9 @@ const PAXOS_TERMS: Glossary = {
 const RAFT_TERMS: Glossary = {
   ...LOG_TERMS,
   index: 'an index, a numbered place',
-  term: 'term t1, an attempt',
-  't\\d': 'term t1, an attempt',
-  RequestVote: 'RequestVote asks for votes',
+  term: 'term 1 (t1), an attempt',
+  't\\d': 'term 1 (t1), an attempt',
+  RequestVote: 'RequestVote seeks votes',
   AppendEntries: 'AppendEntries asks',
   AppendReply: 'the reply, AppendReply',
   committed: 'committed, which means',

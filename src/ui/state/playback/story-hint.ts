@@ -19,5 +19,5 @@ export function selectStoryHint(state: RunState): string | undefined {
   if (startsWithNext) return `Next starts ${chapter}`;
   // After “Break this line”, the story continues in the original run, to which the banner leads.
   if (!isAtChapterEnd(frame) || selectOriginalRun(state) !== undefined) return undefined;
-  return hasTooFewNodes(frame) ? TOO_FEW_NODES_MESSAGE : `“Back to the story” starts ${chapter}`;
+  return hasTooFewNodes(frame) ? TOO_FEW_NODES_MESSAGE : `The story waits at ${chapter}`;
 }
