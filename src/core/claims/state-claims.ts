@@ -1,12 +1,14 @@
 // Claims about the state of a log cell, a node or a client, which the answers to "Why?" need besides those of steps.
 import { formatDuration, type ClientId, type Micros, type NodeId, type Slot } from '../../base/index.ts';
 import type { Ballot, Entry } from '../../consensus/index.ts';
-import { formatClientAndVerb } from '../narration/narration-helpers.ts';
+import { formatClientAndVerb, formatNodeNames } from '../narration/narration-helpers.ts';
 import { nameCommand, type SentCommand } from './client-claims.ts';
 import {
   describeDurabilityRisks,
+  inBallot,
   inSlots,
   nameBallot,
+  nameOtherBallot,
   nameReceivedMessage,
   nameSlots,
   nodesAndVerb,
@@ -16,10 +18,20 @@ import {
   type SlotEntry,
   type SlotVote,
   type DurabilityRisks,
+  type Vocabulary,
   type Wordings,
 } from './parts.ts';
 import { nameEntry, nameOperation } from './entry-names.ts';
 import { wordWait, type Wait } from './wait-claims.ts';
+
+/**
+ * Why a leader did not keep a vote of a lower ballot. In Multi-Paxos, it proposed another entry in the slot, and its promises reported that
+ * entry from a higher ballot than any vote for the old one (`outvoted`), or did not report the old entry. In Raft, it was elected without it.
+ */
+export type DropReason =
+  | { readonly why: 'outvoted'; readonly by: SlotVote & { readonly node: NodeId } }
+  | { readonly why: 'unreported'; readonly promised: readonly NodeId[] }
+  | { readonly why: 'not-in-log' };
 
 /** A node that has crashed, or stopped on a full disk, has only what its disk has. */
 export interface StateClaims {
@@ -34,6 +46,10 @@ export interface StateClaims {
   known: SlotEntry & { node: NodeId; isApplied: boolean; isChosen: boolean; isUncertain?: true };
   /** This entry is chosen in the slot, or none is. `knownBy` are the nodes that have their memory and treat the slot as chosen. */
   outcome: { slot: Slot; entry: Entry | null; knownBy: readonly NodeId[] };
+  /** The leader dropped this vote's entry in the claim's event. Another entry is chosen in the slot, or none is and that leader still leads. */
+  'value-dropped': { old: SlotVote; leader: NodeId; ballot: Ballot; reason: DropReason };
+  /** The running node has had this vote. It now has another entry in the slot, or none if `isDeleted`. */
+  overwritten: { node: NodeId; old: SlotVote; isDeleted: boolean };
   /** No node has a vote or a chosen entry in the slot. */
   unused: { slot: Slot };
   /** In this event, the Raft entry at `later` is committed in its own term, which commits the entry of an earlier term at `slot`. */
@@ -56,6 +72,17 @@ export interface StateClaims {
   'promise-raised': { message: MessageRef; ballot: Ballot };
   /** These nodes treat this entry as chosen, although another entry was chosen in the slot first. */
   conflicting: SlotEntry & { nodes: readonly NodeId[] };
+}
+
+function describeDrop({ leader, ballot, reason }: StateClaims['value-dropped'], t: Vocabulary): string {
+  switch (reason.why) {
+    case 'outvoted':
+      return `n${reason.by.node} reported ${nameEntry(reason.by.entry)} to n${leader} from ${nameOtherBallot('higher', reason.by.ballot, t)}`;
+    case 'unreported':
+      return `no promise reported it: n${leader} took over ${inBallot(ballot, t)} with the promises of ${formatNodeNames(reason.promised)}`;
+    case 'not-in-log':
+      return `n${leader} was elected ${inBallot(ballot, t)} without it, and a leader’s log replaces any entry that differs`;
+  }
 }
 
 export const STATE_WORDINGS: Wordings<StateClaims> = {
@@ -89,6 +116,10 @@ export const STATE_WORDINGS: Wordings<StateClaims> = {
             `${nameEntry(entry)} is ${t.choose.participle} ${inSlots([slot], t)}, and ${knownBy.length === 0 ? 'no running node knows' : nodesAndVerb(knownBy, 'knows', 'know')} it.`,
           ),
     slots: [slot],
+  }),
+  'value-dropped': (claim, t) => ({ text: sentenceCase(`${nameEntry(claim.old.entry)} was dropped, because ${describeDrop(claim, t)}.`) }),
+  overwritten: ({ node, old, isDeleted }, t) => ({
+    text: `n${node} had ${nameEntry(old.entry)} from ${nameBallot(old.ballot, t)} there, and has ${isDeleted ? 'deleted' : 'overwritten'} it.`,
   }),
   unused: ({ slot }, t) => ({ text: `No node has an entry ${inSlots([slot], t)}.`, slots: [slot] }),
   'committed-with': ({ slot, later }) => ({

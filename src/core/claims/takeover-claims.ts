@@ -1,28 +1,50 @@
 // Claims about what a new Multi-Paxos leader takes over.
 import { capitalize, phrase, byVocabulary, type NodeId, type Slot } from '../../base/index.ts';
-import { compareBallots, formatBallot, sameEntry } from '../../consensus/index.ts';
+import { compareBallots, formatBallot, sameEntry, type Ballot } from '../../consensus/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import {
   agree,
   draw,
   inSlots,
+  isQuorum,
+  nameBallot,
   nameEntries,
+  nameQuorumBriefly,
   nameSlots,
+  nodesAndVerb,
   slotsOf,
   type MessageRef,
   type Phase1,
   type SlotEntry,
   type SlotVote,
+  type Tally,
   type Wording,
   type Wordings,
 } from './parts.ts';
 import { nameEntry } from './entry-names.ts';
+
+/**
+ * What a new leader finds in a slot for which a promise reports a vote. `competing`: the promises report different entries. Otherwise the
+ * entry is `chosen`, or nothing is and the slot is `open`, and the leader knows of no choice there. `reported` says nothing about that.
+ */
+export type AdoptionCase = 'chosen' | 'open' | 'competing' | 'reported';
 
 export interface TakeoverClaims {
   /** The promises of a new leader. The highest commit index or checkpoint in them is `chosenUpTo`, if that is above the leader's own. */
   reports: Phase1 & { chosenUpTo: Slot | null };
   /** The leader proposes these entries, each of which a promise reported in its slot. */
   adopt: Phase1 & { entries: readonly SlotEntry[] };
+  /** The leader adopts `entries`, whose slots all have this case, and the `earlier` entries of other cases. */
+  'adopt-case': Phase1 & { case: AdoptionCase; entries: readonly SlotEntry[]; earlier: readonly SlotEntry[] };
+  /** The members in `tally` have a synced vote for the entry from an earlier ballot than the leader's. They are a quorum just if it is chosen. */
+  'adopted-copies': SlotEntry & { tally: Tally };
+  /**
+   * In a safe run, the leader adopts the entry, which just the `reporters` reported. If it is not chosen, the reporters are no quorum for the
+   * slot, but would be one with the `unheard` members, whose promises the leader lacks.
+   */
+  'must-adopt': SlotEntry & { leader: NodeId; reporters: readonly NodeId[]; unheard: readonly NodeId[] | null };
+  /** In a safe run, the leader adopts the entry that a promise reported from the ballot `winner`, over this reported vote of a lower ballot. */
+  outvoted: { loser: SlotVote; winner: Ballot };
   /** In one slot, `nodes` reported the `adopted` vote. `rejected` is a reported vote for another entry. */
   'adopted-vote': { adopted: SlotVote; nodes: readonly NodeId[]; rejected: (SlotVote & { readonly node: NodeId }) | null };
   /** Of the entries that the leader adopts, those in `chosen` are chosen, and those in `open` are not. It knows none of them as chosen. */
@@ -70,6 +92,21 @@ const describeFreeChoice = ({ leader, firstSlot }: Phase1): string =>
     ? `The promises report no ${phrase('votes')}, so n${leader} may propose anything.`
     : `The promises report no ${phrase('votes')} after slot ${firstSlot - 1}, so n${leader} may propose anything there.`;
 
+/** Returns the label, and the headline after the slots. */
+function describeCase({ case: kind, leader, entries }: TakeoverClaims['adopt-case']): readonly [label: string, clause: string] {
+  const [values, them] = [nameEntries(entries), agree(entries, 'it', 'them')];
+  switch (kind) {
+    case 'chosen':
+      return ['Already chosen', `${values} ${agree(entries, 'is', 'are')} already chosen, but n${leader} does not know that`];
+    case 'open':
+      return ['Never chosen', `${values} ${agree(entries, 'was', 'were')} never chosen, but n${leader} rescues ${them}`];
+    case 'competing':
+      return ['Competing values', `different ${phrase('votes')} compete, and n${leader} adopts ${values}`];
+    case 'reported':
+      return ['Reported', `the promises report only ${values}, so n${leader} adopts ${them}`];
+  }
+}
+
 export const TAKEOVER_WORDINGS: Wordings<TakeoverClaims> = {
   reports(claim, t) {
     const { promises, chosenUpTo } = claim;
@@ -87,6 +124,34 @@ export const TAKEOVER_WORDINGS: Wordings<TakeoverClaims> = {
     label: 'Adopt values',
     text: `n${claim.leader} adopts ${nameEntries(claim.entries)} ${inSlots(slotsOf(claim.entries), t)}.`,
     slots: slotsOf(claim.entries),
+  }),
+  'adopt-case'(claim, t) {
+    const [label, clause] = describeCase(claim);
+    const slots = slotsOf(claim.entries);
+    return {
+      ...drawPhase1(claim, [...claim.earlier, ...claim.entries], []),
+      label,
+      text: `${capitalize(inSlots(slots, t))}, ${clause}.`,
+      slots,
+    };
+  },
+  'adopted-copies'({ entry, tally }) {
+    const holders = `${nodesAndVerb(tally.nodes, 'has', 'have')} ${nameEntry(entry)} on disk`;
+    return {
+      text: `You can see that ${isQuorum(tally) ? `${holders}, which is ${nameQuorumBriefly(tally.electorates)}` : `only ${holders}, which is too few`}.`,
+    };
+  },
+  'must-adopt'({ leader, entry, reporters, unheard }) {
+    const heard = `n${leader} hears of it ${reporters.length === 1 ? 'only ' : ''}from ${formatNodeNames(reporters)}`;
+    return {
+      text:
+        unheard === null
+          ? `${heard}, and must adopt ${nameEntry(entry)}: any other value would overwrite a chosen one.`
+          : `${heard}. Without an answer from ${formatNodeNames(unheard)}, it cannot tell this case from a chosen value, so it must adopt ${nameEntry(entry)}.`,
+    };
+  },
+  outvoted: ({ loser, winner }, t) => ({
+    text: `The higher ${phrase('ballot')} wins: if ${nameEntry(loser.entry)} had been chosen in ${nameBallot(loser.ballot, t)}, ${nameBallot(winner, t)} would have adopted it too.`,
   }),
   'adopted-vote'({ adopted, nodes, rejected }) {
     const reported = `In slot ${adopted.slot}, ${formatNodeNames(nodes)} reported ${nameEntry(adopted.entry)} from ${phrase('ballot')} ${formatBallot(adopted.ballot)}`;

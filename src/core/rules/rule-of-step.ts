@@ -129,6 +129,7 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
   abdicate: ({ node }) => at(node, 'step-down'),
   'two-leaders': ({ leader, old }) => general('accept', `The rule at n${leader}, if an entry from n${old} arrived now`),
   adopt: ({ leader, entries }, t) => at(leader, 'take-over', { highest: '', adopt: nameSlots(slotsOf(entries), t.terms) }),
+  'adopt-case': ({ leader, entries }, t) => at(leader, 'take-over', { highest: '', adopt: nameSlots(slotsOf(entries), t.terms) }),
   'gap-skipped': ({ leader, slots }, t) => at(leader, 'take-over', { fill: nameSlots(slots, t.terms) }),
   fill: ({ leader, slots }, t) => at(leader, 'take-over', { fill: nameSlots(slots, t.terms) }),
 

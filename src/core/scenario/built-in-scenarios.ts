@@ -17,6 +17,7 @@ const ORDER = [
     'under-load',
     'raft-under-load',
     'failover',
+    'four-cases',
     'calm',
   ],
   ['one-phase', 'late-proposer', 'livelock', 'two-proposers'],

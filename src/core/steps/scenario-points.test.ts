@@ -14,6 +14,7 @@ const MAX_STEPS_TO_POINT = 15;
  */
 const POINTS: Readonly<Record<string, ClaimKind>> = {
   failover: 'fill',
+  'four-cases': 'fill',
   calm: 'applied',
   'one-phase': 'violation',
   'late-proposer': 'decision-learned',

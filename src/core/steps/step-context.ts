@@ -14,7 +14,7 @@ import {
 import type { Claim, ClaimFields, ClaimKind } from '../claims/claim.ts';
 import type { QueueReason } from '../claims/client-claims.ts';
 import type { IdeaName } from '../claims/ideas.ts';
-import type { Electorate, MessageRef, Round, SlotEntry } from '../claims/parts.ts';
+import type { Electorate, MessageRef, Phase1, Round, SlotEntry } from '../claims/parts.ts';
 import type { StepMemory } from './step-memory.ts';
 import {
   isConfiguredWitness,
@@ -67,6 +67,8 @@ export interface ProtocolSteps<P extends AnyProtocol> {
   findElectionRequest(c: StepContext<P>): Claims;
   /** Returns the step for a wait that begins without a note. */
   findWait?(c: StepContext<P>): Claims;
+  /** Returns the promises that the acting leader has counted, if the protocol has promises and the memory has them all. */
+  findPromises?(c: StepContext<P>, ballot: Ballot): Phase1['promises'] | undefined;
   /** The configurations that are in use when detection starts, if the members depend on the slot. */
   configurations(world: World<P>): readonly Configuration[];
   /** Returns whose replies `node` needs in a phase. Those of Phase 2 are for `slot`, or for the next open slot. */

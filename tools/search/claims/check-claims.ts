@@ -28,6 +28,7 @@ import { ONE_VALUE_EVENT_CHECKS } from './one-value-checks.ts';
 import { ONE_VALUE_STATE_CHECKS } from './one-value-state-checks.ts';
 import { RULE_CODE_CHECKS } from './rule-code-checks.ts';
 import { DELAY_CHECKS } from './delay-checks.ts';
+import { DROPPED_VALUE_CHECKS } from './dropped-value-checks.ts';
 import { LOAD_CHECKS } from './load-checks.ts';
 
 const CHECKS: Checks<ClaimKind> = {
@@ -53,6 +54,7 @@ const CHECKS: Checks<ClaimKind> = {
   ...SETTING_CHECKS,
   ...SKIPPED_RULE_CHECK,
   ...STATE_CHECKS,
+  ...DROPPED_VALUE_CHECKS,
   ...IDEA_CHECKS,
   ...ONE_VALUE_EVENT_CHECKS,
   ...ONE_VALUE_STATE_CHECKS,

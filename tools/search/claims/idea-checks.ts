@@ -39,6 +39,12 @@ const rebuildsState = (hasCheckpoint: boolean): Condition =>
 
 const reportedIn = ({ promises }: Phase1, slot: number): SlotVote[] => promises.flatMap((p) => p.votes.filter((v) => v.slot === slot));
 
+const adoptsHighestVotes = (claim: Claim<'adopt'>): boolean =>
+  claim.entries.every(({ slot, entry }) => {
+    const votes = reportedIn(claim, slot);
+    return votes.some((v) => isEqual(v.entry, entry) && votes.every((other) => !isAbove(other.ballot, v.ballot)));
+  });
+
 /** The node whose higher ballot ends the role of the event's actor, or 0. */
 function displacerIn({ actor, before, after, handled }: RunEvent): number {
   const was = before[actor - 1];
@@ -145,15 +151,8 @@ const CONDITIONS: Readonly<Record<IdeaName, Condition>> = {
   'split-vote': has('split-vote', (_, scene) =>
     scene.nodes.some((n) => reachesQuorum(n.id, electoratesOf(n, 'election'), 'election', scene)),
   ),
-  adopt: has(
-    'adopt',
-    (claim, scene) =>
-      !has('late-promise')(scene) &&
-      claim.entries.every(({ slot, entry }) => {
-        const votes = reportedIn(claim, slot);
-        return votes.some((v) => isEqual(v.entry, entry) && votes.every((other) => !isAbove(other.ballot, v.ballot)));
-      }),
-  ),
+  adopt: has('adopt', (claim, scene) => !has('late-promise')(scene) && adoptsHighestVotes(claim)),
+  'adoption-rule': inSafeRun(has('adopt', adoptsHighestVotes)),
   'highest-ballot': inSafeRun(
     either(
       has('adopted-vote', ({ adopted, rejected }) => rejected !== null && isAbove(adopted.ballot, rejected.ballot)),

@@ -17,6 +17,7 @@ import {
   type NodeView,
 } from './nodes.ts';
 import { includesEntry, supportsChoice, votesWrittenIn, type Checks, type Scene } from './scene.ts';
+import type { DroppedValueKind } from './dropped-value-checks.ts';
 import { isTrueWait } from './wait-checks.ts';
 import { ensureSyncDoubts } from './disk-checks.ts';
 import { StateMachine } from '../../../src/consensus/state-machine.ts';
@@ -54,7 +55,7 @@ export function ensureChosenState(node: NodeView, scene: Scene): void {
   ensureEqual(node.state.machine.contents(), machine.contents(), 'state');
 }
 
-export const STATE_CHECKS: Checks<keyof StateClaims> = {
+export const STATE_CHECKS: Checks<Exclude<keyof StateClaims, DroppedValueKind>> = {
   'no-entry'(claim, scene) {
     const node = holdingsOf(claim.node, scene);
     scene.ensureSupport(claim);

@@ -5,10 +5,11 @@ import type { Ballot } from '../../../src/consensus/ballot.ts';
 import type { PromiseMessage } from '../../../src/protocols/paxos/algorithm/messages.ts';
 import type { TakeoverClaims } from '../../../src/core/claims/takeover-claims.ts';
 import { ensure, ensureEqual, ensureList, ensureSameSet, isEqual } from './ensure.ts';
-import { hasRole, isSameBallot, knowsChosen, voteOf } from './nodes.ts';
+import { voteInRecord } from './choices.ts';
+import { electoratesOf, hasRole, isAbove, isQuorum, isSameBallot, knowsChosen, membersOf, syncedRecordsOf, voteOf } from './nodes.ts';
 import { countedReplies, startOf } from './rounds.ts';
 import type { RunEvent } from './run-record.ts';
-import { includesEntry, votesWrittenIn, type Checks, type Scene } from './scene.ts';
+import { ensureElectorates, ensureTally, includesEntry, votesWrittenIn, type Checks, type Scene } from './scene.ts';
 
 const plainVote = ({ slot, ballot, entry }: SlotVote): SlotVote => ({ slot, ballot, entry });
 
@@ -24,7 +25,7 @@ export function proposalsOf(leader: NodeId, { event }: Scene): SlotVote[] {
 }
 
 /** The promises that the leader has counted, by sender. */
-function promisesOf(leader: NodeId, ballot: Ballot, scene: Scene): Map<NodeId, PromiseMessage> {
+export function promisesOf(leader: NodeId, ballot: Ballot, scene: Scene): Map<NodeId, PromiseMessage> {
   ensure(!scene.isRaft && hasRole(scene.node(leader), 'leader', ballot), `n${leader} is no Multi-Paxos leader in that ballot`);
   const counted = countedReplies({ node: leader, ballot, slot: null }, scene);
   return new Map([...counted].map(([from, m]) => [from, m.message as PromiseMessage]));
@@ -82,6 +83,68 @@ export const TAKEOVER_CHECKS: Checks<keyof TakeoverClaims> = {
       'slots',
     );
     ensureAdopted(claim.entries, ensurePhase1(claim, scene), proposalsOf(claim.leader, scene));
+  },
+  'adopt-case'(claim, scene) {
+    const promises = ensurePhase1(claim, scene);
+    ensureList(
+      claim.entries.map((e) => e.slot),
+      'slots',
+    );
+    ensureAdopted([...claim.earlier, ...claim.entries], promises, proposalsOf(claim.leader, scene));
+    for (const adopted of claim.entries) {
+      const { slot, entry } = adopted;
+      const hasRival = promises.some((p) => p.votes.some((v) => v.slot === slot && !isEqual(v.entry, entry)));
+      ensureEqual(claim.case === 'competing', hasRival, `whether votes compete in slot ${slot}`);
+      if (claim.case === 'competing' || claim.case === 'reported') continue;
+      ensure(!knowsChosen(scene.node(claim.leader), slot), `the leader knows that slot ${slot} is chosen`);
+      const isOpen = scene.run.choices.chosen(slot, scene.count).length === 0;
+      ensure(claim.case === 'open' ? isOpen : scene.isChosen(adopted), `slot ${slot} is not ${claim.case}`);
+    }
+  },
+  'adopted-copies'(claim, scene) {
+    const leader = scene.eventOf(claim).node(scene.event.actor);
+    const hasVote = (id: NodeId): boolean =>
+      syncedRecordsOf(scene.node(id))
+        .flatMap((record) => voteInRecord(record) ?? [])
+        .some((vote) => includesEntry([vote], claim) && isAbove(leader.ballot, vote.ballot));
+    ensure(includesEntry(proposalsOf(leader.id, scene), claim), 'the leader does not propose that entry');
+    ensureElectorates(claim.tally.electorates, electoratesOf(leader, 'proposal', claim.slot));
+    ensureTally(claim.tally, hasVote);
+    ensureEqual(isQuorum(claim.tally), scene.isChosen(claim), 'whether the entry is chosen');
+  },
+  'must-adopt'(claim, scene) {
+    const { leader, reporters, unheard } = claim;
+    const promises = promisesOfActor(scene.eventOf(claim, leader));
+    ensure(
+      scene.isSafe && includesEntry(proposalsOf(leader, scene), claim),
+      'the run is unsafe, or the leader does not propose that entry',
+    );
+    ensureSameSet(
+      reporters,
+      [...promises.keys()].filter((id) => includesEntry(promises.get(id)!.votes, claim)),
+      'reporters',
+    );
+    ensureEqual(unheard === null, scene.isChosen(claim), 'whether the entry is chosen');
+    if (unheard === null) return;
+    const electorates = electoratesOf(scene.node(leader), 'proposal', claim.slot);
+    ensureSameSet(
+      unheard,
+      membersOf(electorates).filter((id) => !promises.has(id)),
+      'members without a promise',
+    );
+    const isUndecidable = !isQuorum({ nodes: reporters, electorates }) && isQuorum({ nodes: [...reporters, ...unheard], electorates });
+    ensure(isUndecidable, 'the promises tell whether the entry is chosen');
+  },
+  outvoted(claim, scene) {
+    const { loser, winner } = claim;
+    const votes = [...promisesOfActor(scene.eventOf(claim)).values()].flatMap((p) => p.votes.filter((v) => v.slot === loser.slot));
+    const adopted = votes.find((v) => isSameBallot(v.ballot, winner));
+    ensure(
+      scene.isSafe && votes.some((v) => isEqual(plainVote(v), plainVote(loser))),
+      'the run is unsafe, or no promise reports that vote',
+    );
+    ensure(adopted !== undefined && isAbove(winner, loser.ballot) && !isEqual(adopted.entry, loser.entry), 'no other entry is above it');
+    ensure(includesEntry(proposalsOf(scene.event.actor, scene), adopted), 'the leader does not propose the entry of that ballot');
   },
   'adopted-vote'(claim, scene) {
     const { adopted, nodes, rejected } = claim;

@@ -75,6 +75,7 @@ const FACT_READERS: { readonly [K in ClaimKind]?: FactReader<K> } = {
   learned: ({ entries }, m) => entries.map(({ slot }) => isChosen(m, slot)),
   'adopted-status': ({ leader, open, chosen }, m) =>
     [...open, ...chosen].map(({ slot }) => [isChosen(m, slot), knowsChosen(m, leader, slot)]),
+  'adopt-case': ({ leader, entries }, m) => entries.map(({ slot }) => [isChosen(m, slot), knowsChosen(m, leader, slot)]),
   'unreported-vote': ({ slot }, m) => isChosen(m, slot),
   short: (round, m) => readCounted(m, round),
   prospect: (round, m) => [readCounted(m, round), readMessagesOf(m, round.node), readAll(m, readHeldReplies)],

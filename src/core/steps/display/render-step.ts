@@ -1,8 +1,8 @@
 // Turns a step's claims into its text and highlights. It sees only the claims and the protocol's vocabulary.
-import { currentNotation, withNotation } from '../../../base/index.ts';
-import { NO_BALLOT } from '../../../consensus/index.ts';
+import { currentNotation, withNotation, type NodeId } from '../../../base/index.ts';
+import { compareBallots, NO_BALLOT, sameEntry } from '../../../consensus/index.ts';
 import { wordClaim, type Claim, type RunVocabulary } from '../../claims/claim.ts';
-import type { DrawnMessage, SlotVote, Vocabulary, Wording } from '../../claims/parts.ts';
+import type { DrawnMessage, Phase1, SlotEntry, SlotVote, Vocabulary, Wording } from '../../claims/parts.ts';
 import type { StepContent, StepMessage, Takeover } from '../../view/board/step.ts';
 import { makeLogCell, toBallotViewModel } from '../../view/labels.ts';
 import type { WorldConfig } from '../../sim/config/config.ts';
@@ -76,12 +76,19 @@ function toStepMessage({ message: { type: _type, slot: _slot, ballot, content, .
   return { ...route, ...content, ballot: toBallotViewModel(ballot ?? NO_BALLOT), fate };
 }
 
+function listSources(promises: Phase1['promises'], { slot, entry }: SlotEntry): NodeId[] {
+  const reports = promises.flatMap(({ message, votes }) =>
+    votes.flatMap((vote) => (vote.slot === slot && sameEntry(vote.entry, entry) ? [{ node: message.from, ballot: vote.ballot }] : [])),
+  );
+  return reports.filter(({ ballot }) => reports.every((other) => compareBallots(other.ballot, ballot) <= 0)).map(({ node }) => node);
+}
+
 function toTakeover({ leader, ballot, firstSlot, promises, proposals }: NonNullable<Wording['takeover']>): Takeover {
   const toCell = (vote: SlotVote) => ({ slot: vote.slot, cell: makeLogCell('voted', vote.entry, toBallotViewModel(vote.ballot)) });
   return {
     leader,
     firstSlot,
     reports: promises.map(({ message, votes }) => ({ node: message.from, votes: votes.map(toCell) })),
-    proposals: proposals.map((p) => ({ ...toCell({ ...p, ballot }), reason: p.reason })),
+    proposals: proposals.map((p) => ({ ...toCell({ ...p, ballot }), reason: p.reason, sources: listSources(promises, p) })),
   };
 }

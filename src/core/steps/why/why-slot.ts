@@ -27,6 +27,7 @@ import {
 import { claimCheckpoint, hasSyncedCheckpoint } from '../faults/checkpoint-steps.ts';
 import { explainWait, findReplies, tallyOpenRound } from '../delays/waits.ts';
 import { findNodeStopCause, lastCauseIn, replay, type Cause, type Findings, type Inquiry } from './inquiry.ts';
+import { explainDroppedValues, findSlotDecisions, type SlotDecision } from './why-dropped.ts';
 import { claimUnreached, claimWait, explainLeadership } from './why-node.ts';
 import { claimErased, isKnownAsNotChosen } from '../faults/erasure-steps.ts';
 import { findSyncDoubts } from '../faults/sync-doubts.ts';
@@ -35,7 +36,13 @@ import { claimPassedOver } from '../faults/divergence.ts';
 
 export function explainSlot(inquiry: Inquiry, slot: Slot, node: NodeId | null): Findings {
   const chosen = inquiry.moment.checks.chosen(slot);
-  const { c, found, last } = replay(inquiry, (past, events) => watchSlot(past, events, slot, node), chosen?.event);
+  const decisions: SlotDecision[] = [];
+  const watch = (past: StepContext, events: readonly NodeEvent[]): Claims[] => {
+    decisions.push(...findSlotDecisions(past, events, slot));
+    return watchSlot(past, events, slot, node);
+  };
+  const { c, found, last } = replay(inquiry, watch, chosen?.event);
+  const dropped = explainDroppedValues(c, decisions, slot, node);
   const cells = c.world.nodes.map((n) => claimCell(c, n.id, slot));
   const cell = node === null ? null : cells[node - 1]!;
   const choice = last('on-disk');
@@ -56,7 +63,7 @@ export function explainSlot(inquiry: Inquiry, slot: Slot, node: NodeId | null): 
     const present = isUnused ? [claim(c, 'unused', { slot })] : cells.filter((x) => x.kind !== 'no-entry').slice(0, 1);
     if (mayBeForgotten(c, slot)) return { claims: [...present, ...erased], causes: [origin] };
     const state = [claimOutcome(c, cells, slot), ...erased, ...(chosen === undefined ? groupVotes(cells) : groupConflicts(cells))];
-    return { claims: [...state, ...explainOpenSlot(c, cells, slot)], causes: [origin, choice] };
+    return { claims: [...state, ...dropped, ...explainOpenSlot(c, cells, slot)], causes: [origin, choice] };
   }
   const stop = findNodeStopCause(inquiry, node!);
   const stopped = c.world.node(node!).status === 'up' ? [] : claimWait(c, node!);
@@ -66,7 +73,7 @@ export function explainSlot(inquiry: Inquiry, slot: Slot, node: NodeId | null): 
     const gap = hasGap ? [claim(c, 'waiting', { node: cell.node, wait: { reason: 'gap', slot: commitIndex + 1 } })] : [];
     const skipped = claimPassedOver(c, cell.node, [cell]);
     return {
-      claims: [{ ...cell, isApplied: cell.isApplied && skipped.length === 0 }, ...stopped, ...gap, ...skipped],
+      claims: [{ ...cell, isApplied: cell.isApplied && skipped.length === 0 }, ...dropped, ...stopped, ...gap, ...skipped],
       causes: [origin, choice, last('told', 'learned'), stop],
     };
   }
@@ -80,7 +87,7 @@ export function explainSlot(inquiry: Inquiry, slot: Slot, node: NodeId | null): 
       : [claimOutcome(c, cells, slot)];
   const lag = chosen === undefined || stopped.length > 0 ? [] : explainUnawareness(c, node!, slot, cell.kind === 'stored');
   return {
-    claims: [cell, ...erased, ...stopped, ...outcome, ...lag, ...(stopped.length > 0 ? [] : explainOpenSlot(c, cells, slot))],
+    claims: [cell, ...erased, ...dropped, ...stopped, ...outcome, ...lag, ...(stopped.length > 0 ? [] : explainOpenSlot(c, cells, slot))],
     causes: [origin, delivery && addStepClaims(inquiry, delivery, slot), stop],
   };
 }

@@ -110,7 +110,9 @@ export function drawNodeRow(scene: BoardScene, layout: LogLayout, row: number): 
       if (hasReported && cell.state === 'empty' && isInReportedRange(takeover, slot))
         return drawPlaceholder(box, [`no ${terms.vote.singular}`, 'none']);
       const isFaded = takeover === undefined ? isFadedSlot(subject, slot) : !hasReported || slot < takeover.firstSlot;
-      const hasRing = isRingedCell(subject, node.id, slot);
+      const isSource = takeover?.proposals.some((proposal) => proposal.slot === slot && proposal.sources.includes(node.id)) === true;
+      // A reported vote shares the ring of the proposal that it decides.
+      const hasRing = isRingedCell(subject, node.id, slot) || (isSource && isRingedCell(subject, null, slot));
       return drawCell(box, cell, { hidesBallot: scene.hidesBallots === true, hidesKnowledge: isNodeDown(node), isFaded, hasRing });
     }),
   );

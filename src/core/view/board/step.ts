@@ -31,7 +31,8 @@ export interface Takeover {
   /** The first slot that the promises cover. */
   readonly firstSlot: Slot;
   readonly reports: readonly { readonly node: NodeId; readonly votes: readonly SlotCell[] }[];
-  readonly proposals: readonly (SlotCell & { readonly reason: string })[];
+  /** The `sources` of a proposal are the nodes that reported its entry from the highest ballot. */
+  readonly proposals: readonly (SlotCell & { readonly reason: string; readonly sources: readonly NodeId[] })[];
 }
 
 interface SlotCell {

@@ -34,7 +34,7 @@ import { compareBallots, sameBallot, sameEntry, nodeBit, type Ballot } from '../
 import { claimPendingCommands, claimSkippedGap } from '../../../core/steps/faults/skipped-gap.ts';
 import type { AnyInFlightMessage } from '../../../core/sim/events.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
-import { toSlotEntry } from './takeover-steps.ts';
+import { toSlotEntry } from './adoption-steps.ts';
 import type { Topic } from '../../../core/steps/memory-keys.ts';
 import { claimErased, explainReplaced } from '../../../core/steps/faults/erasure-steps.ts';
 import { factsOf } from '../../../core/steps/commands/facts.ts';

@@ -50,7 +50,7 @@ import {
   explainTruncatedVote,
   explainWindow,
 } from './log-steps.ts';
-import { explainLead, explainRecovery } from './takeover-steps.ts';
+import { explainLead, explainRecovery, findPhase1 } from './takeover-steps.ts';
 import { PAXOS_CAPTIONS } from './story-captions.ts';
 import { claimPromise, explainPromise, explainRejection } from './acceptor-steps.ts';
 import { claimLearnerProgress } from '../../../core/steps/consensus/learner-progress.ts';
@@ -354,5 +354,6 @@ export const PAXOS_STEPS: ProtocolSteps<MultiPaxos> = {
   }),
   findSteps,
   findWait: explainCheckpointWait,
+  findPromises: (c, ballot) => findPhase1(c, ballot)?.phase1.promises,
   findElectionRequest,
 };
