@@ -77,7 +77,7 @@ export interface StateClaims {
 function describeDrop({ leader, ballot, reason }: StateClaims['value-dropped'], t: Vocabulary): string {
   switch (reason.why) {
     case 'outvoted':
-      return `n${reason.by.node} reported ${nameEntry(reason.by.entry)} to n${leader} from ${nameOtherBallot('higher', reason.by.ballot, t)}`;
+      return `the new leader n${leader} found ${nameEntry(reason.by.entry)} from ${nameOtherBallot('higher', reason.by.ballot, t)} in the promise of n${reason.by.node}`;
     case 'unreported':
       return `no promise reported it: n${leader} took over ${inBallot(ballot, t)} with the promises of ${formatNodeNames(reason.promised)}`;
     case 'not-in-log':

@@ -7,6 +7,7 @@ import { insertStep, type Detector } from './detector.ts';
 import { adaptStepToLoad, makeLoadReminderStep } from './load/load-steps.ts';
 import { ONE_VALUE_STEPS } from './consensus/one-value-steps.ts';
 import { foldRoutineWrites, withoutUnfinishedWrite } from './consensus/routine-writes.ts';
+import { foldShownRetries } from './consensus/repeated-retries.ts';
 import { foldStoredReplies, withoutUnfinishedRetries } from './consensus/stored-replies.ts';
 import { WriteDetails } from './consensus/write-details.ts';
 import { findSkippedRule } from './faults/skipped-rule.ts';
@@ -136,7 +137,9 @@ export class BlockScan {
   /** `end` is the event at which the list of steps stops being complete. */
   private toBlockSteps(steps: readonly Step[], { vocabulary }: Detector, end: EventNumber): Step[] {
     const isInBlock = ({ event }: Step): boolean => blockIndexOfEvent(event) === this.blockIndex;
-    const folded = foldStoredReplies(foldRoutineWrites(steps, this.source.journal, vocabulary, isInBlock), vocabulary, isInBlock);
+    const { journal } = this.source;
+    const writesFolded = foldRoutineWrites(steps, journal, vocabulary, isInBlock);
+    const folded = foldShownRetries(foldStoredReplies(writesFolded, vocabulary, isInBlock), journal);
     return (this.writeDetails?.addTo(folded, end, vocabulary) ?? folded)
       .filter(isInBlock)
       .map((step) => adaptStepToLoad(step, this.startLoad));

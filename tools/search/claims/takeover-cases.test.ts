@@ -67,7 +67,7 @@ describe('a takeover', () => {
 
 describe('Why?', () => {
   it('says that a value was outvoted, and then overwritten', () => {
-    const reason = 'd=4 was dropped, because n3 reported e=5 to n1 from the higher ballot 2.n4.';
+    const reason = 'd=4 was dropped, because the new leader n1 found e=5 from the higher ballot 2.n4 in the promise of n3.';
     expect(askWhy(FOUR_CASES, 4, 2)).toContain(`n2 had d=4 from ballot 1.n5 there, and has overwritten it. ${reason}`);
     expect(askWhy(FOUR_CASES, 4, null)).toContain(reason);
   });

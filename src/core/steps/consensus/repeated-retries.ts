@@ -1,11 +1,12 @@
-// Recognizes a retry that only repeats an earlier one. With long timeouts, the earlier one lies before the detector's memory, so the
-// evidence is the backoff state and the time since the last input.
-import { USER_CLIENT_ID, type Micros } from '../../../base/index.ts';
+// Recognizes a retry that only repeats an earlier one. `foldShownRetries` compares the steps of a block. With long timeouts, the earlier
+// retry lies before the block's warm-up, so `isRepeatedRetry` judges by the backoff state and the time since the last input.
+import { groupBy, USER_CLIENT_ID, type Micros } from '../../../base/index.ts';
 import { resendBackoffIntervals } from '../../../consensus/index.ts';
 import type { Claim } from '../../claims/claim.ts';
 import type { MissingReply } from '../../claims/parts.ts';
 import { countAppliedInputs } from '../../history/running-script.ts';
 import type { InputJournalEntry } from '../../sim/index.ts';
+import type { Step } from '../../view/board/step.ts';
 import { findNodeWithQuorum } from '../delays/connectivity.ts';
 import type { Claims, StepContext } from '../step-context.ts';
 
@@ -13,6 +14,15 @@ type Journal = readonly InputJournalEntry[];
 
 /** The obstacles that last until an input removes them. */
 const LASTING_OBSTACLES: ReadonlySet<MissingReply['reason']> = new Set(['cut', 'cut-back', 'down', 'damaged', 'paused', 'standing-loss']);
+
+const CLIENT_ATTEMPT_KINDS: ReadonlySet<Claim['kind']> = new Set([
+  'retry',
+  'retry-at-leader',
+  'retry-arrives',
+  'redirect',
+  'queued',
+  'duplicate-request',
+]);
 
 const microsSinceInput = ({ world }: StepContext, journal: Journal): Micros =>
   world.now - (journal[countAppliedInputs(journal, world.events) - 1]?.at ?? 0);
@@ -35,23 +45,32 @@ function repeatsResend(c: StepContext, resend: Claim<'resend'>, claims: Claims, 
   return earlier > 0 && microsSinceInput(c, journal) > resendBackoffIntervals(earlier) * c.world.config.resendMicros;
 }
 
+function isClientAttempt(headline: Claim): boolean {
+  if (headline.kind !== 'message-lost') return CLIENT_ATTEMPT_KINDS.has(headline.kind);
+  return headline.message.from === USER_CLIENT_ID || headline.message.to === USER_CLIENT_ID;
+}
+
 /** Whether the step shows an attempt that has failed before, for the same cause and with no input since. */
 export function isRepeatedRetry(c: StepContext, claims: Claims, journal: Journal): boolean {
   const headline = claims[0]!;
-  const isFutile = (): boolean => hasTriedEveryNode(c, journal) && findNodeWithQuorum(c) === null;
-  switch (headline.kind) {
-    case 'resend':
-      return repeatsResend(c, headline, claims, journal);
-    case 'retry':
-    case 'retry-at-leader':
-    case 'retry-arrives':
-    case 'redirect':
-    case 'queued':
-    case 'duplicate-request':
-      return isFutile();
-    case 'message-lost':
-      return (headline.message.from === USER_CLIENT_ID || headline.message.to === USER_CLIENT_ID) && isFutile();
-    default:
-      return false;
-  }
+  if (headline.kind === 'resend') return repeatsResend(c, headline, claims, journal);
+  return isClientAttempt(headline) && hasTriedEveryNode(c, journal) && findNodeWithQuorum(c) === null;
+}
+
+const addsNothingTo = (step: Step, earlier: Step): boolean =>
+  step.headline === earlier.headline && step.sentences.every((sentence) => earlier.sentences.includes(sentence));
+
+/** Folds the attempts of a client that the list has shown since the last input or election, unless their event has another step. */
+export function foldShownRetries(steps: readonly Step[], journal: Journal): Step[] {
+  let shown: Step[] = [];
+  let inputs = 0;
+  return [...groupBy(steps, ({ event }) => event)].flatMap(([event, ofEvent]) => {
+    const applied = countAppliedInputs(journal, event);
+    if (applied > inputs || ofEvent.some(({ kind }) => kind === 'elected')) shown = [];
+    inputs = applied;
+    if (ofEvent.every((step) => shown.some((earlier) => addsNothingTo(step, earlier))))
+      return ofEvent.map((step) => ({ ...step, foldedInto: event }));
+    shown.push(...ofEvent.filter(({ claims }) => isClientAttempt(claims[0]!)));
+    return ofEvent;
+  });
 }

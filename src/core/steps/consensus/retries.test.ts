@@ -38,6 +38,14 @@ describe.each(PROTOCOL_NAMES)('in %s', (protocol) => {
     expect(ofKind(steps, 'answered')).toHaveLength(1);
   });
 
+  it('the same loss of a client’s request is shown once', () => {
+    const steps = pressNext(
+      `${start('')}crash n1\ncrash n2\ncrash n3\ncommand x=1 to n1\nrun 1ms\ncommand y=2 to n1\nrun 1ms\ncommand z=3 to n1`,
+    );
+    expect(ofKind(steps, 'retry')).toHaveLength(3);
+    expect(ofKind(steps, 'message-lost').map(textOf)).toEqual([expect.stringContaining('Your Request to n2 is lost')]);
+  });
+
   it('a leader that resigns for lack of replies names the setting', () => {
     const [resignation] = ofKind(pressNext(`${start('')}partition n1 n2 | n3 n4 n5`), 'step-down');
     expect(textOf(resignation!)).toMatch(/^n1 steps down .* not heard from enough nodes .* check-quorum .* 240 ms without replies/);
