@@ -3,7 +3,7 @@ export const STORY_IDS = ['story', 'raft-story', 'intro', 'raft-intro', 'one-pha
 export type StoryId = (typeof STORY_IDS)[number];
 
 /** What a run can be about. Play then shows the substeps of that subject. A run about recovery also opens in Records. */
-export const RUN_SUBJECTS = ['recovery'] as const;
+export const RUN_SUBJECTS = ['recovery', 'takeover'] as const;
 export type RunSubject = (typeof RUN_SUBJECTS)[number];
 
 /** Returns the header for a run that starts like a story or an example but has another purpose, such as an assignment. */
