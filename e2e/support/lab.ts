@@ -236,7 +236,7 @@ export class LabPage {
     const readPosition = (): Promise<unknown> =>
       this.page.evaluate(() => {
         const { event, board, openingCaption } = window.synod.frame()!;
-        return [event, board?.step?.index, openingCaption];
+        return [event, board?.step?.index, board?.step?.substep, openingCaption];
       });
     const before = await readPosition();
     await this.button('Next').click();

@@ -34,7 +34,6 @@ const POINTS: Readonly<Record<string, ClaimKind>> = {
   'nearest-quorum': 'remote-quorum',
   'checkpoints-coordinated': 'checkpoint-round-ended',
   'log-replay': 'restart',
-  'checkpoint-recovery': 'restart',
   'members-pause': 'in-effect',
   'members-window': 'takes-effect',
   'leader-leaves': 'elected',

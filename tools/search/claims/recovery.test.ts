@@ -8,6 +8,7 @@ import { formatStateItem } from '../../../src/consensus/index.ts';
 import { findBuiltInScenario } from '../../../src/core/scenario/built-in-scenarios.ts';
 import { PROTOCOL_NAMES } from '../../../src/core/sim/protocol/protocol-registry.ts';
 import { listWithSubsteps, type Step } from '../../../src/core/view/board/step.ts';
+import { loadOldRuns } from '../../../src/runtime/engines/load-old-runs.ts';
 import { loadRuleSandbox } from '../../../src/runtime/sandbox/load-sandbox.ts';
 import { checkClaims, findFault } from './check-claims.ts';
 import { listSteps, scenarioToRun } from './check-run.ts';
@@ -77,6 +78,12 @@ describe.each(PROTOCOL_NAMES)('the recoveries of %s', (protocol) => {
       expect([...actions].sort()).toEqual([...(protocol === 'raft' ? [] : ['apply']), 'checkpoint', 'cut', 'promise', 'read']);
       expect(steps.map(({ kind }) => kind)).toContain('power-restored');
     });
+});
+
+it.each([3, 4, 5, 6])('the recoveries of engine %i end in the real state', async (engine) => {
+  await loadOldRuns();
+  const { recoveries } = checkRecoveries(`engine ${engine}\n${makeFaultScript(1, 'multi-paxos')}`);
+  expect(recoveries.flat().map(({ kind }) => kind)).toContain('entries-replayed');
 });
 
 const EXAMPLE = findBuiltInScenario('log-replay')!.text;
