@@ -10,11 +10,13 @@ import { LESSON_SCREENSHOTS } from './states/lessons.ts';
 import { MENU_SCREENSHOTS } from './states/menus.ts';
 import { PRACTICE_SCREENSHOTS } from './states/practice.ts';
 import { RAFT_SCREENSHOTS } from './states/raft.ts';
+import { RECORDS_SCREENSHOTS } from './states/records.ts';
 import { CLUSTER_DIAGRAM_SCREENSHOTS } from './states/cluster.ts';
 import type { ScreenshotSetups } from './page-driver.ts';
 
 export const SCREENSHOT_STATES: ScreenshotSetups = {
   ...GUIDED_SCREENSHOTS,
+  ...RECORDS_SCREENSHOTS,
   ...CLUSTER_DIAGRAM_SCREENSHOTS,
   ...MENU_SCREENSHOTS,
   ...DRAWER_SCREENSHOTS,

@@ -9,11 +9,12 @@ import type { BoardScene } from '../board/board-scene.ts';
 import { listTexts, sceneAtPosition, SCREENS } from '../board/cluster-testing.ts';
 import { describeBoardView, drawBoardView } from '../board/draw-view.ts';
 import { buildLegend } from '../board/legend.ts';
-import type { Step, StepPosition } from '../board/step.ts';
+import { listWithSubsteps, type Step, type StepPosition } from '../board/step.ts';
 import { withoutAnswers } from '../board/without-answers.ts';
 import { THEME_COLORS } from '../drawing/colors.ts';
 import { drawBoardRecords } from './draw.ts';
 import type { PlacedRecord, RecordRow } from './layout.ts';
+import { wordMemory } from './memory.ts';
 import { isOnDisk, MAX_SHOWN_RECORDS, type RecordState } from './model.ts';
 import { openCrashingRun } from './testing.ts';
 
@@ -117,6 +118,19 @@ it('marks the Raft entry that replaces a deposed leader’s', () => {
 timeout n1\nrun until leader n1\nrun 60ms\ncommand x=1 to n1\nrun until arrival Request\nisolate n1\nrun 30ms\ntimeout n2\nrun until leader n2\nheal\nrun 300ms`);
   const titles = rowsOf(sceneAt(run, { event: run.start, index: 0 })).map((row) => row.records.at(-1)!.text.title);
   expect(titles).toEqual(['replaces 2', 'entry, index 2', 'entry, index 2']);
+});
+
+it('moves a cursor through the records of a recovery, and fills the memory', () => {
+  const run = openSteppedScenario('log-replay');
+  const restart = run.index.after({ event: run.start, index: 0 }, 40, Infinity, 'main').find(({ kind }) => kind === 'restart')!;
+  const pictures = listWithSubsteps(restart).map((step) => {
+    const scene = sceneAt(run, step);
+    const { records, subject } = rowsOf(scene)[2]!;
+    const ringed = records.filter(({ record }) => subject.ringed.includes(record.lsn));
+    const memory = wordMemory(scene, scene.frame.nodes[2]!).map(({ wordings }) => wordings[0]);
+    return removeGuards(`${ringed.map(({ record, text }) => `${text.title}, ${record.state}`).join(' + ')} → ${memory.join(', ')}`);
+  });
+  expect(pictures).toMatchInlineSnapshot();
 });
 
 it('shows a damaged record before the last fsync', () => {
