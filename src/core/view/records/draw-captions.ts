@@ -65,7 +65,7 @@ function listCaptions(scene: BoardScene, layout: PlacedRecords, { node: id, reco
     const first = records.find(({ record }) => record.state === state);
     return first === undefined || (first === atCursor && state !== 'unsynced') ? [] : [{ ...label, x: leftOf(first), anchor: 'start' }];
   });
-  const synced = node.status === 'crashed' ? ['synced: survives the crash', 'synced'] : ['synced'];
+  const synced = node.status === 'crashed' ? ['synced: survives the crash', 'synced: survives', 'synced'] : ['synced'];
   const hasSyncedRecord = records.some(({ record }) => record.state === 'synced');
   // The records themselves show what is lost, damaged or not written.
   const showsCondition =
@@ -95,7 +95,7 @@ export function drawCaptions(scene: BoardScene, layout: PlacedRecords, row: Reco
       const left = anchor === 'middle' ? Math.max(start, Math.min(end - width, wanted)) : wanted;
       if (
         left < start ||
-        left + width > layout.memoryLeft ||
+        left + width > layout.x + layout.width ||
         taken.some(([a, b]) => left < b + size * 0.4 && a < left + width + size * 0.4)
       )
         continue;

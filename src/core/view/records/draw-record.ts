@@ -21,7 +21,7 @@ export interface FittedRecordText extends Omit<RecordText, 'values'> {
 
 /** Multiples of the smallest text. */
 const MAX_VALUE_WIDTHS = { narrow: 6.4, wide: 9.5 } as const;
-const PADDINGS = { narrow: 0.7, wide: 1 } as const;
+const PADDING = 0.7;
 const WORD_SPACE = 0.3;
 
 type Part = 'title' | 'value' | 'detail';
@@ -43,11 +43,10 @@ function measureLine(text: Readonly<Record<Part, string>>, parts: readonly Part[
 /** Chooses the value's wording, and returns it with the width of the record. */
 export function fitRecordText({ title, values, detail }: RecordText, style: RecordStyle): FittedRecordText {
   const { fontSize, minFontSize, lines, isNarrow } = style;
-  const size = isNarrow ? 'narrow' : 'wide';
-  const [bold, room] = [fontSize * BOLD_WIDTH_FACTOR, minFontSize * MAX_VALUE_WIDTHS[size]];
+  const [bold, room] = [fontSize * BOLD_WIDTH_FACTOR, minFontSize * MAX_VALUE_WIDTHS[isNarrow ? 'narrow' : 'wide']];
   const value = values.find((wording) => estimateTextWidth(wording, bold) <= room) ?? truncateToWidth(values.at(-1) ?? '', bold, room);
   const text = { title, value, detail };
-  return { ...text, width: Math.max(...LINES[lines].map((parts) => measureLine(text, parts, style))) + minFontSize * PADDINGS[size] };
+  return { ...text, width: Math.max(...LINES[lines].map((parts) => measureLine(text, parts, style))) + minFontSize * PADDING };
 }
 
 export interface RecordEmphasis {
@@ -114,8 +113,8 @@ const tracePolygon = (points: readonly (readonly [number, number])[]): string =>
 
 /** The teeth reach into the gap after the record, so that they stay clear of its text. */
 function traceTornOutline({ w, h, minFontSize }: CellBox): string {
-  const corners = 2 * Math.max(2, Math.round(h / minFontSize / 1.3));
-  const edge = Array.from({ length: corners + 1 }, (_, i) => [w + minFontSize * (i % 2 === 0 ? -0.25 : 0.3), (h * i) / corners] as const);
+  const corners = 2 * Math.max(2, Math.round(h / minFontSize / 1.1));
+  const edge = Array.from({ length: corners + 1 }, (_, i) => [w + minFontSize * (i % 2 === 0 ? -0.1 : 0.4), (h * i) / corners] as const);
   return tracePolygon([[0, 0], ...edge, [0, h]]);
 }
 

@@ -66,27 +66,30 @@ const ROW_FORMS = [
 ] as const;
 
 /** These are multiples of the smallest text too. */
-const MAX_ROW_HEIGHT = 10;
+const MAX_ROW_HEIGHT = 13;
 const MIN_WIDE_WIDTH = 48;
-/** The room after the line at the last fsync. New records appear there without moving the row, and a fault's caption needs more. */
-const TAIL_WIDTHS = { narrow: 4.6, wide: 7.4, fault: 16.5 } as const;
+/** The room after the line at the last fsync. New records appear there without moving the row. A whole log may use it. */
+const TAIL_WIDTHS = { narrow: 4.6, wide: 8.2 } as const;
 
 function layOutGrid({ frame }: BoardScene, area: BoardArea, x: number, y: number): RecordsGrid {
   const { width, fontSize: preferred, minFontSize: limit = 0, controls } = area;
   const count = frame.nodes.length;
   const height = area.height - (controls?.footerHeight ?? 0);
   const largestFitting = Math.min((height - (controls?.switchHeight ?? 0)) / (count + (controls ? 0 : 1.5)) / 1.35, width / 24);
-  const minFontSize = Math.min(largestFitting, Math.max(limit, Math.min(preferred * 0.8, Math.max(10, width / 57))));
+  const minFontSize = Math.min(
+    largestFitting,
+    Math.max(limit, Math.min(preferred * 0.8, Math.max(10, Math.min(11, width / 38), width / 60))),
+  );
   const headerHeight = Math.max(controls?.switchHeight ?? 0, minFontSize * (height >= minFontSize * (count * 4.5 + 3) ? 2.4 : 1.7));
   const rowHeight = Math.min(minFontSize * MAX_ROW_HEIGHT, (height - headerHeight) / count);
   const { lines, caption, maxRecord } = ROW_FORMS.find(({ minRow }) => rowHeight >= minRow * minFontSize) ?? ROW_FORMS[3];
   const captionHeight = caption * minFontSize;
   const recordHeight = Math.min(maxRecord * minFontSize, (rowHeight - captionHeight) * 0.86);
   const isNarrow = width < minFontSize * MIN_WIDE_WIDTH;
-  const gap = minFontSize * (isNarrow ? 0.4 : 0.55);
+  const gap = minFontSize * (isNarrow ? 0.4 : 0.5);
   const nameWidths = frame.nodes.map(({ id }) => measureNodeName({ cellHeight: recordHeight, minFontSize, cellGap: gap }, id));
-  const nameWidth = Math.max(minFontSize * (isNarrow ? 2.7 : 3.5), Math.min(width / 5, Math.max(...nameWidths)));
-  const memoryLeft = x + width - minFontSize * (!isNarrow ? 9.4 : lines === 1 ? 6.4 : 7.8);
+  const nameWidth = Math.max(minFontSize * (isNarrow ? 2.7 : 3.2), Math.min(width / 5, Math.max(...nameWidths)));
+  const memoryLeft = x + width - minFontSize * (!isNarrow ? 8.4 : lines === 1 ? 6.4 : 7.8);
   return {
     x,
     y,
@@ -218,8 +221,9 @@ class RowPlanner {
   /** Adds earlier records while they fit, and later ones if that reaches the start of the log. */
   private growFrom(index: number): Range {
     let [first, last] = [index, index];
-    // The first record can be narrower than the counter that would replace it.
-    while (first > 0 && (this.fits(first - 1, last) || (first === 2 && this.fits(0, last)))) first--;
+    while (first > 0 && this.fits(first - 1, last)) first--;
+    // The start of the log needs no counter, so it can fit although a shorter range does not.
+    if (this.disk.earlier === 0 && this.fits(0, last)) first = 0;
     while (first === 0 && last < this.disk.records.length - 1 && this.fits(first, last + 1)) last++;
     return [first, last];
   }
@@ -232,16 +236,11 @@ class RowPlanner {
       return width;
     };
     const [hasEarlier, hasLater] = [this.countBefore(first) > 0, this.countBefore(last + 1) < this.total];
-    const tail = Math.max(widthOf(Math.max(first, tailStart), last), hasLater ? 0 : this.minTailWidth());
+    const minTail = hasEarlier && !hasLater ? grid.minFontSize * TAIL_WIDTHS[grid.isNarrow ? 'narrow' : 'wide'] : 0;
+    const tail = Math.max(widthOf(Math.max(first, tailStart), last), minTail);
     const counters = (Number(hasEarlier) + Number(hasLater)) * (counterWidth + grid.gap);
     const width = counters + widthOf(first, Math.min(last, tailStart - 1)) + grid.gap * 1.5 + tail;
     return last - first < MAX_SHOWN_RECORDS && width <= grid.right - grid.left + grid.gap;
-  }
-
-  private minTailWidth(): number {
-    const { captionHeight, isNarrow, minFontSize } = this.grid;
-    const state = this.disk.records[this.tailStart]?.state ?? 'unsynced';
-    return minFontSize * TAIL_WIDTHS[isNarrow ? 'narrow' : captionHeight > 0 && state !== 'unsynced' ? 'fault' : 'wide'];
   }
 
   private isSyncLineInWindow(): boolean {

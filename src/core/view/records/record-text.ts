@@ -48,9 +48,7 @@ function wordContents(record: LogRecord, terms: Terms, { lines, isNarrow }: Reco
     terms.onlySlot !== undefined ? name : isNarrow || lines === 1 ? `${name} ${slot}` : `${name}, ${terms.slot.singular} ${slot}`;
   switch (record.kind) {
     case 'identity':
-      return lines === 1
-        ? { title: 'ID', values: [], detail: '' }
-        : { title: isNarrow ? 'ID' : name, values: [`n${record.node}`], detail: '' };
+      return { title: 'ID', values: lines === 1 ? [] : [`n${record.node}`], detail: '' };
     case 'promise':
     case 'ballot': {
       const { ballot, votedFor = 0 } = record.promise;

@@ -108,7 +108,9 @@ describe.each(PROTOCOLS)('the records of %s', (protocol) => {
     const run = openCrashingRun(protocol, 3, 1, 12);
     const crashes = stepsOf(run).flatMap((step) => (step.kind === 'crash' ? sceneAt(run, step) : []));
     const scene = crashes.find((candidate) => rowsOf(candidate).some((row) => listLsns(row, 'torn').length > 0))!;
-    expect(textsOf(scene)).toEqual(expect.arrayContaining(['torn', 'half written: wrong checksum', 'synced: survives the crash', 'lost']));
+    expect(textsOf(scene)).toEqual(
+      expect.arrayContaining(['torn', expect.stringMatching(/^half written/), expect.stringMatching(/^synced: survives/), 'lost']),
+    );
     expect(describeBoardView(scene, 'records')).toContainEqual(expect.stringMatching(/, torn\. In memory: lost\.$/));
   });
 });
@@ -122,7 +124,7 @@ timeout n1\nrun until leader n1\nrun 60ms\ncommand x=1 to n1\nrun until arrival 
 
 it('moves a cursor through the records of a recovery, and fills the memory', () => {
   const run = openSteppedScenario('log-replay');
-  const restart = run.index.after({ event: run.start, index: 0 }, 40, Infinity, 'main').find(({ kind }) => kind === 'restart')!;
+  const restart = stepsOf(run).find(({ substeps }) => substeps !== undefined)!;
   const pictures = listWithSubsteps(restart).map((step) => {
     const scene = sceneAt(run, step);
     const { records, subject } = rowsOf(scene)[2]!;

@@ -22,7 +22,7 @@ async function replayUntil(t: PageDriver, text: string): Promise<void> {
 
 async function openWithRecords(t: PageDriver, ...lines: readonly string[]): Promise<void> {
   await t.open('', { view: 'guided' });
-  await t.lab.world(lines.join('\n'));
+  await t.lab.world(['title Records', ...lines].join('\n'));
   await showRecords(t);
 }
 
