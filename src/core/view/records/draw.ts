@@ -14,7 +14,7 @@ import { drawRecord } from './draw-record.ts';
 import { layOutRecords, type PlacedRecords, type RecordRow } from './layout.ts';
 import { wordMemory } from './memory.ts';
 
-export interface RecordsDrawing {
+interface RecordsDrawing {
   readonly shapes: readonly ImageShape[];
   readonly records: PlacedRecords;
 }

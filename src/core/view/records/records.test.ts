@@ -3,6 +3,7 @@ import { removeGuards, withNotation, type Lsn } from '../../../base/index.ts';
 import { COURSE_NOTATION } from '../../../base/notation/testing.ts';
 import { eachByTier } from '../../../base/tier-testing.ts';
 import { formatBallot, formatEntry } from '../../../consensus/index.ts';
+import { diskRowsAtRecovery } from '../../narration/recovery.ts';
 import { diskRowsBetween, nodeStateReaderOf, type AnyWorld } from '../../sim/index.ts';
 import { openSteppedScenario, type SteppedRun } from '../../steps/testing.ts';
 import type { BoardScene } from '../board/board-scene.ts';
@@ -91,6 +92,20 @@ describe.each(PROTOCOLS)('the records of %s', (protocol) => {
     expect([...states]).toEqual(expect.arrayContaining(['synced', 'unsynced', 'lost', 'torn', 'cut', 'truncated']));
   });
 
+  it('keep the cursor of every recovery in view, among the rows that the node has found', { tags: ['slow'] }, () => {
+    const run = openCrashingRun(protocol, 3, 1, 12);
+    const substeps = stepsOf(run).flatMap((step) => listWithSubsteps(step).slice(0, -1));
+    const replays = substeps.flatMap((step) => (step.replay ?? []).map((replay) => ({ step, ...replay })));
+    expect(replays.length).toBeGreaterThan(10);
+    for (const { step, node, cursor, isTailCut } of replays) {
+      const found = diskRowsAtRecovery(run.source.momentAt(step.event - 1).world, run.source.momentAt(step.event).record!, node);
+      const lsns = found.flatMap(({ lsn, flaw }) => (flaw === 'torn' && isTailCut ? [] : lsn));
+      const row = rowsOf(sceneAt(run, step))[node - 1]!;
+      expect(listLsns(row, 'synced', 'torn')).toEqual(lsns.slice(row.earlier, lsns.length - row.later));
+      if (cursor !== null) expect(listLsns(row, 'synced', 'torn')).toContain(Math.max(...cursor.lsns));
+    }
+  });
+
   it('scroll through a long log in both directions, and a frame holds only a part of it', { tags: ['slow'] }, () => {
     const run = openSteppedScenario(
       `cluster 3 protocol=${protocol} clients=2 checkpoint=0 reads=0%\ntimeout n1\nrun until acknowledged 40`,
@@ -132,7 +147,17 @@ it('moves a cursor through the records of a recovery, and fills the memory', () 
     const memory = wordMemory(scene, scene.frame.nodes[2]!).map(({ wordings }) => wordings[0]);
     return removeGuards(`${ringed.map(({ record, text }) => `${text.title}, ${record.state}`).join(' + ')} → ${memory.join(', ')}`);
   });
-  expect(pictures).toMatchInlineSnapshot();
+  expect(pictures).toMatchInlineSnapshot(`
+    [
+      "vote, slot 6, torn → no values",
+      "checkpoint, slot 2, synced → x=1 y=2, up to slot 2",
+      "promise, synced → promised 2.n2, x=1 y=2, up to slot 2",
+      "vote, slot 3, synced → x=3 y=2, promised 2.n2, up to slot 3",
+      "vote, slot 4, synced → x=4 y=2, promised 2.n2, up to slot 4",
+      "vote, slot 5, synced → x=4 y=2, promised 2.n2, up to slot 4",
+      " → x=4 y=2, promised 2.n2, up to slot 4",
+    ]
+  `);
 });
 
 it('shows a damaged record before the last fsync', () => {
