@@ -103,9 +103,9 @@ export function foldFinishedStory(episodes: readonly Episode[], current: Sequenc
   return [{ title: 'The story', items: [], chapter: chapters[0]! }, ...episodes.filter(({ chapter }) => chapter === undefined)];
 }
 
-/** Whether the episodes are the story's chapters alone, and each can be a target. */
+/** Whether the episodes are the story's chapters alone, with enough distance between them for a pointer. */
 const isPlainStory = (episodes: readonly Episode[], room: number): boolean =>
-  episodes.every(({ chapter }) => chapter !== undefined) && room >= episodes.length * (GAP + ITEM_WIDTH) - GAP;
+  episodes.every(({ chapter }) => chapter !== undefined) && room + GAP >= episodes.length * ITEM_WIDTH;
 
 const sumTitleWidths = (episodes: readonly Episode[]): number => episodes.reduce((sum, episode) => sum + titleWidthOf(episode), 0);
 
@@ -126,9 +126,9 @@ function fitChapters(episodes: readonly Episode[], room: number): PlacedEpisode[
 }
 
 /**
- * Outside the story's chapters, gives room to the current episode's title, the main titles, the current episode's steps, the other titles and the other steps, in this
- * order. The main titles are those of the chapters and, outside a chapter, first those of the nearest other episodes. Nearer episodes come
- * first. The first episodes without room for a title become slivers, and the rest are left out.
+ * Outside the story's chapters, gives room to the current episode's title, the main titles, the current episode's steps, the other titles
+ * and the other steps, in this order. The main titles are those of the chapters and, outside a chapter, first those of the nearest other
+ * episodes. Nearer episodes come first. The first episodes without room for a title become slivers, and the rest are left out.
  */
 export function fitEpisodes(episodes: readonly Episode[], current: SequenceItem | undefined, room: number): PlacedEpisode[] {
   const own = episodes.find(({ items }) => current !== undefined && items.includes(current)) ?? episodes[0];

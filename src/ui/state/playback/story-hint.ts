@@ -1,4 +1,4 @@
-// Tells the user which chapter of the story comes next, and how it starts.
+// Tells the user which chapter of the story comes next, or why none does.
 import type { Frame } from '../../../core/view/frame.ts';
 import { MIN_STORY_NODES, nameChapter, TOO_FEW_NODES_MESSAGE } from '../../../core/view/board/story-frame.ts';
 import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
