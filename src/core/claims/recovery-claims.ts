@@ -145,7 +145,10 @@ function describeCommonAction({ action, isSafe }: RecoveryClaims['nodes-recover'
     case 'promise-misread':
       return ['read all their records, but do not restore the promises on their disks'];
     case 'entries-replayed':
-      return ['replay their logs', `Each applies the entries that it knows to be chosen, in ${t.slot.singular} order.`];
+      return [
+        'replay their logs',
+        `Each applies the entries that it ${isSafe ? 'knows to be' : 'treats as'} chosen, in ${t.slot.singular} order.`,
+      ];
     case 'entries-restored':
       if (isRaft(t)) return ['restore their logs, but apply no entry', RAFT_UNAPPLIED_REASON];
       if (t.oneValue) return [`restore their ${phrase('votes')}`];

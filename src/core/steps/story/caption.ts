@@ -24,6 +24,8 @@ export interface CaptionText {
   readonly text?: string;
   /** Required if the caption says more about the run than the step's claims do. */
   readonly asserts?: CaptionAssertion;
+  /** Set if the step only prepares a script. Its substeps would come before the caption that says so. */
+  readonly omitsSubsteps?: true;
 }
 
 /** Shows the step with its own sentences. */

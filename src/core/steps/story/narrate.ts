@@ -186,8 +186,8 @@ class Narrator {
       const written = used.has(caption) ? null : caption(context);
       if (written === null) continue;
       used.add(caption);
-      const { headline = step.headline, text, asserts = 'rules' } = written;
-      return text === undefined ? step : { ...step, headline, sentences: [text], asserts };
+      const { headline = step.headline, text, asserts = 'rules', omitsSubsteps } = written;
+      return text === undefined ? step : { ...step, headline, sentences: [text], asserts, ...(omitsSubsteps && { substeps: [] }) };
     }
     return null;
   }

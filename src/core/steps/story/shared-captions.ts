@@ -90,6 +90,7 @@ const SETUP_RESTART = defineCaption('restart', ({ node, isDamaged }) =>
     : {
         headline: `First, n${node} restarts.`,
         text: `To recover, it reads the log from its disk, which is called a replay. The next steps need n${node} to be running.`,
+        omitsSubsteps: true,
       },
 );
 
@@ -141,7 +142,7 @@ export const CHECKPOINT_CAPTIONS: readonly Caption[] = [
   ),
   defineCaption('restart', ({ node }, context) =>
     hasClaim(context, 'behind')
-      ? { headline: `n${node} restarts, and is behind.`, text: 'Its disk lacks entries that the leader has applied.' }
+      ? { headline: `n${node} has restarted, and is behind.`, text: 'Its disk lacks entries that the leader has applied.' }
       : null,
   ),
   defineCaption('checkpoint-sent', ({ node, to }) => `n${to} needs entries that n${node} has deleted, so it gets their result instead.`),

@@ -86,7 +86,7 @@ const OVERWRITE: readonly Caption[] = [
   defineCaption('restart', ({ node, lastSlot }, context) =>
     node === context.node && lastSlot >= context.slot
       ? {
-          headline: `n${node} restarts with its old entry at index ${context.slot}.`,
+          headline: `n${node} has restarted with its old entry at index ${context.slot}.`,
           text: 'The new leader has committed a different entry there.',
           asserts: 'other-entry-committed',
         }
