@@ -99,6 +99,21 @@ test('a frame that cannot open a tab shows the address, above an exercise', asyn
   expect(page.context().pages()).toHaveLength(1);
 });
 
+test('a frame that can only be watched shows the records, and does not claim that they are stored', async ({ baseURL, embed }) => {
+  const frame = await embed(`${baseURL}#world=failover`);
+  await watchHere(frame);
+  await frame.getByRole('button', { name: 'Records', exact: true }).click();
+  await frame
+    .getByRole('gridcell', { name: /^n1, record/ })
+    .first()
+    .click();
+  await expect(frame.getByRole('region', { name: 'Selected record' })).toContainText('Checksum');
+  await expect(frame.getByRole('group', { name: 'Board' })).not.toContainText('IndexedDB');
+  await frame.getByRole('button', { name: 'Close the record' }).click();
+  await frame.getByRole('button', { name: 'Power failure' }).click();
+  await expect(promptIn(frame)).toBeVisible();
+});
+
 test('an embedded lecture allows experiments, and asks nothing until the user leaves it', async ({ baseURL, embed }) => {
   const frame = await embed(`${baseURL}#world=failover&embed`);
   await frame.getByRole('button', { name: 'Next' }).click();

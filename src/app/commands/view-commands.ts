@@ -106,7 +106,7 @@ function handleEscape(): void {
   const focused = document.activeElement ?? document.body;
   const { selection, selectedRecord, drawer, lecture } = useUiState.getState();
   const error = findLatestError();
-  if (selectedRecord !== null) useUiState.setState({ selectedRecord: null });
+  if (selectedRecord !== null && latestSimFrame()?.board?.view === 'records') useUiState.setState({ selectedRecord: null });
   else if (lecture === 'hall' && error === undefined) runCommand('endLecture');
   else if (focused instanceof HTMLElement && focused.matches('input, textarea')) leaveField(focused);
   else if (useCaptionEditor.getState().isOpen) closeCaptionEditor();

@@ -9,7 +9,7 @@ import { isKeyHandledByElement, matchShortcut } from '../keyboard.ts';
 import { openNewTabPrompt } from './new-tab-prompt.ts';
 
 const PLAYBACK_CONTROLS = '.step-bar, .step-buttons, .step-event, .transport-steps, .story-controls';
-const DISK_CARD_CONTROLS = '.disk-view-switch, .record-targets, .record-details';
+const DISK_CARD_CONTROLS = '.disk-view-switch, .log-disk-target, .record-targets, .record-details';
 const READING_CONTROLS = '.glossary-term, .caption-links, .board-view-menu, .guided-fold, .course-page, .shell-skips, a[href], summary';
 /** Only an allowed control can open a popup. */
 const PAGE_CONTROLS = '.band, .kit-notices, .kit-scrim, .kit-dialog-head, .kit-dialog:has(.new-tab), [data-radix-popper-content-wrapper]';

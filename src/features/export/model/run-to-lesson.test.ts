@@ -45,6 +45,13 @@ function stateAt(header: RunHeader, journal: readonly InputJournalEntry[], event
 }
 
 describe('exporting a run as a lesson', () => {
+  it('keeps the view of the records', { tags: ['slow'] }, () => {
+    const { header, journal } = runFuzzSeed(1);
+    const run = runWithBookmarks(header, journal, [10]);
+    const text = convertRunToLessonText({ ...run, bookmarks: [{ ...run.bookmarks[0]!, view: 'records' }] });
+    expect(parseLesson(text.ok ? text.value : text.error).lesson!.stops[0]!.highlights).toMatchObject([{ view: 'records' }]);
+  });
+
   it('converts bookmark questions to lesson questions', { tags: ['slow'] }, () => {
     const { header, journal } = runFuzzSeed(1);
     const run = runWithBookmarks(header, journal, [10, 20, 30]);

@@ -21,7 +21,7 @@ import { useUiState, type UiState } from '../../state/ui-state.ts';
 import { useWhyQuestion, type OpenQuestion } from '../../state/controls/why-question.ts';
 import { describeOpeningProgress } from '../start/describe-status.ts';
 import { BoardDescription } from './BoardDescription.tsx';
-import { measureSwitch, reserveCardControls } from './card-controls-room.ts';
+import { placeSwitch, reserveCardControls } from './card-controls-room.ts';
 import { useBoardControls } from './use-board-controls.ts';
 import { useBoardRenderer } from './use-board-renderer.ts';
 import { useBoardSize } from './use-board-size.ts';
@@ -197,7 +197,7 @@ function MovingPicture(props: MovingPictureProps) {
         {drawing !== null && (
           <>
             {drawing.cluster && <BoardTargets frame={frame} cluster={drawing.cluster} canAsk={canAsk} />}
-            {corner && <DiskViewSwitch style={{ left: corner.x, top: corner.y, ...measureSwitch(size!) }} />}
+            {corner && <DiskViewSwitch style={placeSwitch(corner, size!)} />}
             {drawing.records && <RecordControls layout={drawing.records} frame={frame} area={size!} />}
             {drawing.log && <LogTargets layout={drawing.log} frame={frame} canAsk={canAsk} />}
             {drawing.disks && <DiskTargets disks={drawing.disks} />}

@@ -1,8 +1,10 @@
+// The room that the disk card's drawing leaves for the switch and the footer.
 import type { BoardArea, CardControlsRoom } from '../../../core/view/board/board-scene.ts';
+import type { Point } from '../../../core/view/drawing/shapes.ts';
 
 /** Multiples of the board's font size. The switch's room includes the gap around it. */
 const SWITCH_ROOM = { width: 11, height: 2.05 } as const;
-const SWITCH_GAP = { right: 0.8, bottom: 0.25 } as const;
+const SWITCH_GAP = { width: 0.7, height: 0.3 } as const;
 const FOOTER_HEIGHT = 2.3;
 
 export const reserveCardControls = ({ fontSize }: BoardArea, hasSwitch: boolean): CardControlsRoom => ({
@@ -11,7 +13,9 @@ export const reserveCardControls = ({ fontSize }: BoardArea, hasSwitch: boolean)
   footerHeight: fontSize * FOOTER_HEIGHT,
 });
 
-export const measureSwitch = ({ fontSize }: BoardArea): Readonly<Record<'width' | 'height', number>> => ({
-  width: fontSize * (SWITCH_ROOM.width - SWITCH_GAP.right),
-  height: fontSize * (SWITCH_ROOM.height - SWITCH_GAP.bottom),
+export const placeSwitch = ({ x, y }: Point, { fontSize }: BoardArea): Readonly<Record<'left' | 'top' | 'width' | 'height', number>> => ({
+  left: x,
+  top: y + (fontSize * SWITCH_GAP.height) / 2,
+  width: fontSize * (SWITCH_ROOM.width - SWITCH_GAP.width),
+  height: fontSize * (SWITCH_ROOM.height - SWITCH_GAP.height),
 });

@@ -1,5 +1,5 @@
-// Shows the log, the records or the space-time diagram, as selected in the header. The choice is persisted, but a lesson that highlights the log
-// overrides it.
+// Shows the log, the records or the space-time diagram, as selected in the header. The choice is persisted, but a lesson that
+// highlights the log overrides it.
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { HardDrive } from 'lucide-react';
 import { ToolButton } from '../../kit/Button.tsx';
@@ -57,6 +57,7 @@ interface ViewSwitchProps {
 /** Switching views remounts this control along with the panel header, so it restores its own focus. */
 function ViewSwitch({ value, wasJustUsed, onChosen }: ViewSwitchProps) {
   const { views } = useMode();
+  const showsRecords = useShowsRecords();
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (!wasJustUsed) return;
@@ -82,7 +83,8 @@ function ViewSwitch({ value, wasJustUsed, onChosen }: ViewSwitchProps) {
           },
         ]}
         onChange={(next) => {
-          if (next !== 'space-time') selectBoardView(next === 'records' ? next : 'both');
+          if (next === 'records') selectBoardView('records');
+          else if (next === 'log' && showsRecords) selectBoardView('both');
           showLogOrSpaceTimeView(next === 'records' ? 'log' : next);
           onChosen(next);
         }}

@@ -31,6 +31,11 @@ interface RecordDetailsProps {
 export function RecordDetails({ layout, bottom }: RecordDetailsProps) {
   const selected = useUiState((c) => c.selectedRecord);
   const placed = layout.rows.find(({ node }) => node === selected?.node)?.records.find(({ record }) => record.lsn === selected?.lsn);
+  // The projector can get the selection before the frame that has its record.
+  const hasLeftView = useUiState((c) => c.lecture !== 'projector') && selected !== null && placed === undefined;
+  useEffect(() => {
+    if (hasLeftView) deselect();
+  }, [hasLeftView]);
   if (selected === null || placed === undefined) return null;
   return (
     <section
@@ -46,11 +51,11 @@ export function RecordDetails({ layout, bottom }: RecordDetailsProps) {
   );
 }
 
-/** Takes the side of the record that has more room. */
-function placeBeside({ box }: PlacedRecord, { x, y, width, gap }: PlacedRecords, bottom: number): CSSProperties {
+/** Takes the side of the record that has more room. On a narrow board, the room above it includes the cluster. */
+function placeBeside({ box }: PlacedRecord, { x, width, gap }: PlacedRecords, bottom: number): CSSProperties {
   const [above, below] = [box.y - box.h / 2 - gap, box.y + box.h / 2 + gap];
-  if (bottom - below >= above - y) return { left: x, width, top: below, maxHeight: bottom - below };
-  return { left: x, width, top: above, translate: '0 -100%', maxHeight: above - y };
+  if (bottom - below >= above) return { left: x, width, top: below, maxHeight: bottom - below };
+  return { left: x, width, top: above, translate: '0 -100%', maxHeight: above };
 }
 
 function Contents({ selected, record }: { readonly selected: SelectedRecord; readonly record: LogRecord }) {

@@ -27,7 +27,12 @@ export function chooseBoardView({ lessonHighlight, lecture, boardView, dismissed
 
 /** Shows the view at once, even at a step for which a lesson or bookmark has chosen another. */
 export function selectBoardView(boardView: BoardView): void {
-  useUiState.setState({ boardView, lessonHighlight: null, dismissedView: findBookmarkedView(useRunState.getState())?.key ?? null });
+  useUiState.setState({
+    boardView,
+    lessonHighlight: null,
+    selectedRecord: null,
+    dismissedView: findBookmarkedView(useRunState.getState())?.key ?? null,
+  });
 }
 
 export const useShowsRecords = (): boolean => useRunState((s) => s.frame?.board?.view === 'records');
