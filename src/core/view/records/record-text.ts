@@ -1,6 +1,6 @@
 // What a record says on the board, and which records a question hides.
 import { pluralize, type Terms } from '../../../base/index.ts';
-import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
+import { modeOf, termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import type { BoardScene } from '../board/board-scene.ts';
 import { hides } from '../board/conclusions.ts';
 import { listCellWordings, listValueWordings } from '../board/draw-cell.ts';
@@ -84,7 +84,7 @@ export const listShownDisks = (scene: BoardScene): readonly DiskRecords[] =>
 /** The unsynced entries of a new leader are its proposals. The counts must not give their number away either. */
 function withoutProposals(scene: BoardScene, disk: DiskRecords): DiskRecords {
   const node = scene.frame.nodes[disk.node - 1]!;
-  const hasSelectedValue = node.oneValue !== undefined && node.role === 'leader' && hides(scene, 'decisions');
+  const hasSelectedValue = !modeOf(scene.frame.config).hasLog && node.role === 'leader' && hides(scene, 'decisions');
   if (disk.node !== scene.newLeader && !hasSelectedValue) return disk;
   const records = disk.records.filter((record) => record.state !== 'unsynced' || !('cell' in record));
   const earlier = Math.min(disk.earlier, node.disk.synced);
@@ -93,6 +93,6 @@ function withoutProposals(scene: BoardScene, disk: DiskRecords): DiskRecords {
 
 /** With one value, a node's state is the value that it has learned. */
 const withoutDecision = (scene: BoardScene, disk: DiskRecords): DiskRecords =>
-  scene.frame.nodes[disk.node - 1]!.oneValue !== undefined && hides(scene, 'state')
+  !modeOf(scene.frame.config).hasLog && hides(scene, 'state')
     ? { ...disk, records: disk.records.filter(({ kind }) => kind !== 'learned') }
     : disk;

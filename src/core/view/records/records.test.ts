@@ -3,7 +3,6 @@ import { removeGuards, withNotation, type Lsn } from '../../../base/index.ts';
 import { COURSE_NOTATION } from '../../../base/notation/testing.ts';
 import { eachByTier } from '../../../base/tier-testing.ts';
 import { formatBallot, formatEntry } from '../../../consensus/index.ts';
-import { diskRowsAtRecovery } from '../../narration/recovery.ts';
 import { diskRowsBetween, nodeStateReaderOf, type AnyWorld } from '../../sim/index.ts';
 import { openSteppedScenario, type SteppedRun } from '../../steps/testing.ts';
 import type { BoardScene } from '../board/board-scene.ts';
@@ -98,7 +97,9 @@ describe.each(PROTOCOLS)('the records of %s', (protocol) => {
     const replays = substeps.flatMap((step) => (step.replay ?? []).map((replay) => ({ step, ...replay })));
     expect(replays.length).toBeGreaterThan(10);
     for (const { step, node, cursor, isTailCut } of replays) {
-      const found = diskRowsAtRecovery(run.source.momentAt(step.event - 1).world, run.source.momentAt(step.event).record!, node);
+      const { disk } = run.source.momentAt(step.event - 1).world.node(node);
+      // A power failure loses the unsynced rows in the same event.
+      const found = diskRowsBetween(disk, 0, disk.durable);
       const lsns = found.flatMap(({ lsn, flaw }) => (flaw === 'torn' && isTailCut ? [] : lsn));
       const row = rowsOf(sceneAt(run, step))[node - 1]!;
       expect(listLsns(row, 'synced', 'torn')).toEqual(lsns.slice(row.earlier, lsns.length - row.later));
