@@ -109,7 +109,7 @@ const listIf = (condition: boolean, sentence: string): string[] => (condition ? 
 /** The board highlights the ends of a range. */
 const endsOf = ({ first, last }: EntryRange): Slot[] => (first === last ? [first] : [first, last]);
 
-const RAFT_UNAPPLIED_REASON = 'Raft does not store the commit index, so only a leader can tell which entries are committed.';
+const RAFT_UNAPPLIED_REASON = 'Raft does not store which entries are committed, so only a leader can tell.';
 const HARMLESS_CUT_REASON = 'That is harmless: a node acknowledges a record only after fsync, so no other node relies on it.';
 
 function describeRestoredEntries(claim: RecoveryClaims['entries-restored'], t: Vocabulary): [string, ...string[]] {

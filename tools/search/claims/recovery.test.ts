@@ -146,7 +146,7 @@ describe('the substeps of a recovery', () => {
       [
         "n2 restarts, and loads its snapshot. That restores its state after index 3: x=2.",
         "n2 restores term 1 and its vote for n1. So it cannot vote for another candidate in that term.",
-        "n2 restores y=3 at index 4, but does not apply it. Raft does not store the commit index, so only a leader can tell which entries are committed.",
+        "n2 restores y=3 at index 4, but does not apply it. Raft does not store which entries are committed, so only a leader can tell.",
         "n2 has restarted as a follower, with term 1, the snapshot of index 3 and the later log up to index 4 from its disk. The leader n1 can exchange messages with n2 and n3, and together they are a majority of the 3 members. A restarted node does not know whether the last entries on its disk are committed, and must find that out.",
       ]
     `);
@@ -154,7 +154,7 @@ describe('the substeps of a recovery', () => {
       [
         "The power fails, and every node restarts with an empty memory. Each must rebuild its state from its own disk.",
         "n1, n2 and n3 read all their records, and restore their terms and votes. So none of them can vote twice in a term.",
-        "n1, n2 and n3 restore their logs, but apply no entry. Raft does not store the commit index, so only a leader can tell which entries are committed.",
+        "n1, n2 and n3 restore their logs, but apply no entry. Raft does not store which entries are committed, so only a leader can tell.",
         "The power has failed, and every node has restarted from its disk. All memory, write caches and messages in flight are lost. A restarted node does not know whether the last entries on its disk are committed, and must find that out.",
       ]
     `);
