@@ -94,6 +94,7 @@ export const useUiState = create<UiState>()((): UiState => ({
   presenter: false,
   view: defaultView(readPreferences()),
   boardView: 'both',
+  viewSelectedIn: null,
   dismissedView: null,
   recordAnchors: [],
   selectedRecord: null,

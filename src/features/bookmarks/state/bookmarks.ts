@@ -37,6 +37,7 @@ import {
   suggestBookmarkTitle,
   type BookmarkEdits,
 } from '../model/edit-bookmark.ts';
+import { preferredBoardViewOf } from '../../../ui/state/page/board-view.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 
 export async function goToAdjacentBookmark(direction: 1 | -1): Promise<void> {
@@ -123,7 +124,7 @@ export async function selectStep(item: SequenceItem<Bookmark>): Promise<void> {
   if (!(await showListedStep(item))) return;
   await pendingSave;
   const run = useRunState.getState().run!;
-  const { boardView: view } = useUiState.getState();
+  const view = preferredBoardViewOf(useUiState.getState(), useRunState.getState());
   const bookmark = stop ?? { ...makeStepBookmark(branchOfEvent(run, event), step!), ...(view !== 'both' && { view }) };
   const isStored = await putBookmark(withoutSkipped(findStoredBookmark(bookmark) ?? bookmark));
   if (isStored && run.lecture === undefined) await setLectureContent('bookmarks');

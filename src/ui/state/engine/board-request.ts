@@ -16,18 +16,6 @@ export function buildBoardRequest(ui: UiState, run: RunState): BoardRequest {
   return showsCaptions(ui) ? { view, slots: isInLesson ? (ui.lessonHighlight?.slots ?? []) : [] } : { view: 'both', onlyAtSteps: true };
 }
 
-/** A run about recovery opens in Records. The next run returns to the earlier view, unless the user has chosen another since. */
-function followRunSubject(): void {
-  let replacedView: BoardView | null = null;
-  useRunState.subscribe(({ run }, previous) => {
-    if (run === null || run.session === previous.run?.session) return;
-    const shown = useUiState.getState().boardView;
-    const chosen = shown === 'records' ? (replacedView ?? shown) : shown;
-    replacedView = run.subject === 'recovery' ? chosen : null;
-    useUiState.setState({ boardView: run.subject === 'recovery' ? 'records' : chosen });
-  });
-}
-
 /** Keeps the engine informed from now on. A new run or worker may have a new host, which needs the request again. */
 export function startBoardRequests(): void {
   let sent = '';
@@ -41,7 +29,6 @@ export function startBoardRequests(): void {
     sent = key;
     engine.request('board', request).catch(() => undefined);
   };
-  followRunSubject();
   useUiState.subscribe(update);
   useRunState.subscribe(update);
 }

@@ -15,8 +15,14 @@ export function findBookmarkedView({ run, frame }: RunState): BookmarkedView | u
   return bookmark?.view && { view: bookmark.view, key: `${bookmarkKeyOf(bookmark)} ${bookmark.view}` };
 }
 
+/** A run about recovery opens in Records, without changing the user's choice for other runs. */
+export const preferredBoardViewOf = ({ boardView, viewSelectedIn }: UiState, { run }: RunState): BoardView =>
+  run?.subject === 'recovery' && viewSelectedIn !== run.session ? 'records' : boardView;
+
 /** A lesson step or bookmark overrides the user's earlier choice. */
-export function chooseBoardView({ lessonHighlight, lecture, boardView, dismissedView, hidesBallots }: UiState, run: RunState): BoardView {
+export function chooseBoardView(ui: UiState, run: RunState): BoardView {
+  const { lessonHighlight, lecture, dismissedView, hidesBallots } = ui;
+  const boardView = preferredBoardViewOf(ui, run);
   const highlight = lecture === 'off' ? lessonHighlight : null;
   const bookmarked = findBookmarkedView(run);
   // A lesson that points at the log describes its cells, and one without ballots has no switch.
@@ -29,6 +35,7 @@ export function chooseBoardView({ lessonHighlight, lecture, boardView, dismissed
 export function selectBoardView(boardView: BoardView): void {
   useUiState.setState({
     boardView,
+    viewSelectedIn: useRunState.getState().run?.session ?? null,
     lessonHighlight: null,
     selectedRecord: null,
     dismissedView: findBookmarkedView(useRunState.getState())?.key ?? null,
