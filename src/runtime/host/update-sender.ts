@@ -1,6 +1,6 @@
 // Pushes view data, run updates and notices to the page. During playback, view data is built only after the page paints the previous one,
 // so a slow page gets fewer updates, never stale ones. A message is sent only after the state it describes is stored.
-import { DEFAULT_NOTATION, setCurrentNotation, printNotation, notationOf, type Micros } from '../../base/index.ts';
+import { DEFAULT_NOTATION, setCurrentNotation, printNotation, notationOf, sameJson, type Micros } from '../../base/index.ts';
 import { computeRecentMetrics } from '../../core/metrics/counters.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import type { Frame } from '../../core/view/frame.ts';
@@ -67,6 +67,12 @@ export class PageUpdateSender {
     this.run = run;
     // The page learns of the run's own notation only with the first frame, which should already have it.
     this.setNotation(printNotation({ ...notationOf(this.notationLine), ...notationOf(run.timeline.annotations.notation) }));
+  }
+
+  /** The page repeats its request for each new run. It would then render the same frame again, which delays the first Next. */
+  setBoard(board: BoardOptions | null): void {
+    if (this.wasBoardPartial || !sameJson(board, this.board)) this.scheduleUpdate(false);
+    this.board = board;
   }
 
   /** Sets the notation of this thread, and sends the view again if it has changed. */

@@ -17,8 +17,7 @@ const PAINT_MS = 50;
 
 export const boardHandlers = {
   board: (context, { view, onlyAtSteps = false, slots = [], recordAnchors }) => {
-    context.sender.board = view === null ? null : { view, onlyAtSteps, slots, recordAnchors };
-    context.sender.scheduleUpdate(false);
+    context.sender.setBoard(view === null ? null : { view, onlyAtSteps, slots, recordAnchors });
   },
 
   view: (context, { firstSlot, slots }) => {

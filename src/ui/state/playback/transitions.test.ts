@@ -47,8 +47,8 @@ it('keeps the place of a waiting action that passes its work on', async () => {
 it('does not count `waitForActions` as an action, and resolves it after the waiting ones', async () => {
   const started: string[] = [];
   const end = beginTransition();
-  void afterTransitions(() => Promise.resolve(started.push('action')));
   void waitForActions().then(() => started.push('afterwards'));
+  void afterTransitions(() => Promise.resolve(started.push('action')));
   expect(useWaitingActions.getState().count).toBe(1);
   end();
   await vi.runAllTimersAsync();

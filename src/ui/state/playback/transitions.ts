@@ -36,7 +36,7 @@ export const isInTransition = (): boolean => transitions.size > 0 || (useWaiting
 export async function afterTransitions<T>(action: () => Promise<T>): Promise<T> {
   if (!isInTransition()) return action();
   useWaitingActions.setState(({ count }) => ({ count: count + 1 }));
-  await takeTurn();
+  await (queue.lastTurn = queue.lastTurn.then(waitForTransitions));
   useWaitingActions.setState(({ count }) => ({ count: count - 1 }));
   queue.isInTurn = true;
   try {
@@ -46,10 +46,10 @@ export async function afterTransitions<T>(action: () => Promise<T>): Promise<T> 
   }
 }
 
-/** Resolves when all transitions have ended, and the actions that wait now have started. */
-export const waitForActions = (): Promise<void> => (isInTransition() ? takeTurn() : Promise.resolve());
-
-const takeTurn = (): Promise<void> => (queue.lastTurn = queue.lastTurn.then(waitForTransitions));
+/** Resolves when all transitions have ended, and all waiting actions have started. It takes no turn, so it delays no action. */
+export async function waitForActions(): Promise<void> {
+  while (isInTransition()) await waitForTransitions();
+}
 
 async function waitForTransitions(): Promise<void> {
   do {
