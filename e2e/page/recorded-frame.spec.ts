@@ -1,6 +1,7 @@
 // The frame that a first visit shows while the engine downloads.
 import type { Page } from '@playwright/test';
 import type { EngineRequestMessage } from '../../src/runtime/host/protocol.ts';
+import { FIRST_STEP_FILE } from '../../tools/benchmark/first-step.ts';
 import { holdScripts } from '../support/hold-scripts.ts';
 import { LabPage } from '../support/lab.ts';
 import { expect, test } from '../support/new-user.ts';
@@ -21,7 +22,10 @@ test.describe('with reduced motion', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
   test('the engine changes neither the picture, the title nor the place of a control', async ({ lab, page }) => {
-    const release = await openWithoutEngine(page);
+    // Only the files in the first step's budget are delivered.
+    const release = await holdScripts(page);
+    await page.route(FIRST_STEP_FILE, (route) => route.continue());
+    await page.goto('.', { waitUntil: 'commit' });
     await expect(page.locator('[aria-current=step]')).toBeVisible();
     const parts = [page.locator('.shell-run-title'), ...['Share', 'Play', 'Next', 'Checkpoint'].map((name) => lab.button(name))];
     const readTexts = (): Promise<unknown> =>

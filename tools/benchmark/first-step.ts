@@ -21,7 +21,8 @@ interface Device {
 export const SLOW_PHONE: Device = { viewport: { width: 390, height: 664 }, bytesPerSecond: 1.6e6 / 8, latencyMillis: 150, cpuSlowdown: 4 };
 
 export const FIRST_STAGE_BUDGET = { bytes: 615_000, requests: 15 } as const;
-/** The part of the first stage that draws the recorded frame. */
+/** The part of the first stage that draws the recorded frame: the HTML, and the page's styles and static imports. */
+export const FIRST_STEP_FILE = /^index\.html$|assets\/(page|shared|rolldown-runtime)-[\w-]{8}\.(js|css)$/;
 export const FIRST_STEP_BUDGET_BYTES = 260_000;
 
 interface FetchedFile {
@@ -58,9 +59,8 @@ const SECOND_STAGE = /second-stage-/;
 
 export const sumBytes = (files: readonly FetchedFile[]): number => files.reduce((sum, { bytes }) => sum + bytes, 0);
 
-/** The first step waits for neither the worker nor the font. */
 export const selectFirstStepFiles = (files: readonly FetchedFile[]): FetchedFile[] =>
-  files.filter(({ name }) => !/^assets\/worker-|\.woff2$/.test(name));
+  files.filter(({ name }) => FIRST_STEP_FILE.test(name));
 
 export async function makeFirstVisit(browser: Browser, folder: string, options: VisitOptions): Promise<FirstVisit> {
   const { device, button } = options;
