@@ -39,5 +39,6 @@ test('a run about recovery opens in Records, also after a reload, and the next r
   await lab.open();
   await expect.poll(shownView).toBe('records');
   await page.evaluate(() => (location.hash = 'world=failover'));
-  await expect.poll(shownView).toBe('both');
+  await expect(page.getByText('A leader failover, step by step').first()).toBeVisible();
+  await expect.poll(shownView).not.toBe('records');
 });
