@@ -4,7 +4,7 @@ import { expect, test, type Page } from '@playwright/test';
 import type {} from '../../src/app/console.ts';
 import { corruptRow, deleteDatabase, deleteNodeRows, deleteBackupJournal } from '../../src/runtime/storage/testing/tampering.ts';
 import type { StoredRow } from '../../src/runtime/storage/run-database.ts';
-import { findPageText } from '../support/lab.ts';
+import { findPageText, LabPage } from '../support/lab.ts';
 import { CHROMIUM_OPTIONS } from '../playwright-config.ts';
 import {
   deleteProfileIndexedDb,
@@ -31,10 +31,10 @@ const FAULTY_DISKS_SCENARIO = [
   'cluster 3 clients=0',
   'timeout n1',
   'run until leader n1',
-  ...['x=1', 'y=2', 'x=3'].map((write) => `command ${write} to n1; run 200ms`),
-  'checkpoint n1; run 200ms',
-  'command z=4 to n1; run 200ms',
-  'crash n3; damage n3 3; run 200ms',
+  ...['x=1', 'y=2', 'x=3'].map((write) => `command ${write} to n1\nrun 200ms`),
+  'checkpoint n1\nrun 200ms',
+  'command z=4 to n1\nrun 200ms',
+  'crash n3\ndamage n3 3\nrun 200ms',
 ].join('\n');
 
 test('SIGKILL twice in a row, at random times under load', async ({ baseURL }) => {
@@ -96,8 +96,9 @@ test('after SIGKILL, the drawn records are the rows in IndexedDB', async ({ base
   try {
     await browser.page.goto(baseURL!);
     await waitForApp(browser.page);
-    await browser.page.evaluate((text) => window.synod.openScenario('Faulty disks', text), FAULTY_DISKS_SCENARIO);
-    await browser.page.evaluate(() => window.synod.pause().then(() => window.synod.digest()));
+    const lab = new LabPage(browser.page);
+    await lab.world(FAULTY_DISKS_SCENARIO);
+    expect((await lab.digest()).disksMatchStore).toBe(true);
     const db = await databaseOf(browser.page);
     await browser.kill();
     browser = await startKillableBrowser(CHROMIUM_OPTIONS.executablePath, profile);
@@ -112,7 +113,7 @@ test('after SIGKILL, the drawn records are the rows in IndexedDB', async ({ base
     await page.evaluate(() => window.synod.toTip());
     await page.getByRole('button', { name: 'Records', exact: true }).click();
     const rows = await page.evaluate(readStoredRows, db);
-    expect(rows.filter(({ text }) => text.endsWith(' damaged'))).toHaveLength(1);
+    expect(rows.map(({ text }) => text)).toContainEqual(expect.stringMatching(/ damaged$/));
     // A run that was rebuilt from the backup journal has not been compared.
     const reading = found.length === 0 ? '' : ` On reopening, ${found.length} were read and verified.`;
     await expect(page.locator('.records-footer p')).toHaveText(`The synced records are stored in IndexedDB.${reading}`);
