@@ -173,13 +173,9 @@ const ACTIONS: Readonly<Record<string, (step: Step) => unknown>> = {
   answer({ tab, expected, text }) {
     expected.answers[text] = 1;
     expected.attempts++;
-    tab.useUiState.setState(({ lessons, practised }) => {
-      const progress = lessons['gaps'] ?? { stop: 0, answers: {}, done: false };
-      const score = practised['A1'] ?? { right: 0, wrong: 0 };
-      return {
-        lessons: { ...lessons, gaps: { ...progress, answers: { ...progress.answers, [text]: 1 } } },
-        practised: { ...practised, A1: { ...score, right: score.right + 1 } },
-      };
+    tab.useUiState.setState((c) => {
+      (c.lessons['gaps'] ??= { stop: 0, answers: {}, done: false }).answers[text] = 1;
+      (c.practised['A1'] ??= { right: 0, wrong: 0 }).right++;
     });
   },
   hearOtherTab: ({ tab }) => tab.contentStore.sync(),

@@ -1,6 +1,7 @@
 // UI state: selection, hover, panels and theme. Preferences are persisted on this device and validated when read; invalid values are
 // ignored.
 import { create } from 'zustand';
+import { immer } from 'zustand/middleware/immer';
 import type { ClientId, EventNumber, Lsn, NodeId, Slot } from '../../base/index.ts';
 import type { BoardView } from '../../core/history/run-annotations.ts';
 import type { BoardHighlight } from '../../core/view/board/board-scene.ts';
@@ -86,53 +87,55 @@ export interface UiState extends StoredPreferences {
   hidesBallots: boolean;
 }
 
-export const useUiState = create<UiState>()((): UiState => ({
-  selection: null,
-  hoverCommand: '',
-  hoverFlight: null,
-  drawer: null,
-  theme: 'system',
-  notation: '',
-  presenter: false,
-  view: defaultView(readPreferences()),
-  boardView: 'both',
-  viewSelectedIn: null,
-  dismissedView: null,
-  recordAnchors: [],
-  selectedRecord: null,
-  eventFilter: { text: '', topics: [], actor: 0, notableOnly: true },
-  logFirst: null,
-  closed: [],
-  beside: 'log',
-  diagram: { heartbeats: false, clients: false },
-  layout: {},
-  hints: true,
-  letterKeys: true,
-  warned: false,
-  playOnStart: true,
-  lessons: {},
-  lessonRuns: {},
-  recalled: {},
-  knowsStart: false,
-  courseAddress: '',
-  practised: {},
-  phoneTab: 'lesson',
-  diagramScale: null,
-  embed: startsInEmbedMode,
-  lecture: isProjectorPage ? 'projector' : 'off',
-  dialog: null,
-  diskNode: 1,
-  hiddenSheet: '',
-  rules: [],
-  lesson: '',
-  lessonAt: null,
-  lessonHighlight: null,
-  isViolationExpected: false,
-  hasPlainBoard: false,
-  hidesBallots: false,
-  writing: '',
-  ...readPreferences(),
-}));
+export const useUiState = create<UiState>()(
+  immer((): UiState => ({
+    selection: null,
+    hoverCommand: '',
+    hoverFlight: null,
+    drawer: null,
+    theme: 'system',
+    notation: '',
+    presenter: false,
+    view: defaultView(readPreferences()),
+    boardView: 'both',
+    viewSelectedIn: null,
+    dismissedView: null,
+    recordAnchors: [],
+    selectedRecord: null,
+    eventFilter: { text: '', topics: [], actor: 0, notableOnly: true },
+    logFirst: null,
+    closed: [],
+    beside: 'log',
+    diagram: { heartbeats: false, clients: false },
+    layout: {},
+    hints: true,
+    letterKeys: true,
+    warned: false,
+    playOnStart: true,
+    lessons: {},
+    lessonRuns: {},
+    recalled: {},
+    knowsStart: false,
+    courseAddress: '',
+    practised: {},
+    phoneTab: 'lesson',
+    diagramScale: null,
+    embed: startsInEmbedMode,
+    lecture: isProjectorPage ? 'projector' : 'off',
+    dialog: null,
+    diskNode: 1,
+    hiddenSheet: '',
+    rules: [],
+    lesson: '',
+    lessonAt: null,
+    lessonHighlight: null,
+    isViolationExpected: false,
+    hasPlainBoard: false,
+    hidesBallots: false,
+    writing: '',
+    ...readPreferences(),
+  })),
+);
 useUiState.subscribe(savePreferences);
 
 export const toggleDrawer = (drawer: DrawerName): void => useUiState.setState((c) => ({ drawer: c.drawer === drawer ? null : drawer }));
@@ -143,10 +146,6 @@ export const closeDrawer = (): void => useUiState.setState({ drawer: null });
 
 /** Closes the lesson. The user's progress is kept. */
 export const leaveLesson = (): void => useUiState.setState({ lesson: '', lessonHighlight: null });
-
-/** Deletes the user's progress in a lesson or an assignment. */
-export const forgetProgress = (id: string): void =>
-  useUiState.setState(({ lessons }) => ({ lessons: Object.fromEntries(Object.entries(lessons).filter(([key]) => key !== id)) }));
 
 export const openDialog = (dialog: DialogName): void => useUiState.setState({ dialog });
 
@@ -164,7 +163,10 @@ export const selectPhoneTab = (phoneTab: PhoneTab): void => useUiState.setState(
 export const selectPhoneLessonTab = (): void => selectPhoneTab('lesson');
 
 export function setPanelOpen(panel: PanelName, open: boolean): void {
-  useUiState.setState(({ closed }) => ({ closed: [...closed.filter((p) => p !== panel), ...(open ? [] : [panel])] }));
+  useUiState.setState((c) => {
+    c.closed = c.closed.filter((p) => p !== panel);
+    if (!open) c.closed.push(panel);
+  });
 }
 
 const THEMES = ['system', 'light', 'dark'] as const;

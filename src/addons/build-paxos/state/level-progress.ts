@@ -11,7 +11,9 @@ export const countPassedLevels = (lessons: UiState['lessons']): number =>
   LEVELS.filter(({ id }) => isLevelPassed(lessons, LADDER_ID, id)).length;
 
 function markDone(id: string): void {
-  useUiState.setState(({ lessons }) => ({ lessons: { ...lessons, [id]: { stop: 0, answers: {}, done: true } } }));
+  useUiState.setState(({ lessons }) => {
+    lessons[id] = { stop: 0, answers: {}, done: true };
+  });
 }
 
 export function markLevelPassed(draftKey: string, levelId: string): void {

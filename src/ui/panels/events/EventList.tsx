@@ -152,7 +152,9 @@ function EmptyEventList({ range, feed }: EventFeedProps) {
 // Event list filters: by text, importance, node or client, and topic. The topic filter is collapsed by default.
 
 function setEventFilter(change: Partial<EventFilter>): void {
-  useUiState.setState((c) => ({ eventFilter: { ...c.eventFilter, ...change, topics: [...(change.topics ?? c.eventFilter.topics)] } }));
+  useUiState.setState((c) => {
+    c.eventFilter = { ...c.eventFilter, ...change, topics: [...(change.topics ?? c.eventFilter.topics)] };
+  });
 }
 
 function EventSearchField() {

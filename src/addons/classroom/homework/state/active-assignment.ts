@@ -15,6 +15,8 @@ export function useIsAssignmentPanelOpen(): boolean {
 
 export function setAssignmentPanelOpen(shown: boolean): void {
   const session = useRunState.getState().run?.session ?? '';
-  useUiState.setState({ hiddenSheet: shown ? '' : session });
+  useUiState.setState((c) => {
+    c.hiddenSheet = shown ? '' : session;
+  });
   if (shown) selectPhoneLessonTab();
 }

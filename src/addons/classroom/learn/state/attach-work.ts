@@ -4,7 +4,7 @@ import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import { contentItemsOfKind, type ContentItem } from '../../../../ui/state/content/content-items.ts';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
 import { currentSite } from '../../../../ui/state/runs/tab-state.ts';
-import { forgetProgress, leaveLesson, useUiState } from '../../../../ui/state/ui-state.ts';
+import { leaveLesson, useUiState } from '../../../../ui/state/ui-state.ts';
 import { contentStore } from '../../../../ui/state/content/content.ts';
 import { findRunOrigin, setRunOrigin } from '../../lessons/state/run-origins.ts';
 import { findUserLesson, useUserLessons, type UserLesson } from '../../../../ui/state/content/user-lessons.ts';
@@ -92,12 +92,12 @@ async function mergeLessonCopies(item: CourseItem): Promise<void> {
 
 /** Lets each lesson resume in this site's copy of its run, unless the lesson belongs to another site. */
 function redirectLessonPositions(storedIds: StoredRunIds): void {
-  const positions = Object.entries(useUiState.getState().lessonRuns).map(([lesson, position]) => {
-    const site = findUserLesson(lesson)?.origin?.site ?? currentSite();
-    const run = site === currentSite() ? storedIds.get(position.run) : undefined;
-    return [lesson, { ...position, run: run ?? position.run }] as const;
+  useUiState.setState((state) => {
+    for (const [lesson, position] of Object.entries(state.lessonRuns)) {
+      const site = findUserLesson(lesson)?.origin?.site ?? currentSite();
+      if (site === currentSite()) position.run = storedIds.get(position.run) ?? position.run;
+    }
   });
-  useUiState.setState({ lessonRuns: Object.fromEntries(positions) });
 }
 
 /** Moves the work that this site has stored under an alias of an item to the item's ID. */
@@ -115,6 +115,6 @@ export function moveWorkFromAliases(course: Course): void {
     setRunOrigin(run, { ...origin, item });
     copyLectureAnswers(origin, item);
     if (isProgressDone(assignmentProgressId(origin.item))) markPathItemDone({ id: assignmentProgressId(item) });
-    forgetProgress(assignmentProgressId(origin.item));
+    useUiState.setState((state) => void delete state.lessons[assignmentProgressId(origin.item)]);
   }
 }

@@ -11,7 +11,7 @@ import { findLastPosition } from '../../../../ui/state/runs/last-position.ts';
 import { openTraceFile } from '../../../../ui/state/runs/open-file.ts';
 import { openStoredRun } from '../../../../ui/state/runs/open-run.ts';
 import { setRunSource } from '../../../../ui/state/runs/run-sources.ts';
-import { forgetProgress, useUiState } from '../../../../ui/state/ui-state.ts';
+import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { findRunOrigin, setRunOrigin } from '../../lessons/state/run-origins.ts';
 import type { CourseItem } from '../model/course.ts';
 import { correctOpenCopy, earlierWorkAction } from './correct-copy.ts';
@@ -82,7 +82,7 @@ export async function correctOpenRun(item: CourseItem): Promise<void> {
       isBaseKnown: origin.trace !== '',
       record: (run) => recordOrigin(run, item),
       // The assignment's panel marks it as done again if the new goals are reached.
-      onGoalsChanged: () => forgetProgress(progressIdOf(item)),
+      onGoalsChanged: () => useUiState.setState((state) => void delete state.lessons[progressIdOf(item)]),
     });
     if (outcome === 'abandoned') await correctOpenRun(item);
     else if (outcome !== 'unchanged') await offerOtherCopy(item);

@@ -33,5 +33,8 @@ export function showAssignment(): void {
 }
 
 export function markPathItemDone({ id }: Pick<PathItem, 'id'>): void {
-  useUiState.setState(({ lessons }) => ({ lessons: { ...lessons, [id]: { ...(lessons[id] ?? EMPTY_LESSON_PROGRESS), done: true } } }));
+  useUiState.setState((c) => {
+    c.lessons[id] ??= { ...EMPTY_LESSON_PROGRESS };
+    c.lessons[id].done = true;
+  });
 }

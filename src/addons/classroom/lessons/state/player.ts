@@ -56,17 +56,19 @@ export const useLesson = create<LessonState>()(restoreLessonState);
 // Persist the lesson position across page reloads.
 useLesson.subscribe(({ stop, phase, place, left }) => {
   const { run } = useRunState.getState();
-  const { lesson, embed, lessonRuns } = useUiState.getState();
-  const lessonAt = { stop, place, left };
-  // Also store the current stop and run per lesson, so that they are kept when the user opens other runs.
-  const isInOwnRun =
-    lesson !== '' &&
-    !embed &&
-    transition.preview !== transition.number &&
-    !isLoading(phase) &&
-    place !== null &&
-    run?.session === place.session;
-  useUiState.setState({ lessonAt, ...(isInOwnRun && { lessonRuns: { ...lessonRuns, [lesson]: { run: run.id, at: lessonAt } } }) });
+  useUiState.setState((c) => {
+    c.lessonAt = { stop, place, left };
+    // Also store the current stop and run per lesson, so that they are kept when the user opens other runs.
+    if (
+      c.lesson !== '' &&
+      !c.embed &&
+      transition.preview !== transition.number &&
+      !isLoading(phase) &&
+      place !== null &&
+      run?.session === place.session
+    )
+      c.lessonRuns[c.lesson] = { run: run.id, at: { stop, place, left } };
+  });
 });
 
 // This module may load before the user's lessons and progress, so restore the lesson state when they arrive.
@@ -198,8 +200,11 @@ export function adoptContinuedRun(original: RunViewModel): void {
 function showLesson(lesson: Lesson): void {
   transition.speed ??= selectedSpeed();
   requestLessonFocus();
-  // Keep the editor drawer open next to its lesson.
-  useUiState.setState(({ drawer }) => ({ lesson: lesson.id, drawer: drawer === 'writing' ? drawer : null }));
+  useUiState.setState((c) => {
+    c.lesson = lesson.id;
+    // Keep the editor drawer open next to its lesson.
+    if (c.drawer !== 'writing') c.drawer = null;
+  });
   selectPhoneLessonTab();
 }
 

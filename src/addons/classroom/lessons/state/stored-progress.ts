@@ -7,5 +7,7 @@ import { EMPTY_LESSON_PROGRESS } from './progress.ts';
 export const lessonProgressOf = (id: string): LessonProgress => useUiState.getState().lessons[id] ?? EMPTY_LESSON_PROGRESS;
 
 export function saveProgress(lesson: Lesson, progress: LessonProgress): void {
-  useUiState.setState(({ lessons }) => ({ lessons: { ...lessons, [lesson.id]: { ...progress, answers: { ...progress.answers } } } }));
+  useUiState.setState((c) => {
+    c.lessons[lesson.id] = { ...progress, answers: { ...progress.answers } };
+  });
 }

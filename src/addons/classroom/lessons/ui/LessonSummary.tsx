@@ -121,7 +121,9 @@ export function ReviewQuestions({ cards, onDone }: ReviewQuestionsProps) {
   }, [chosen]);
   const choose = (index: number): void => {
     setChosen(index);
-    useUiState.setState((c) => ({ recalled: withReviewAnswer(c.recalled, card, question.options[index]!.right) }));
+    useUiState.setState((c) => {
+      c.recalled = withReviewAnswer(c.recalled, card, question.options[index]!.right);
+    });
   };
   const advance = (): void => {
     setChosen(null);
