@@ -73,7 +73,7 @@ export const IDEAS = {
   adopt: () => `${articleAOr('The')} reported command may already be chosen, so the leader proposes it again in the same slot.`,
   /** Each entry that a leader adopts has the highest reported ballot of its slot, in a safe run. */
   'adoption-rule': () =>
-    `One rule covers every case: in each slot, the leader takes the reported value with the highest ${phrase('ballot')}. It need not know which values are chosen.`,
+    `One rule covers these cases: in each slot, the leader takes the reported value with the highest ${phrase('ballot')}. It need not know which values are chosen.`,
   /** A leader or proposer prefers a reported vote to one for another entry with a lower ballot, in a safe run. */
   'highest-ballot': (t) =>
     `The highest ${phrase('ballot')} wins, because its ${nameProposer(t)} had already taken all lower ${phrase('ballots')} into account.`,

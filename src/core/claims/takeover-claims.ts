@@ -151,7 +151,7 @@ export const TAKEOVER_WORDINGS: Wordings<TakeoverClaims> = {
     };
   },
   outvoted: ({ loser, winner }, t) => ({
-    text: `The higher ${phrase('ballot')} wins: if ${nameEntry(loser.entry)} had been chosen in ${nameBallot(loser.ballot, t)}, ${nameBallot(winner, t)} would have adopted it too.`,
+    text: `The higher ${phrase('ballot')} wins: if ${nameEntry(loser.entry)} had been chosen in ${nameBallot(loser.ballot, t)}, the leader of ${nameBallot(winner, t)} would have adopted it too.`,
   }),
   'adopted-vote'({ adopted, nodes, rejected }) {
     const reported = `In slot ${adopted.slot}, ${formatNodeNames(nodes)} reported ${nameEntry(adopted.entry)} from ${phrase('ballot')} ${formatBallot(adopted.ballot)}`;

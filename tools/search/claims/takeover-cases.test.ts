@@ -38,7 +38,7 @@ describe('a takeover', () => {
       expect.stringMatching(/^In slot 1, a=1 is already chosen, .* n3, n4 and n5 have a=1 on disk.* only from n3, and must adopt a=1/),
       expect.stringMatching(/^In slot 2, b=2 was never chosen, .* only n2 and n5 have b=2 .* cannot tell this case from a chosen value/),
       expect.stringMatching(/^In slot 4, different votes compete, and n1 adopts e=5.* d=4 from the lower ballot.* higher ballot wins/),
-      expect.stringMatching(/^n1 adopts a=1, b=2 and e=5 in slots 1, 2 and 4\. One rule covers every case/),
+      expect.stringMatching(/^n1 adopts a=1, b=2 and e=5 in slots 1, 2 and 4\. One rule covers these cases/),
     ]);
     expect(steps.map(({ slots }) => slots)).toEqual([[1], [2], [4], [1, 2, 4]]);
     const proposals = steps.map(({ takeover }) =>
