@@ -60,12 +60,13 @@ describe('a takeover', () => {
   });
 
   it('does not say that the leader cannot tell the cases apart, if its promises show that a value is not chosen', () => {
-    const { substeps } = findAdoption(
-      FOUR_CASES.replace('crash n4\n', '')
-        .replace('holds n2 promised 1.n5', 'holds n2 promised 2.n4')
-        .replace('pre-vote=no', 'pre-vote=no quorum1=4 quorum2=3'),
-    );
-    expect(substeps![1]).toMatchObject({ slots: [2], sentences: ['In slot 2, n2 reported b=2 from ballot 1.n5.'] });
+    const { substeps } = findAdoption(`cluster 4 exact
+holds n1 promised 1.n4, voted 1 1.n4 a=1
+holds n2 promised 1.n4, voted 1 1.n4 a=1, voted 2 1.n4 b=2
+holds n4 promised 1.n4, voted 1 1.n4 a=1
+crash n4
+timeout n1`);
+    expect(substeps![1]).toMatchObject({ slots: [2], sentences: ['In slot 2, n2 reported b=2 from ballot 1.n4.'] });
   });
 });
 
