@@ -100,14 +100,11 @@ describe('a lecture from before substeps', () => {
     }
   });
 
-  it('skips the substeps before its questions at a restart and a power failure', () => {
+  it('skips the substeps before its questions at a takeover, a restart and a power failure', () => {
     const range = { first: steps[0]!, last: steps.at(-1)! };
     const questions = bookmarks.filter(({ question }) => question !== undefined);
     const listExported = (stops: readonly Bookmark[]) => listPauses({ ...range, stops }, makeRunCursor(file), 'teacher');
-    // The takeover adopts one value and fills one gap. Each has a step of its own, so it needs no substeps.
-    const takeover = steps.find(({ claim }) => claim === 'adopt')!.event;
-    const divided = questions.map(({ event }) => event).filter((event) => event !== takeover);
-    expect(listSubstepEvents(listExported([]))).toEqual([...new Set(divided)]);
+    expect(listSubstepEvents(listExported([]))).toEqual([...new Set(questions.map(({ event }) => event))]);
     expect(listSubstepEvents(listExported(questions))).toEqual([]);
     expect(traceToLessonText(file, range)).not.toContain('substep');
   });
