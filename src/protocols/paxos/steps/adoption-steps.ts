@@ -68,7 +68,8 @@ export function explainAdoption(c: Context, adoption: Adoption): Claims {
     ];
   });
   const isPlayed = c.world.header.subject === 'takeover';
-  if (isUnsafeConfig(c.world.config)) return withSubsteps([headline, ...explainOneSlot(c, adoption)], substeps, { isPlayed });
+  // Play and stored positions can skip the cases, so the whole step needs its own reasons unless they are played.
+  if (!isPlayed || isUnsafeConfig(c.world.config)) return withSubsteps([headline, ...explainOneSlot(c, adoption)], substeps, { isPlayed });
   // "Why?" looks for the source of a slot's value in the whole step.
   const sources = groups.flatMap(({ proposals }) => claimSource(c, adoption, proposals[0]!));
   const conclusion = [
@@ -144,10 +145,11 @@ function explainOneSlot(c: Context, adoption: Adoption): Claims {
   const rule = claimIdeaOnce(c, 'highest-ballot', isSafe && rejected !== null && compareBallots(shown.from!, rejected.ballot) > 0);
   if (rule.length > 0) return [vote, ...rule];
   const chosenEvent = findChoiceEvent(c, shown);
-  if (rejected === null && isNews(shown) && chosenEvent !== null)
+  const hasStatus = isSafe && adopted.length > 1 && adopted.every(({ slot }) => isChoiceNews(c, slot));
+  const isMixed = hasStatus && chosen.length < adopted.length;
+  if (rejected === null && isNews(shown) && chosenEvent !== null && !isMixed)
     return [vote, claim(c, 'never-seen', { leader, ...toSlotEntry(shown) }, [chosenEvent, ...events])];
-  if (!isSafe || adopted.length === 1 || !adopted.every(({ slot }) => isChoiceNews(c, slot)))
-    return [vote, ...claimIdeaOnce(c, 'adopt', isSafe && rejected === null && c.record.notes.some((n) => n.kind === 'lead'))];
+  if (!hasStatus) return [vote, ...claimIdeaOnce(c, 'adopt', isSafe && rejected === null && c.record.notes.some((n) => n.kind === 'lead'))];
   const open = adopted.filter((p) => !chosen.includes(p));
   return [
     ...(adopted.length === 2 ? adopted.flatMap((p) => claimSource(c, adoption, p)) : [vote]),
