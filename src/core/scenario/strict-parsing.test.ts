@@ -141,7 +141,7 @@ const CONDITIONS = list(`
 
 const LINES = [
   ...list(`
-    engine 4; story intro; cluster 3 exact seed=7 sync.n2=4ms break=amnesia; cluster n1 n2 seed=8; holds n1 promised 3.n1, voted 2 2.n1 x=4; set loss=5%
+    engine 4; story intro; subject recovery; cluster 3 exact seed=7 sync.n2=4ms break=amnesia; cluster n1 n2 seed=8; holds n1 promised 3.n1, voted 2 2.n1 x=4; set loss=5%
     command x=4 if v2 to n1 3 times; command get x quorum; crash n1; crash n1 keeping 2; crash n1 after-write; restart n1; pause n1; resume n1
     timeout n1 ballot 3 as proposer; transfer to n2; partition n1 n2 | n3; isolate n1; cut n1 -> n2; mend n1 -> n2; heal; power failure; go on; open here
     drop Accept 2 3.n1 x=4 n1 -> n2; drop Accept 3 from n1 to n2; delay 2nd any 2..3 by 5ms; duplicate all Request x?; hold next Accept; deliver any

@@ -1,5 +1,6 @@
 // Touches a run at random, shares it, and finds the lecture's steps in the reopened file, link and web page, and in the slides.
 // @module-tag slow
+import { toStopPosition } from '../../../core/history/step-position.ts';
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { makeRandomStream, pickRandom, randomBelow, type RandomStream } from '../../../base/index.ts';
@@ -39,7 +40,7 @@ async function select(page: HostTestPage, step: StepMarker): Promise<void> {
   await show(page, step);
   const branch = page.run.branches.find(({ current }) => current)!.id;
   await page.request('put-bookmark', {
-    bookmark: { branch, event: step.event, step: step.index, title: 'Step', generatedTitle: true, text: '' },
+    bookmark: { branch, ...toStopPosition(step), title: 'Step', generatedTitle: true, text: '' },
   });
   await page.request('lecture', { lecture: 'bookmarks' });
 }

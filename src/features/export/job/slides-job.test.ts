@@ -150,7 +150,8 @@ describe('edited slides', () => {
     const texts = slides.flatMap(visibleTexts);
     for (const text of ['My run', 'A new leader', question.ask, `1 / ${slides.length}`, steps[0]!.headline])
       expect(texts).not.toContain(text);
-    const asked = steps.findIndex(({ kind }) => kind === 'fill');
+    // A question at a whole step leaves out the substeps before it.
+    const asked = steps.filter(({ substep }) => substep === undefined).findIndex(({ kind }) => kind === 'fill');
     expect(slides[asked]).not.toMatch(ANSWER);
     expect(slides[asked + 1]).toMatch(ANSWER);
   });

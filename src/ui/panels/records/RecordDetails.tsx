@@ -5,6 +5,7 @@ import { verbatim } from '../../../base/index.ts';
 import type { PlacedRecord, PlacedRecords } from '../../../core/view/records/layout.ts';
 import type { LogRecord, RecordState } from '../../../core/view/records/model.ts';
 import { ToolButton } from '../../kit/Button.tsx';
+import { Status } from '../../kit/Status.tsx';
 import { requestOrShowError } from '../../state/controls/actions.ts';
 import { engine } from '../../state/engine/engine-client.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
@@ -38,13 +39,7 @@ export function RecordDetails({ layout, bottom }: RecordDetailsProps) {
   }, [hasLeftView]);
   if (selected === null || placed === undefined) return null;
   return (
-    <section
-      className="record-details"
-      aria-label="Selected record"
-      aria-live="polite"
-      tabIndex={0}
-      style={placeBeside(placed, layout, bottom)}
-    >
+    <section className="record-details" aria-label="Selected record" tabIndex={0} style={placeBeside(placed, layout, bottom)}>
       <ToolButton icon={X} label="Close the record" onClick={deselect} />
       <Contents selected={selected} record={placed.record} />
     </section>
@@ -64,10 +59,10 @@ function Contents({ selected, record }: { readonly selected: SelectedRecord; rea
   const isStored = useStorageStatus() === 'stored' && row?.isInIndexedDb === true;
   const title = <b>{`Record ${lsn} of n${node}${isStored ? ', as stored in IndexedDB' : ''}`}</b>;
   // A row has more than its drawing, such as the node's commit index.
-  if (useIsHiddenByQuestion('inspector')) return <p>{title} is hidden until the question is answered.</p>;
-  if (row === null) return <p>{title} is no longer on the disk.</p>;
+  if (useIsHiddenByQuestion('inspector')) return <Status>{title} is hidden until the question is answered.</Status>;
+  if (row === null) return <Status>{title} is no longer on the disk.</Status>;
   return (
-    <>
+    <Status as="div">
       <p>{title}</p>
       {row !== undefined && (
         <>
@@ -80,7 +75,7 @@ function Contents({ selected, record }: { readonly selected: SelectedRecord; rea
           {NOTES[record.state] && <p>{NOTES[record.state]}</p>}
         </>
       )}
-    </>
+    </Status>
   );
 }
 

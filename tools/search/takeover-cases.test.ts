@@ -1,13 +1,13 @@
 // The cases that a new leader finds, and the answers about the values that it drops.
 import { describe, expect, it } from 'vitest';
-import { findBuiltInScenario } from '../../../src/core/scenario/built-in-scenarios.ts';
-import { openSteppedScenario } from '../../../src/core/steps/testing.ts';
-import { answerWhy } from '../../../src/core/steps/why/answer-why.ts';
-import { listWithSubsteps, type Step } from '../../../src/core/view/board/step.ts';
-import { checkClaims, findFault } from './check-claims.ts';
-import { checkRun, scenarioToRun } from './check-run.ts';
-import { plantErrors } from './plant-errors.ts';
-import { RunRecord } from './run-record.ts';
+import { findBuiltInScenario } from '../../src/core/scenario/built-in-scenarios.ts';
+import { openSteppedScenario } from '../../src/core/steps/testing.ts';
+import { answerWhy } from '../../src/core/steps/why/answer-why.ts';
+import { listWithSubsteps, type Step } from '../../src/core/view/board/step.ts';
+import { checkClaims, findFault } from './claims/check-claims.ts';
+import { checkRun, scenarioToRun } from './claims/check-run.ts';
+import { plantErrors } from './claims/plant-errors.ts';
+import { RunRecord } from './claims/run-record.ts';
 
 const FOUR_CASES = findBuiltInScenario('four-cases')!.text;
 const SPLIT_BRAIN = findBuiltInScenario('split-brain')!.text;
