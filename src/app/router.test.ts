@@ -6,6 +6,7 @@ import { BUILT_IN_SCENARIOS } from '../core/scenario/built-in-scenarios.ts';
 import { BUILT_IN_ASSIGNMENTS } from '../addons/classroom/homework/model/assignments.ts';
 import { useRunState } from '../ui/state/engine/run-state.ts';
 import { isSelfContainedLink, navigate } from './router.ts';
+import releasedSlugs from './testdata/scenario-addresses.json' with { type: 'json' };
 
 const { openCourseLessonLink, seek } = vi.hoisted(() => ({ openCourseLessonLink: vi.fn(() => true), seek: vi.fn() }));
 vi.mock('../addons/classroom/lessons/state/lesson-links.ts', () => ({ openCourseLessonLink }));
@@ -39,4 +40,8 @@ test.each([
     return runs.some((other) => other !== run && (other.id === slug || titleToUrlSlug(other.title) === slug));
   });
   expect(ambiguous.map(({ title }) => title)).toEqual([]);
+});
+
+test('the scenarios of 0.5.0 keep the title slugs that their addresses contain', () => {
+  expect(Object.fromEntries(BUILT_IN_SCENARIOS.map(({ id, title }) => [id, titleToUrlSlug(title)]))).toMatchObject(releasedSlugs);
 });

@@ -12,7 +12,7 @@ const PAGES = ['docs/guide/failure-stories.md', MISCONCEPTIONS];
 const rows = PAGES.flatMap((page) => readFileSync(page, 'utf8').match(BODY_ROW) ?? []);
 
 describe('the index of failure scenarios', () => {
-  it('has all its rows', () => expect(rows).toHaveLength(38));
+  it('has all its rows', () => expect(rows).toHaveLength(40));
 
   it('cites no file of the repository for a misconception, because students have only the page', () => {
     expect(readFileSync(MISCONCEPTIONS, 'utf8')).not.toContain('testdata/');
