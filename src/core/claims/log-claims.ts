@@ -49,8 +49,8 @@ export interface LogClaims {
   };
   /** The node writes this vote. If `waits`, its reply is held until a sync, and the running sync ends in `micros`. */
   vote: SlotVote & { node: NodeId; waits: boolean; micros: Micros | null; messages: readonly MessageRef[] };
-  /** The receiver refuses this Accept, because it has promised this higher ballot. */
-  'accept-refused': { message: MessageRef; promised: Ballot };
+  /** The receiver refuses this Accept, because it has promised this higher ballot, and sends these replies. */
+  'accept-refused': { message: MessageRef; promised: Ballot; messages: readonly MessageRef[] };
   /** A quorum has synced each of these votes, and no running node knows the first of them to be chosen. `isEarlier` if that is no news. */
   'chosen-unknown': {
     votes: readonly SlotVote[];
@@ -161,12 +161,12 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     messages: draw(messages, 'arrived'),
     captions: { [node]: waits ? 'waits for fsync' : 'does not wait' },
   }),
-  'accept-refused': ({ message, promised }, t) => ({
+  'accept-refused': ({ message, promised, messages }, t) => ({
     label: 'Refused',
     text: `n${message.to} rejects the Accept of n${message.from}, because it has promised ${nameOtherBallot('higher', promised, t)}.`,
     nodes: [message.to],
     slots: [message.slot],
-    messages: draw([message], 'arrived'),
+    messages: [...draw([message], 'arrived'), ...draw(messages, 'sent')],
   }),
   'chosen-unknown': ({ votes, isEarlier = false, isSyncDoubtful }, t) => ({
     label: isSyncDoubtful ? capitalize(t.choose.participle) : 'On disk',

@@ -229,10 +229,12 @@ export const RECOVERY_WORDINGS: Wordings<RecoveryClaims> = {
     return { ...wordAction('entries-replayed', claim, t, predicate, ...effects), slots: endsOf(claim) };
   },
   'marked-chosen': ({ first, last }, t) => ({
-    text:
+    text: [
+      ...listIf(t.onlySlot === undefined, 'Whenever a node writes a record, it adds how far the log is chosen.'),
       first === last
         ? `Its records show that the entry ${formatInSlot(first, t)} is chosen.`
         : `Its records show that ${nameRange(t.slot, first, last)} are chosen, so it replays them in order.`,
+    ],
   }),
   'entries-restored': (claim, t) => ({
     ...wordAction('entries-restored', claim, t, ...describeRestoredEntries(claim, t)),

@@ -173,8 +173,9 @@ export const PROPOSAL_CHECKS: Checks<Exclude<keyof LogClaims, RepairKind>> = {
   },
   'accept-refused'(claim, scene) {
     const now = scene.eventOf(claim);
-    const { to, message } = now.ensureHandled([claim.message]);
+    const { from, to, message } = now.ensureHandled([claim.message]);
     ensure(message.type === 'Accept' && refusesRequest(now), 'the event refuses no Accept');
+    now.ensureAllSent(claim.messages, (m) => m.to === from && m.message.type === 'Reject');
     ensureEqual(claim.promised, now.previous.node(to).promised, 'promise');
     ensure(isAbove(claim.promised, message.ballot), 'that ballot is not higher');
   },

@@ -55,7 +55,7 @@ eachByTier(it, { slow: 'all' }, [
     'set checkpoint-wait=2s; set clients=3; run 2500ms',
     /maximum wait, and now starts the checkpoint of slot 2\d\d/,
   ],
-  ['own-checkpoints', 'start', 'command z=3 to n1; run 100ms; crash n3; restart n3', /n3 restarts .* and a log up to slot 3/],
+  ['own-checkpoints', 'start', 'command z=3 to n1; run 100ms; crash n3; restart n3', /n3 has restarted .* and a log up to slot 3/],
   ['own-checkpoints', 'start', 'crash n3; command z=3 to n1; run 300ms; restart n3', /n3 installs the checkpoint/],
   ['thrifty-leader', 'end', 'command x=4 to n1', /done after 50 ms/],
   ['thrifty-leader', 'start', 'set thrifty=no; command x=4 to n1', /and sends Accept\./],

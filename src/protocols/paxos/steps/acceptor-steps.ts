@@ -82,7 +82,7 @@ export function explainRejection(c: Context, { what, ballot, promised, slot }: N
   const isFirst = c.memory.takeTopic({ kind: 'rejection', request: what, ballot });
   const outcome = claimRoundRejected(c, { node: candidate, ballot, slot: slot ?? null });
   if (!isFirst && outcome.length === 0) return [];
-  if (what === 'Accept') return [claim(c, 'accept-refused', { message, promised }), ...outcome];
   const messages = sentMessages(c, (f) => f.to === candidate && f.message.type === 'Reject');
+  if (what === 'Accept') return [claim(c, 'accept-refused', { message, promised, messages }), ...outcome];
   return [claim(c, 'vote-refused', { node, candidate, isPreVote: false, messages, reason: 'higher-ballot', ballot: promised }), ...outcome];
 }
