@@ -28,7 +28,8 @@ for (const world of ['story', 'raft-story']) {
         await lab.nextUntil('has settled');
         await expect(captionOf(lab)).toContainText('x=1 still has no reply');
 
-        await lab.button('Next').click();
+        await expect(lab.button('Next')).toBeDisabled();
+        await lab.button('Back to the story').click();
         await expect(page.getByRole('dialog').getByRole('listitem')).toHaveText(['Restart n2.']);
         await lab.button('Keep my changes').click();
         for (const node of [2, 3]) await expect(lab.card(node)).toHaveAttribute('data-status', 'crashed');
@@ -84,6 +85,7 @@ for (const world of ['story', 'raft-story']) {
       await expect(captionOf(lab)).toContainText(/loses x=1/);
       await lab.nextUntil('x=1 is done');
       await chooseOnNode(lab, 2, 'Restart', 'n2 restarts');
+      await lab.nextUntil('n2 has restarted');
       await expect(captionOf(lab)).toContainText('n2 is behind');
     });
   });

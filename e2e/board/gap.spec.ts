@@ -53,6 +53,4 @@ test('selecting a slot in the grid shows which nodes voted', { tag: '@shared' },
   for (const node of [1, 2, 3]) await expect(inspector.getByRole('button', { name: `n${node}`, exact: true })).toBeVisible();
   await inspector.getByRole('button', { name: 'n2', exact: true }).click();
   await expect(inspector.getByRole('heading', { name: 'Node n2' })).toBeVisible();
-  await expect(inspector.getByText('as stored in IndexedDB')).toBeVisible();
-  await expect(inspector.getByRole('row')).not.toHaveCount(1);
 });

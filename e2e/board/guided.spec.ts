@@ -73,7 +73,7 @@ test('a scenario opens at its mark with its description, and keeps its suggestio
   await lab.nextUntil('There are two leaders');
   const suggestions = page.getByRole('group', { name: 'Things to try' });
   await suggestions.getByRole('button', { name: /^Suggestion/ }).click();
-  await expect(suggestions).toContainText('heal the partition');
+  await expect(suggestions).toContainText('select slots 1 and 2');
   await lab.showAllPanels();
   await expect(suggestions).toContainText('compare slot 1');
 });

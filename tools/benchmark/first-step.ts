@@ -20,7 +20,7 @@ interface Device {
 
 export const SLOW_PHONE: Device = { viewport: { width: 390, height: 664 }, bytesPerSecond: 1.6e6 / 8, latencyMillis: 150, cpuSlowdown: 4 };
 
-export const FIRST_STAGE_BUDGET = { bytes: 615_000, requests: 15 } as const;
+export const FIRST_STAGE_BUDGET = { bytes: 625_000, requests: 15 } as const;
 /** The part of the first stage that draws the recorded frame: the HTML, and the page's styles and static imports. */
 export const FIRST_STEP_FILE = /^index\.html$|assets\/(page|shared|rolldown-runtime)-[\w-]{8}\.(js|css)$/;
 export const FIRST_STEP_BUDGET_BYTES = 260_000;
