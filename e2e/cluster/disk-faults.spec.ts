@@ -45,7 +45,8 @@ test('a node with a damaged record stays out of the protocol and rejoins under a
   await page.keyboard.press('3');
   const details = page.locator('[data-part="inspector"]');
   await expect(details).toContainText(/record \d+ of its log is damaged/);
-  await expect(details.getByRole('table')).toContainText(/vote|promise/i);
+  await details.getByRole('button', { name: 'Show the records on disk' }).click();
+  await expect(page.getByRole('button', { name: /, damaged$/ })).toBeVisible();
   await rejoin(user, lab, 3);
 });
 
