@@ -32,6 +32,7 @@ export const DOCS_PICTURES: Readonly<Record<string, string>> = {
   'practice.png': 'practice-acceptor',
   'projector.png': 'lecture-hall-asked',
   'random-testing.png': 'drawer-search-found',
+  'records.png': 'records-torn',
   'rule.png': 'guided-rule',
   'scenarios.png': 'drawer-worlds',
   'slides.png': 'dialog-export-lecture',
