@@ -27,7 +27,9 @@ function listProblems(): string[] {
   const parts = document.querySelectorAll('.shell-menus, .shell-protocol, .board, .explanation, .shell-header ~ * main');
   const overlap = (a: DOMRect, b: DOMRect): boolean =>
     Math.min(a.right, b.right) > Math.max(a.left, b.left) && Math.min(a.bottom, b.bottom) > Math.max(a.top, b.top);
-  const covered = [...parts].filter((part) => cards.some((card) => overlap(card.getBoundingClientRect(), part.getBoundingClientRect())));
+  // In a narrow All panels, a notice replaces the heading.
+  const shown = [...parts].filter((part) => part.checkVisibility({ visibilityProperty: true }));
+  const covered = shown.filter((part) => cards.some((card) => overlap(card.getBoundingClientRect(), part.getBoundingClientRect())));
   const buttons = cards.flatMap((card) => [...card.querySelectorAll('button')]).filter((button) => button.checkVisibility());
   const unreachable = buttons.filter((button) => {
     const { x, y, width, height } = button.getBoundingClientRect();
