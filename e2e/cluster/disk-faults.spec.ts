@@ -46,7 +46,7 @@ test('a node with a damaged record stays out of the protocol and rejoins under a
   const details = page.locator('[data-part="inspector"]');
   await expect(details).toContainText(/record \d+ of its log is damaged/);
   await details.getByRole('button', { name: 'Show the records on disk' }).click();
-  await expect(page.getByRole('button', { name: /, damaged$/ })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Records', exact: true })).toContainText(/Vote in slot \d+: [^.]*, ballot 1\.n1, damaged/);
   await rejoin(user, lab, 3);
 });
 

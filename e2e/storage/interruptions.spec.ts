@@ -7,6 +7,7 @@ async function startOwnRun(lab: LabPage): Promise<void> {
   await lab.open('#world=failover');
   await lab.button('Restart n5').click();
   await expect(lab.headline()).toContainText('n5 restarts');
+  await lab.nextUntil('n5 has restarted');
 }
 
 test(
@@ -32,7 +33,7 @@ test(
     await expect(lab.notice('The engine is busy')).toBeHidden();
     await lab.waitForFrame();
     expect(await lab.digest()).toEqual(before);
-    await expect(lab.headline()).toContainText('n5 restarts');
+    await expect(lab.headline()).toContainText('n5 has restarted');
     await lab.nextUntil('becomes the leader');
   },
 );
@@ -54,7 +55,7 @@ test('a second tab shows the run read-only and says that it is open elsewhere', 
   expect((await second.digest()).digest).toBe(before.digest);
   // A read-only browser tab can still step backward through the run.
   await second.button('Back').click();
-  await expect.poll(async () => (await second.digest()).event).toBeLessThan(before.event);
+  await expect.poll(async () => (await second.frame()).board?.step?.substep).toBeGreaterThan(0);
   const drawer = await second.openDrawer('Clients');
   await expect(drawer.getByRole('button', { name: 'Send' })).toBeDisabled();
   await lab.page.bringToFront();
