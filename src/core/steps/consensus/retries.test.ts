@@ -83,8 +83,8 @@ it('retries that get stored replies share their steps, and the retry that is pro
   expect(openSteppedScenario('failover').index.at(297)).toMatchObject([{ kind: 'stored-reply', index: 0, foldedInto: 302 }]);
 });
 
-it('one listed scenario is called Split brain, and it goes on to the overwritten value', () => {
-  expect(LISTED_SCENARIOS.filter(({ title }) => title.startsWith('Split brain')).map(({ id }) => id)).toEqual(['split-brain']);
+it('the listed Split brain goes on to the overwritten value', () => {
+  expect(LISTED_SCENARIOS.map(({ id }) => id).filter((id) => ['split-brain', 'minority-leader'].includes(id))).toEqual(['split-brain']);
   const steps = pressNext('split-brain');
   const text = steps.map(({ headline }) => headline).join('\n');
   expect(text).toMatch(
