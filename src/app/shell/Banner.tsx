@@ -1,4 +1,4 @@
-// One status banner.
+// A banner that reports a state of the run, such as a violation, and can expand to its whole text.
 import { ChevronDown, ChevronUp, type LucideIcon } from 'lucide-react';
 import { useRef, useState, type ReactNode } from 'react';
 import { Button, ToolButton } from '../../ui/kit/Button.tsx';

@@ -35,7 +35,7 @@ function claimProgress(c: StepContext, node: NodeId, stages: readonly RecoverySt
 const withRecovery = (c: StepContext, claims: Claims, substeps: readonly Claims[]): Claims =>
   withSubsteps(claims, substeps, { isPlayed: c.world.header.subject === 'recovery' });
 
-/** `claims` are the step in which the node restarts. */
+/** Adds the stages of the recovery as substeps to `claims`, which explain the restart of the node. */
 export function withRestartSubsteps(c: StepContext, node: NodeId, claims: Claims): Claims {
   const stages = listRecoveryStages(c, node, nodeStateReaderOf(c.world).common(c.record).notes, false);
   const replays = stages.filter((stage) => stage.action === 'entries-replayed');

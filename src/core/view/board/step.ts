@@ -114,7 +114,7 @@ function makeSubstep(whole: Step, substeps: readonly StepContent[], i: number): 
   };
 }
 
-/** Callers compare steps by identity, so a whole step always has the same substeps. */
+/** Caches the substeps of each whole step, because callers compare steps by object identity. */
 const listsWithSubsteps = new WeakMap<Step, readonly Step[]>();
 
 /** Returns the substeps of a whole step as steps of their own, and then the whole step. */
