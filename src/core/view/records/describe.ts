@@ -53,10 +53,10 @@ function describeContents({ frame, hidesBallots = false }: RecordScene, record: 
 /** More records than this are only counted. */
 const MAX_DESCRIBED_RECORDS = 8;
 
-function describeDisk(scene: BoardScene, { node, records, earlier, later, anchor }: DiskRecords): string {
+function describeDisk(scene: BoardScene, { node, records, earlier, later, anchor, focus }: DiskRecords): string {
   const cursor = replayOf(scene, node)?.cursor?.lsns ?? [];
-  const focus = anchor ?? cursor.at(-1) ?? Infinity;
-  const end = Math.max(MAX_DESCRIBED_RECORDS, records.findLastIndex(({ lsn }) => lsn <= focus) + 1);
+  const last = anchor ?? focus ?? Infinity;
+  const end = Math.max(MAX_DESCRIBED_RECORDS, records.findLastIndex(({ lsn }) => lsn <= last) + 1);
   const listed = records.slice(end - MAX_DESCRIBED_RECORDS, end);
   const total = earlier + records.filter(isOnDisk).length + later;
   const others = total - listed.filter(isOnDisk).length;

@@ -201,9 +201,9 @@ class RowPlanner {
     const ringed = records.findLastIndex(({ lsn }) => this.subject.ringed.includes(lsn));
     // A crash can lose more records than fit, and the picture is about where the loss begins.
     const firstLost = records.findIndex(({ state }) => state === 'lost' || state === 'torn');
-    const focus = [ringed, records.findLastIndex(({ state }) => state === 'truncated'), firstLost > 0 ? firstLost - 1 : -1].find(
-      (i) => i >= 0,
-    );
+    const truncated = records.findLastIndex(({ state }) => state === 'truncated');
+    const focused = records.findIndex(({ lsn }) => lsn === this.disk.focus);
+    const focus = [focused, ringed, truncated, firstLost - 1].find((i) => i >= 0);
     if (focus === undefined || focus >= atEnd[0]) return atEnd;
     const withNext = this.growFrom(focus + 1);
     return withNext[0] <= focus ? withNext : this.growFrom(focus);
@@ -211,10 +211,10 @@ class RowPlanner {
 
   /** Returns the anchor of the page that follows the record at `last`. */
   private findNextPage(last: number): Lsn | 'end' {
-    const { records, later } = this.disk;
+    const { records, later, focus } = this.disk;
     let next = Math.min(last + 1, records.length - 1);
     while (next < records.length - 1 && this.fits(last, next + 1)) next++;
-    const isEnd = later === 0 && next === records.length - 1 && this.chooseRange()[1] === next;
+    const isEnd = focus === undefined && later === 0 && next === records.length - 1 && this.chooseRange()[1] === next;
     return isEnd ? 'end' : records[next]!.lsn;
   }
 

@@ -41,6 +41,8 @@ export interface DiskRecords {
   readonly later: number;
   /** The record at which the row ends, if the user has scrolled it. */
   readonly anchor?: Lsn;
+  /** The record that the row shows without an anchor, in place of the log's end: the one at a recovery's cursor, or a damaged one. */
+  readonly focus?: Lsn;
   /** The last record that an fsync has covered, or 0. It can lie outside `records`. */
   readonly lastSynced: Lsn;
   /** The last record that the running fsync covers. */

@@ -48,8 +48,20 @@ export function projectRecords({ world, record }: Moment, anchors: readonly Reco
     const ownNotes = notes.filter(({ node }) => node === n.id);
     const disk = findShownDisk(world, n, ownNotes, before?.nodes[n.id - 1]?.disk, progress);
     const anchor = anchors.find(({ node }) => node === n.id)?.lsn;
-    return { ...projectWindow(world, n, disk, anchor ?? progress?.cursor?.lsns.at(-1)), ...(anchor !== undefined && { anchor }) };
+    const focus = progress?.cursor?.lsns.at(-1) ?? findBlockingRecord(n);
+    return {
+      ...projectWindow(world, n, disk, anchor ?? focus),
+      ...(anchor !== undefined && { anchor }),
+      ...(focus !== undefined && { focus }),
+    };
   });
+}
+
+/** Returns the damaged record that keeps a node from starting. A running node does not read its log. */
+function findBlockingRecord({ status, disk: { rows } }: AnySimNode): Lsn | undefined {
+  if (status !== 'crashed' && status !== 'damaged') return undefined;
+  for (let i = 0; i < rows.length; i++) if (rows.get(i)!.flaw === 'damaged') return rows.get(i)!.lsn;
+  return undefined;
 }
 
 type WorldNote = AnyEventRecord['worldNotes'][number];

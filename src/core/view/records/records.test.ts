@@ -12,6 +12,7 @@ import { buildLegend } from '../board/legend.ts';
 import { listWithSubsteps, type Step, type StepPosition } from '../board/step.ts';
 import { withoutAnswers } from '../board/without-answers.ts';
 import { THEME_COLORS } from '../drawing/colors.ts';
+import { describeRecords } from './describe.ts';
 import { drawBoardRecords } from './draw.ts';
 import type { PlacedRecord, RecordRow } from './layout.ts';
 import { wordMemory } from './memory.ts';
@@ -166,6 +167,17 @@ it('shows a damaged record before the last fsync', () => {
   const scene = sceneAt(run, { event: run.start, index: 0 });
   expect(rowsOf(scene)[1]!.records.map(({ record }) => record.state)).toEqual(['synced', 'damaged', 'synced']);
   expect(textsOf(scene)).toEqual(expect.arrayContaining(['damaged', 'stopped']));
+});
+
+it.each(['', 'restart n2'])('scrolls a long row to the damaged record of a stopped node, and on to its end (%s)', (lastLine) => {
+  const writes = Array.from({ length: 40 }, (_, i) => `command x=${i}\nrun 60ms`);
+  const lines = ['cluster 3 clients=0 checkpoint=0', 'timeout n1', 'run 60ms', ...writes, 'crash n2', 'damage n2 4', lastLine];
+  const run = openSteppedScenario(lines.join('\n'));
+  const position = { event: run.start, index: 0 };
+  const scene = sceneAt(run, position);
+  expect(listLsns(rowsOf(scene)[1]!, 'damaged')).toEqual([4]);
+  expect(describeRecords(scene)[1]).toContain('damaged');
+  expect(scrollThrough(run, position, 2, 'scrollForward')).toHaveLength(rowsOf(scene)[1]!.total);
 });
 
 it('shows the records beside the streams under load', () => {
