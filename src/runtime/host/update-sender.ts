@@ -187,7 +187,7 @@ export class PageUpdateSender {
     const motion = run.steps.takeMotion(frame.board);
     const live = run.timeline.atTip;
     const { playing, speed, tempo, rate } = this.playhead;
-    const position = describePosition(run, Math.floor(clampToFrame(frame, this.playhead.at())), playing);
+    const position = describePosition(run, frame, Math.floor(clampToFrame(frame, this.playhead.at())), playing);
     messages.push(() => {
       this.wasPlayingInLastFrame = playing;
       return {

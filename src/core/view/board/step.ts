@@ -97,8 +97,6 @@ export interface Step extends StepContent, StepPosition {
   readonly episode: string;
   /** Set for a detail, to the event of the step that covers it, or to its own if none does. Play shows it briefly, and exports omit it. */
   readonly foldedInto?: EventNumber;
-  /** Set on a substep, to the number of substeps of its whole step. */
-  readonly substepCount?: number;
   /** Set on a substep, to the claims of its whole step. */
   readonly wholeClaims?: readonly Claim[];
 }
@@ -108,7 +106,7 @@ function makeSubstep(whole: Step, substeps: readonly StepContent[], i: number): 
   return {
     ...(calls && { calls }),
     ...substeps[i]!,
-    ...{ event, index, substep: i + 1, at, episode, substepCount: substeps.length, wholeClaims: claims },
+    ...{ event, index, substep: i + 1, at, episode, wholeClaims: claims },
     ...(foldedInto !== undefined && { foldedInto }),
     ...(playsSubsteps && { playsSubsteps }),
   };

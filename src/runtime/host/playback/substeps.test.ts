@@ -22,7 +22,9 @@ async function openAtRestart(): Promise<{ page: HostTestPage; before: StepPositi
   const before = displayed(page);
   await page.request('input', { input: { kind: 'restart', node: 2 } });
   const { event, board } = page.frame.frame;
-  const substeps = Array.from({ length: board!.step!.substepCount! }, (_, i) => ({ event, index: 0, substep: i + 1 }));
+  const substeps = [board!.step!, ...board!.later]
+    .filter((step) => step.event === event && step.substep !== undefined)
+    .map((_, i) => ({ event, index: 0, substep: i + 1 }));
   return { page, before, positions: [...substeps, { event, index: 0 }] };
 }
 
@@ -85,13 +87,13 @@ describe('the substeps of a restart', () => {
     expect(page.run.bookmarks.map(({ substep }) => substep)).toEqual(positions.slice(1).map(({ substep }) => substep));
   });
 
-  it('are where the run reopens', async () => {
+  it.each([0, 1])('are where the run reopens, after %i presses of Next', async (presses) => {
     const { page, positions } = await openAtRestart();
-    await press(page, positions[1]!);
+    if (presses > 0) await press(page, 'next');
     const { position } = page.frame.resumeAt!;
     page.kill();
     const reopened = await HostTestPage.open(page.device, { shown: position });
     await reopened.request('board', { view: 'both' });
-    expect(displayed(reopened)).toEqual(positions[1]);
+    expect(displayed(reopened)).toEqual(positions[presses]);
   });
 });

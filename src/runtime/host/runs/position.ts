@@ -3,13 +3,20 @@ import { KEYFRAME_SAVE_INTERVAL } from '../../../core/history/keyframes.ts';
 import type { Micros } from '../../../base/index.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { LastViewedPosition } from '../protocol.ts';
-import { toStopPosition } from '../../../core/history/step-position.ts';
+import { findDisplayedPosition, toStopPosition, type SequenceFrame } from '../../../core/view/board/sequence.ts';
 
 /** A run that is playing at its end moves on between frames, so its position is only a time. */
-export function describePosition({ timeline, recorder, steps }: LiveRun, at: Micros, isPlaying: boolean): LastViewedPosition {
+export function describePosition(
+  { timeline, recorder, steps }: LiveRun,
+  frame: SequenceFrame,
+  at: Micros,
+  isPlaying: boolean,
+): LastViewedPosition {
   const time = { session: recorder.session, branch: timeline.current.id, at };
   if (isPlaying && timeline.atTip) return time;
-  const { selection } = steps;
+  // An action leads to its first substep without selecting it.
+  const displayed = findDisplayedPosition(frame);
+  const selection = displayed?.substep === undefined ? steps.selection : displayed;
   const selected = selection === null ? { event: timeline.shown.event, step: null } : toStopPosition(selection);
   return { ...time, place: { ...selected, tip: timeline.tipEvent } };
 }
