@@ -309,7 +309,7 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
     nodes: [node],
   }),
   'check-quorum': ({ node, micros }, t) => ({
-    text: `The setting check-quorum makes a leader resign after ${formatDuration(micros)} without replies from a quorum. With it off, n${node} would lead until it learns of a higher ${t.ballot.singular}.`,
+    text: `The setting check-quorum makes a leader step down after ${formatDuration(micros)} without replies from a quorum. With it off, n${node} would lead until it learns of a higher ${t.ballot.singular}.`,
   }),
   'just-resumed': ({ node }) => ({
     text: `n${node} sent and handled nothing during its pause, and its timer was overdue when it resumed.`,

@@ -7,7 +7,7 @@ import type { AnyWorld, SimulationInput } from '../../sim/index.ts';
 
 export const NORMAL_OPERATION_EPISODE = 'Normal operation';
 const TWO_LEADERS_EPISODE = 'Two leaders';
-const RESIGNATION_EPISODE = 'Resignation';
+const STEP_DOWN_EPISODE = 'The leader steps down';
 
 const INPUT_EPISODES: Readonly<Partial<Record<SimulationInput['kind'], string>>> = {
   partition: 'Partition',
@@ -63,9 +63,9 @@ export function episodeOf(headline: Claim, current: string, t: Vocabulary): stri
     case 'two-leaders':
       return TWO_LEADERS_EPISODE;
     case 'step-down':
-      return headline.was !== 'leader' || current === 'Election' || ELECTIONS.has(current) ? current : RESIGNATION_EPISODE;
+      return headline.was !== 'leader' || current === 'Election' || ELECTIONS.has(current) ? current : STEP_DOWN_EPISODE;
     case 'retry':
-      return current === RESIGNATION_EPISODE ? 'Retry' : current;
+      return current === STEP_DOWN_EPISODE ? 'Retry' : current;
     case 'request':
       return headline.commands.every((c) => c.operation.op === 'get') ? 'Read' : 'Write';
     case 'propose':
