@@ -83,3 +83,14 @@ describe('an export', () => {
     expect(stage()).toEqual({ stage: 'failed', error: 'The template is not beside this page.' });
   });
 });
+
+it('follows the switch between Slots and Records, and otherwise keeps the chosen view', () => {
+  const views = () => useExportState.getState().options;
+  useUiState.setState({ boardView: 'records' });
+  expect(views()).toMatchObject({ slidesView: 'records', figureView: 'records', pictureView: 'records' });
+  updateExportOptions({ slidesView: 'cluster' });
+  useUiState.setState({ dialog: null });
+  expect(views().slidesView).toBe('cluster');
+  useUiState.setState({ boardView: 'both' });
+  expect(views()).toMatchObject({ slidesView: 'both', figureView: 'log', pictureView: 'both' });
+});

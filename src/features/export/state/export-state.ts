@@ -5,6 +5,7 @@ import { verbatim, type Micros } from '../../../base/index.ts';
 import type { BoardView } from '../../../core/history/run-annotations.ts';
 import type { ExportId } from '../../../core/trace/exports/formats.ts';
 import { downloadFile } from '../../../ui/state/sharing/download.ts';
+import { preferredBoardViewOf } from '../../../ui/state/page/board-view.ts';
 import { showNotice } from '../../../ui/state/page/notices.ts';
 import type { Audience } from '../../../core/scenario/student-copy.ts';
 import { describeCopy, fileNameOfCopy, traceForAudience, type SharedCopy } from '../../../ui/state/sharing/shared-copy.ts';
@@ -70,15 +71,16 @@ export interface ExportDialogOptions {
 
 const DEFAULT_COPY = { audience: 'students', includesRest: false, answers: null, figureMoment: 'question' } as const;
 
+const SLOTS_VIEWS = { pictureView: 'both', figureView: 'log', slidesView: 'both' } as const;
+const RECORDS_VIEWS = { pictureView: 'records', figureView: 'records', slidesView: 'records' } as const;
+
 const DEFAULT_OPTIONS: ExportDialogOptions = {
   format: 'page',
   ...DEFAULT_COPY,
+  ...SLOTS_VIEWS,
   pictureFormat: 'svg',
-  pictureView: 'both',
   figureFormat: VECTOR_FORMAT,
-  figureView: 'log',
   figure: { question: false, title: false, caption: false },
-  slidesView: 'both',
   boardOnly: false,
   slidesFormat: VECTOR_FORMAT,
   videoFormat: 'mp4',
@@ -104,6 +106,20 @@ export function updateExportOptions(change: Partial<ExportDialogOptions>): void 
     status: s.status.stage === 'working' ? s.status : { stage: 'idle' },
   }));
 }
+
+let followsRecords = false;
+
+/** The exports follow the board's switch between Slots and Records. A view chosen in the dialog stays until that switch changes. */
+function followDiskView(): void {
+  const showsRecords = preferredBoardViewOf(useUiState.getState(), useRunState.getState()) === 'records';
+  if (showsRecords === followsRecords) return;
+  followsRecords = showsRecords;
+  updateExportOptions(showsRecords ? RECORDS_VIEWS : SLOTS_VIEWS);
+}
+
+followDiskView();
+useUiState.subscribe(followDiskView);
+useRunState.subscribe(followDiskView);
 
 export const resetExportAudience = (): void => useExportState.setState((s) => ({ options: { ...s.options, ...DEFAULT_COPY } }));
 
