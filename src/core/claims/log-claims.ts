@@ -119,6 +119,8 @@ export interface LogClaims {
   'catch-up': { node: NodeId; gap?: Slot; alreadyHeld?: readonly Slot[]; entries: readonly SlotEntry[]; messages: readonly MessageRef[] };
   /** The node had the vote `old`, and now has the other entry `entry` in that slot, as a vote or as a chosen entry. */
   replaced: { node: NodeId; old: SlotVote; entry: SlotEntry['entry']; messages: readonly MessageRef[] };
+  /** The running node has had this vote. It now has another entry in the slot, or none if `isDeleted`. */
+  overwritten: { node: NodeId; old: SlotVote; isDeleted: boolean };
   /** A Raft server deletes this many entries after one that conflicts with the leader's. */
   'suffix-deleted': { node: NodeId; count: number };
   /** The entry is not the one that is chosen in the slot, if any is. `isSafe` if no rule is switched off. */
@@ -342,6 +344,9 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     nodes: [node],
     slots: [old.slot],
     messages: draw(messages, 'arrived'),
+  }),
+  overwritten: ({ node, old, isDeleted }, t) => ({
+    text: `n${node} had ${nameEntry(old.entry)} from ${nameBallot(old.ballot, t)} there, and has ${isDeleted ? 'deleted' : 'overwritten'} it.`,
   }),
   'suffix-deleted': ({ node, count }) => ({
     text: `A conflict discards the rest of the log, so n${node} also deletes the ${count === 1 ? 'entry' : `${count} entries`} after it.`,

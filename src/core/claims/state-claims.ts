@@ -48,8 +48,6 @@ export interface StateClaims {
   outcome: { slot: Slot; entry: Entry | null; knownBy: readonly NodeId[] };
   /** The leader dropped this vote's entry in the claim's event. Another entry is chosen in the slot, or none is and that leader still leads. */
   'value-dropped': { old: SlotVote; leader: NodeId; ballot: Ballot; reason: DropReason };
-  /** The running node has had this vote. It now has another entry in the slot, or none if `isDeleted`. */
-  overwritten: { node: NodeId; old: SlotVote; isDeleted: boolean };
   /** No node has a vote or a chosen entry in the slot. */
   unused: { slot: Slot };
   /** In this event, the Raft entry at `later` is committed in its own term, which commits the entry of an earlier term at `slot`. */
@@ -118,9 +116,6 @@ export const STATE_WORDINGS: Wordings<StateClaims> = {
     slots: [slot],
   }),
   'value-dropped': (claim, t) => ({ text: sentenceCase(`${nameEntry(claim.old.entry)} was dropped, because ${describeDrop(claim, t)}.`) }),
-  overwritten: ({ node, old, isDeleted }, t) => ({
-    text: `n${node} had ${nameEntry(old.entry)} from ${nameBallot(old.ballot, t)} there, and has ${isDeleted ? 'deleted' : 'overwritten'} it.`,
-  }),
   unused: ({ slot }, t) => ({ text: `No node has an entry ${inSlots([slot], t)}.`, slots: [slot] }),
   'committed-with': ({ slot, later }) => ({
     text: `That commits index ${later}, and with it the entry of an earlier term at index ${slot}.`,

@@ -84,6 +84,8 @@ export type FollowUp = Readonly<
   | { kind: 'late-choice'; slot: Slot; entryJson: string }
   | { kind: 'catch-up'; node: NodeId }
   | { kind: 'repair'; node: NodeId; slot: Slot }
+  // A vote for a command of the user that the node has overwritten without a step.
+  | { kind: 'unshown-overwrite'; node: NodeId; slot: Slot }
   // The reply to a command whose proposal a step has shown.
   | { kind: 'reply'; command: CommandId }
   // The answer to a read that a step has shown to wait for a follower lease.

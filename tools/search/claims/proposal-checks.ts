@@ -3,6 +3,7 @@ import type { NodeId, Slot } from '../../../src/base/units.ts';
 import type { LogClaims } from '../../../src/core/claims/log-claims.ts';
 import type { Electorate, MessageRef, MissingReply, Round, SlotEntry, SlotVote, Tally } from '../../../src/core/claims/parts.ts';
 import { voteInRecord } from './choices.ts';
+import type { DroppedValueKind } from './dropped-value-checks.ts';
 import { ensure, ensureEqual, ensureList, ensureSameSet, isEqual, range } from './ensure.ts';
 import {
   clockOf,
@@ -135,7 +136,7 @@ export function leaseHoldersOf(leader: NodeId, slot: Slot, scene: Scene): NodeId
   return holders.filter((holder) => waitsForAll || !counted.includes(holder));
 }
 
-export const PROPOSAL_CHECKS: Checks<Exclude<keyof LogClaims, RepairKind>> = {
+export const PROPOSAL_CHECKS: Checks<Exclude<keyof LogClaims, RepairKind | DroppedValueKind>> = {
   propose(claim, scene) {
     const { leader, entries } = claim;
     const now = scene.eventOf(claim, leader);

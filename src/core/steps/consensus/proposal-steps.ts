@@ -6,6 +6,7 @@ import type { Claim } from '../../claims/claim.ts';
 import { isQuorum, makeTally, membersOf, slotsOf, type MessageRef, type Round, type SlotEntry, type SlotVote } from '../../claims/parts.ts';
 import { findChosenByQuorum, isUnsafeConfig, nodeStateReaderOf, syncedVotes, type AnyInFlightMessage } from '../../sim/index.ts';
 import { claimOutranked, canExchangeMessages } from '../delays/connectivity.ts';
+import { claimUnshownOverwrite } from '../faults/overwritten-votes.ts';
 import { claimQuorumReplies } from './quorum-replies.ts';
 import {
   claim,
@@ -251,6 +252,7 @@ export function explainLearned(c: StepContext, ballot: Ballot, choices: readonly
     ...claimConflict(c, entries),
     ...claimQuorumReplies(c, leader, ballot, isChosen ? slotsOf(entries).filter((slot) => slot !== round.slot) : []),
     ...(isChosen ? explainQuorum(c, round, isBrief) : explainFalseQuorum(c, round)),
+    ...(isChosen && entries.length === 1 ? claimUnshownOverwrite(c, round.slot) : []),
     ...claimIdeaOnce(
       c,
       nodeStateReaderOf(world).checkpoint(node) === null ? 'rebuild' : 'rebuild-from-checkpoint',

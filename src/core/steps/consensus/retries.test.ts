@@ -90,6 +90,7 @@ it('the listed Split brain goes on to the overwritten value', () => {
   expect(text).toMatch(
     /two leaders.*healed.*You send z=3 to n1.*rejects the Accept of n1.*n1 steps down.*n1 had x=1 .* replaces it with y=2/s,
   );
+  expect(ofKind(steps, 'learned')[1]!.sentences).toEqual(['n1 had z=3 from ballot 1.n1 there, and has overwritten it.']);
   const [resignation] = ofKind(steps, 'step-down');
   const { source } = openSteppedScenario('split-brain');
   const { happening } = source.momentAt(resignation!.event).record!;

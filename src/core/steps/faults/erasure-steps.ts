@@ -1,10 +1,10 @@
 // Explains from an entry's history why a node no longer has it, and why a replaced entry was not chosen.
-import type { NodeId, Slot } from '../../../base/index.ts';
-import { compareBallots, raftTermToBallot, sameBallot, sameEntry, type Entry } from '../../../consensus/index.ts';
+import { USER_CLIENT_ID, type NodeId, type Slot } from '../../../base/index.ts';
+import { clientOfSession, compareBallots, raftTermToBallot, sameBallot, sameEntry, type Entry } from '../../../consensus/index.ts';
 import { isQuorum, makeTally, type SlotVote } from '../../claims/parts.ts';
 import { isUnsafeConfig } from '../../sim/index.ts';
 import { factsOf, findErasure } from '../commands/facts.ts';
-import { claim, deliveredMessages, mayBeForgotten, type Claims, type StepContext } from '../step-context.ts';
+import { claim, commandsOf, deliveredMessages, mayBeForgotten, type Claims, type StepContext } from '../step-context.ts';
 import { canLoseSyncedRows } from '../../narration/durability.ts';
 
 /** Call for a node without an entry in the slot. Says how it lost the last one that it had, if a crash or a disk fault did that. */
@@ -24,8 +24,14 @@ export function explainReplaced(c: StepContext, old: SlotVote, entry: Entry): Cl
   const isSafe = !isUnsafeConfig(c.world.config);
   const wasChosen = chosen !== undefined && sameEntry(chosen.entry, old.entry);
   // A late proposal can replace a vote for the chosen entry. That is harmless, and too subtle for a step.
-  if ((wasChosen && isSafe) || !c.memory.takeTopic({ kind: 'replaced-vote', node: c.record.actor, ballot: old.ballot })) return [];
-  const replacement = claim(c, 'replaced', { node: c.record.actor, old, entry, messages: deliveredMessages(c) });
+  if (wasChosen && isSafe) return [];
+  const node = c.record.actor;
+  if (!c.memory.takeTopic({ kind: 'replaced-vote', node, ballot: old.ballot })) {
+    const isFromUser = commandsOf([old]).some(({ session }) => clientOfSession(session) === USER_CLIENT_ID);
+    if (isFromUser) c.memory.expect({ kind: 'unshown-overwrite', node, slot });
+    return [];
+  }
+  const replacement = claim(c, 'replaced', { node, old, entry, messages: deliveredMessages(c) });
   if (wasChosen) return [replacement, claim(c, 'chosen', { slot, entry: old.entry }, [chosen.event])];
   if (!isKnownAsNotChosen(c, old)) return [replacement];
   return [replacement, claim(c, 'not-chosen', { slot, entry: old.entry, isSafe }), ...claimTooFewCopies(c, old)];

@@ -1,11 +1,11 @@
 // Why a value has lost its slot to another. The answer names the leader's decision, and is left out if the replay has not seen it.
 import type { EventNumber, NodeId, Slot } from '../../../base/index.ts';
-import { compareBallots, sameBallot, sameEntry, type Ballot, type Entry, type Vote } from '../../../consensus/index.ts';
+import { compareBallots, sameBallot, sameEntry, type Ballot, type Entry } from '../../../consensus/index.ts';
 import type { Phase1, SlotVote } from '../../claims/parts.ts';
 import type { DropReason } from '../../claims/state-claims.ts';
 import { nodeStateReaderOf, type NodeEvent } from '../../sim/index.ts';
-import { findErasure } from '../commands/facts.ts';
 import { runningLeaders } from '../delays/connectivity.ts';
+import { claimOverwritten, latestPerEntry, listVotesOf } from '../faults/overwritten-votes.ts';
 import { ballotOf, claim, mayBeForgotten, type Claims, type StepContext } from '../step-context.ts';
 
 /** A leader's decision about a slot: its proposal in Multi-Paxos, or its election in Raft. */
@@ -35,23 +35,6 @@ export function findSlotDecisions(c: StepContext, events: readonly NodeEvent[], 
     return node.log.floor >= slot ? [] : [{ event, leader, ballot: e.ballot, entry, promises: null }];
   });
 }
-
-/** Returns the latest vote that the node has had for each entry in the slot, oldest first. */
-function listVotesOf(c: StepContext, node: NodeId, slot: Slot): SlotVote[] {
-  const past = c.history.entriesInSlot(slot).flatMap(({ entry, facts }) => {
-    const ballots = facts.flatMap((fact) =>
-      fact.kind !== 'proposed' && 'ballot' in fact && fact.node === node ? (fact.ballot ?? []) : [],
-    );
-    return ballots.slice(-1).map((ballot) => ({ ballot, entry }));
-  });
-  const current = nodeStateReaderOf(c.world).vote(c.world.node(node).node, slot);
-  return latestPerEntry([...past, ...(current === undefined ? [] : [current])].map(({ ballot, entry }) => ({ slot, ballot, entry })));
-}
-
-const latestPerEntry = <V extends Vote>(votes: readonly V[]): V[] =>
-  votes
-    .toSorted((a, b) => compareBallots(a.ballot, b.ballot))
-    .filter((vote, i, sorted) => sorted.findLastIndex(({ entry }) => sameEntry(entry, vote.entry)) === i);
 
 /** Returns the decision that has made the value lose, unless a later leader may still adopt it. */
 function findDrop(c: StepContext, decisions: readonly SlotDecision[], old: SlotVote): SlotDecision | undefined {
@@ -83,18 +66,6 @@ function claimDrop(c: StepContext, decisions: readonly SlotDecision[], old: Slot
   const reason = decision && findReason(decision, old);
   if (decision === undefined || reason === undefined) return [];
   return [claim(c, 'value-dropped', { old, leader: decision.leader, ballot: decision.ballot, reason }, [decision.event])];
-}
-
-/** Says so if the node has replaced the vote itself, as opposed to losing it in a fault. */
-function claimOverwritten(c: StepContext, id: NodeId, old: SlotVote): Claims {
-  const { status, node } = c.world.node(id);
-  const reader = nodeStateReaderOf(c.world);
-  const vote = reader.vote(node, old.slot)?.entry;
-  const current = reader.chosen(node, old.slot) ?? vote;
-  if (status !== 'up' || node.log.floor >= old.slot || (current !== undefined && sameEntry(current, old.entry))) return [];
-  // In Multi-Paxos, a node that copies the chosen entry keeps its old vote beneath it.
-  const isReplaced = (vote !== undefined && sameEntry(vote, old.entry)) || findErasure(c.history.addEntry(old), id)?.cause === 'replaced';
-  return isReplaced ? [claim(c, 'overwritten', { node: id, old, isDeleted: current === undefined })] : [];
 }
 
 /** Explains the last value that the node has had in vain, or for a `node` of null those of all nodes. */

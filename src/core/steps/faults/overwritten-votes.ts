@@ -1,0 +1,42 @@
+// Finds the votes that a node has had in a slot, and says which of them it has overwritten.
+import type { NodeId, Slot } from '../../../base/index.ts';
+import { compareBallots, sameEntry, type Vote } from '../../../consensus/index.ts';
+import type { SlotVote } from '../../claims/parts.ts';
+import { nodeStateReaderOf } from '../../sim/index.ts';
+import { findErasure } from '../commands/facts.ts';
+import { claim, type Claims, type StepContext } from '../step-context.ts';
+
+/** Returns the latest vote that the node has had for each entry in the slot, oldest first. */
+export function listVotesOf(c: StepContext, node: NodeId, slot: Slot): SlotVote[] {
+  const past = c.history.entriesInSlot(slot).flatMap(({ entry, facts }) => {
+    const ballots = facts.flatMap((fact) =>
+      fact.kind !== 'proposed' && 'ballot' in fact && fact.node === node ? (fact.ballot ?? []) : [],
+    );
+    return ballots.slice(-1).map((ballot) => ({ ballot, entry }));
+  });
+  const current = nodeStateReaderOf(c.world).vote(c.world.node(node).node, slot);
+  return latestPerEntry([...past, ...(current === undefined ? [] : [current])].map(({ ballot, entry }) => ({ slot, ballot, entry })));
+}
+
+export const latestPerEntry = <V extends Vote>(votes: readonly V[]): V[] =>
+  votes
+    .toSorted((a, b) => compareBallots(a.ballot, b.ballot))
+    .filter((vote, i, sorted) => sorted.findLastIndex(({ entry }) => sameEntry(entry, vote.entry)) === i);
+
+/** Says so if the node has replaced the vote itself, as opposed to losing it in a fault. */
+export function claimOverwritten(c: StepContext, id: NodeId, old: SlotVote): Claims {
+  const { status, node } = c.world.node(id);
+  const reader = nodeStateReaderOf(c.world);
+  const vote = reader.vote(node, old.slot)?.entry;
+  const current = reader.chosen(node, old.slot) ?? vote;
+  if (status !== 'up' || node.log.floor >= old.slot || (current !== undefined && sameEntry(current, old.entry))) return [];
+  // In Multi-Paxos, a node that copies the chosen entry keeps its old vote beneath it.
+  const isReplaced = (vote !== undefined && sameEntry(vote, old.entry)) || findErasure(c.history.addEntry(old), id)?.cause === 'replaced';
+  return isReplaced ? [claim(c, 'overwritten', { node: id, old, isDeleted: current === undefined })] : [];
+}
+
+/** Call when a slot is learned. Names one vote in it that was overwritten without a step. */
+export function claimUnshownOverwrite(c: StepContext, slot: Slot): Claims {
+  const nodes = c.world.nodes.filter(({ id }) => c.memory.takeExpected({ kind: 'unshown-overwrite', node: id, slot }) !== null);
+  return nodes.flatMap(({ id }) => listVotesOf(c, id, slot).flatMap((old) => claimOverwritten(c, id, old))).slice(0, 1);
+}
