@@ -4,6 +4,8 @@ import { useRunState, type RunState } from '../engine/run-state.ts';
 import { bookmarkAt } from '../lecture/bookmark-queries.ts';
 import { useUiState, type UiState } from '../ui-state.ts';
 
+const SUBJECT_VIEWS = { recovery: 'records', takeover: 'both' } as const;
+
 interface BookmarkedView {
   readonly view: BoardView;
   /** Changes with the bookmark and with its view. */
@@ -15,9 +17,11 @@ export function findBookmarkedView({ run, frame }: RunState): BookmarkedView | u
   return bookmark?.view && { view: bookmark.view, key: `${bookmarkKeyOf(bookmark)} ${bookmark.view}` };
 }
 
-/** A run about recovery opens in Records, without changing the user's choice for other runs. */
-export const preferredBoardViewOf = ({ boardView, viewSelectedIn }: UiState, { run }: RunState): BoardView =>
-  run?.subject === 'recovery' && viewSelectedIn !== run.session ? 'records' : boardView;
+/** A run about recovery opens in Records, and one about a takeover in Slots. Neither changes the user's choice for other runs. */
+export function preferredBoardViewOf({ boardView, viewSelectedIn }: UiState, { run }: RunState): BoardView {
+  if (run?.subject === undefined || viewSelectedIn === run.session) return boardView;
+  return SUBJECT_VIEWS[run.subject];
+}
 
 /** A lesson step or bookmark overrides the user's earlier choice. */
 export function chooseBoardView(ui: UiState, run: RunState): BoardView {
