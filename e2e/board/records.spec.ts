@@ -32,7 +32,7 @@ test('the switch moves nothing, leaves the arrow keys to the run, and is remembe
   const { event } = await lab.frame();
   await page.keyboard.press('ArrowLeft');
   await expect.poll(async () => (await lab.frame()).event).toBeLessThan(event);
-  await expect(page.getByText('IndexedDB has the synced records as of the run’s end.')).toBeVisible();
+  await expect(page.getByText('IndexedDB has the synced records as of the latest step.')).toBeVisible();
   await page.reload();
   await lab.ready();
   await expect(switchButton(page, 'Records')).toHaveAttribute('aria-pressed', 'true');

@@ -14,7 +14,7 @@ import { useStorageStatus } from '../../state/persistence/storage-status.ts';
 import { useUiState, type SelectedRecord } from '../../state/ui-state.ts';
 
 const FLAW_NOTE =
-  'The node finds a wrong checksum in such a record. The simulation marks it with the last word of its row, so the row itself stays readable.';
+  'The node cannot read this record, because its checksum is wrong. The simulation keeps the row readable for you, and names the flaw at its end.';
 const NOTES: Readonly<Partial<Record<RecordState, string>>> = {
   unsynced: 'It is only in the disk’s write cache, so a crash can lose it.',
   torn: FLAW_NOTE,

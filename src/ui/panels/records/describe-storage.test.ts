@@ -6,7 +6,7 @@ const runWith = (verifiedRowCount: number | null, readOnly = false) =>
 
 it('says that the drawn records are stored only at the latest event', () => {
   expect(describeRecordStorage(runWith(null), 'stored', true)).toBe('The synced records are stored in IndexedDB.');
-  expect(describeRecordStorage(runWith(null), 'stored', false)).toBe('IndexedDB has the synced records as of the run’s end.');
+  expect(describeRecordStorage(runWith(null), 'stored', false)).toBe('IndexedDB has the synced records as of the latest step.');
 });
 
 it('counts the records that were verified', () => {

@@ -11,7 +11,7 @@ export function describeRecordStorage(
   if (status === 'memory') return 'These records are only in this tab’s memory.';
   // The tab that owns the run may have stored other records since.
   if (status !== 'stored' || storage.kind !== 'indexeddb' || readOnly) return '';
-  const stored = isLatest ? 'The synced records are stored in IndexedDB.' : 'IndexedDB has the synced records as of the run’s end.';
+  const stored = isLatest ? 'The synced records are stored in IndexedDB.' : 'IndexedDB has the synced records as of the latest step.';
   const count = storage.verifiedRowCount;
   if (count === null || count === 0) return stored;
   return `${stored} On reopening, ${formatInteger(count)} ${count === 1 ? 'was' : 'were'} read and verified.`;
