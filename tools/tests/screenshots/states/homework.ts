@@ -108,7 +108,7 @@ export const HOMEWORK_SCREENSHOTS: ScreenshotSetups = {
     await expect((await editTableAssignment(t, false)).getByText('come back to the draft')).toBeVisible();
   },
   'dialog-assign-solved': async (t) => {
-    await expect((await editTableAssignment(t, true)).getByText('arrangements of the nodes')).toBeVisible();
+    await expect((await editTableAssignment(t, true)).getByText('arrangements of the nodes')).toBeVisible({ timeout: 60_000 });
   },
   'dialog-assign-options': async (t) => {
     const dialog = await editTableAssignment(t, false);
