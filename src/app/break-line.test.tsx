@@ -74,7 +74,7 @@ it('offers the stored example if the run does not use the line', async () => {
   fireEvent.click(drawer.getByRole('button', { name: 'Show the example' }));
   await screen.findByRole('button', { name: 'Back to the original run' });
   expect(currentFrame().event).toBe(0);
-  expect(useRunState.getState().run!.title).toContain('overwrite-lease');
+  expect(currentFrame().config.switches).toEqual(['overwrite-lease']);
 });
 
 it('counts as a solver during an assignment', async () => {

@@ -1,4 +1,5 @@
 // Runs the search of "Break this line" on the open run, and opens its result.
+import { positionOf } from '../../../../core/history/step-position.ts';
 import { isOldEngine } from '../../../../core/sim/engines.ts';
 import type { Frame } from '../../../../core/view/frame.ts';
 import { protocolHelpOf, modeOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
@@ -76,9 +77,7 @@ export async function openBrokenRun({ trace, start }: BrokenRun): Promise<void> 
   const reopen = async (): Promise<void> => {
     const step = frame!.board?.step;
     if ((await openTraceFile({ name: title, text: copy })).ok)
-      await (step?.event === frame!.event
-        ? engine.request('show-step', { to: { event: step.event, index: step.index } })
-        : seekToEvent(frame!.event));
+      await (step?.event === frame!.event ? engine.request('show-step', { to: positionOf(step) }) : seekToEvent(frame!.event));
   };
   useRunState.setState({ original: { of: broken, open: () => void reopen() } });
 }
