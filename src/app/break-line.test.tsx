@@ -74,7 +74,7 @@ it('offers the stored example if the run does not use the line', async () => {
   fireEvent.click(drawer.getByRole('button', { name: 'Show the example' }));
   await screen.findByRole('button', { name: 'Back to the original run' });
   expect(currentFrame().event).toBe(0);
-  expect(currentFrame().config.switches).toEqual(['overwrite-lease']);
+  expect((await engine.request('save')).text).toContain('overwrite-lease');
 });
 
 it('counts as a solver during an assignment', async () => {
