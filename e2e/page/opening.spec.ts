@@ -9,10 +9,12 @@ const FAILOVER = 'A leader failover, step by step';
 function recordShownTitles(): void {
   const shown: string[] = [];
   Object.assign(window, { shown });
+  // The test empties the list, so the list cannot tell what was shown last.
+  let last = '';
   new MutationObserver(() => {
     const title = document.querySelector('.shell-run-title')?.textContent;
     const cover = document.elementFromPoint(innerWidth / 8, innerHeight / 3)?.closest('.shell-opening')?.textContent ?? '';
-    if (title !== undefined && shown.at(-1) !== cover + title) shown.push(cover + title);
+    if (title !== undefined && last !== cover + title) shown.push((last = cover + title));
   }).observe(document, { subtree: true, childList: true, characterData: true });
 }
 
