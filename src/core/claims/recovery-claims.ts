@@ -230,7 +230,7 @@ export const RECOVERY_WORDINGS: Wordings<RecoveryClaims> = {
   },
   'marked-chosen': ({ first, last }, t) => ({
     text: [
-      ...listIf(t.onlySlot === undefined, 'Records also store the commit index, up to which the node knows the log to be chosen.'),
+      ...listIf(t.onlySlot === undefined, 'A record also says how far the node knew the log to be chosen.'),
       first === last
         ? `Its records show that the entry ${formatInSlot(first, t)} is chosen.`
         : `Its records show that ${nameRange(t.slot, first, last)} are chosen, so it replays them in order.`,
