@@ -44,6 +44,17 @@ test('the switch moves nothing, leaves the arrow keys to the run, and is remembe
   await expect(page.getByRole('grid', { name: 'Records on each disk' })).toBeFocused();
 });
 
+test('an example opens in its own view, and keeps the user’s choice after a reload', async ({ lab, page }) => {
+  await lab.open('#world=log-replay');
+  await lab.button('Guided view').click();
+  await expect(switchButton(page, 'Records')).toHaveAttribute('aria-pressed', 'true');
+  await switchButton(page, 'Slots').click();
+  await expect(lab.button('Records of n2')).toBeVisible();
+  await page.reload();
+  await lab.ready();
+  await expect(lab.button('Records of n2')).toBeVisible();
+});
+
 test('the keys, the wheel and a finger reach every record, and a record shows its row beside it', async ({ lab, page }) => {
   const last = await openRecords(lab);
   const grid = page.getByRole('grid', { name: 'Records on each disk' });

@@ -58,8 +58,6 @@ export interface UiState extends StoredPreferences {
   logFirst: Slot | null;
   /** Identifies the view of the displayed bookmark, if the user has chosen another view there. */
   dismissedView: string | null;
-  /** Session ID of the run in which the user last selected a view. */
-  viewSelectedIn: string | null;
   /** The rows of records that the user has scrolled. */
   recordAnchors: readonly RecordAnchor[];
   selectedRecord: SelectedRecord | null;

@@ -39,6 +39,8 @@ const PreferencesSchema = {
   view: v.picklist(['guided', 'panels']),
   /** The board's content, unless a lesson or bookmark chooses it. Only the records outlast a reload, because their switch shows the way back. */
   boardView: v.custom<BoardView>((view) => view === 'records'),
+  /** Session ID of the run in which the user last selected a view. That run does not return to its default view after a reload. */
+  viewSelectedIn: v.nullable(v.string()),
   /** Name of the open drawer, or null. app/features.ts checks that a drawer of this name exists. */
   drawer: v.nullable(v.custom<DrawerName>((name) => typeof name === 'string')),
   /** Panels that the user has closed. */
