@@ -27,7 +27,7 @@ function listProblems(): string[] {
   const parts = document.querySelectorAll('.shell-menus, .shell-protocol, .board, .explanation, .shell-header ~ * main');
   const overlap = (a: DOMRect, b: DOMRect): boolean =>
     Math.min(a.right, b.right) > Math.max(a.left, b.left) && Math.min(a.bottom, b.bottom) > Math.max(a.top, b.top);
-  // In a narrow All panels, a notice replaces the heading.
+  // In a narrow window, All panels hides the logo and the protocol menu while it shows a notice.
   const shown = [...parts].filter((part) => part.checkVisibility({ visibilityProperty: true }));
   const covered = shown.filter((part) => cards.some((card) => overlap(card.getBoundingClientRect(), part.getBoundingClientRect())));
   const buttons = cards.flatMap((card) => [...card.querySelectorAll('button')]).filter((button) => button.checkVisibility());

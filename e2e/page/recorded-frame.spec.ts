@@ -22,7 +22,7 @@ test.describe('with reduced motion', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
   test('the engine changes neither the picture, the title nor the place of a control', async ({ lab, page }) => {
-    // Only the files in the first step's budget are delivered.
+    // The frame must appear with only the files that the benchmark counts for the first step.
     const release = await holdScripts(page);
     await page.route(FIRST_STEP_FILE, (route) => route.continue());
     await page.goto('.', { waitUntil: 'commit' });

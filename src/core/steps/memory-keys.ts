@@ -84,7 +84,7 @@ export type FollowUp = Readonly<
   | { kind: 'late-choice'; slot: Slot; entryJson: string }
   | { kind: 'catch-up'; node: NodeId }
   | { kind: 'repair'; node: NodeId; slot: Slot }
-  // A vote for a command of the user that the node has overwritten without a step.
+  // The node has overwritten its vote for a user's command, and no step has shown that yet.
   | { kind: 'unshown-overwrite'; node: NodeId; slot: Slot }
   // The reply to a command whose proposal a step has shown.
   | { kind: 'reply'; command: CommandId }

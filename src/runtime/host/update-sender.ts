@@ -69,7 +69,7 @@ export class PageUpdateSender {
     this.setNotation(printNotation({ ...notationOf(this.notationLine), ...notationOf(run.timeline.annotations.notation) }));
   }
 
-  /** The page repeats its request for each new run. It would then render the same frame again, which delays the first Next. */
+  /** Sends no update if the options are unchanged. The page repeats them for each new run, and a second render would delay the first Next. */
   setBoard(board: BoardOptions | null): void {
     if (this.wasBoardPartial || !sameJson(board, this.board)) this.scheduleUpdate(false);
     this.board = board;

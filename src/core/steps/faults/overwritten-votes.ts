@@ -23,19 +23,19 @@ export const latestPerEntry = <V extends Vote>(votes: readonly V[]): V[] =>
     .toSorted((a, b) => compareBallots(a.ballot, b.ballot))
     .filter((vote, i, sorted) => sorted.findLastIndex(({ entry }) => sameEntry(entry, vote.entry)) === i);
 
-/** Says so if the node has replaced the vote itself, as opposed to losing it in a fault. */
+/** Returns a claim if the node has replaced the vote `old` with another entry, and none if a crash or a disk fault has erased it. */
 export function claimOverwritten(c: StepContext, id: NodeId, old: SlotVote): Claims {
   const { status, node } = c.world.node(id);
   const reader = nodeStateReaderOf(c.world);
   const vote = reader.vote(node, old.slot)?.entry;
   const current = reader.chosen(node, old.slot) ?? vote;
   if (status !== 'up' || node.log.floor >= old.slot || (current !== undefined && sameEntry(current, old.entry))) return [];
-  // In Multi-Paxos, a node that copies the chosen entry keeps its old vote beneath it.
+  // In Multi-Paxos, a node that copies the chosen entry also keeps its old vote.
   const isReplaced = (vote !== undefined && sameEntry(vote, old.entry)) || findErasure(c.history.addEntry(old), id)?.cause === 'replaced';
   return isReplaced ? [claim(c, 'overwritten', { node: id, old, isDeleted: current === undefined })] : [];
 }
 
-/** Call when a slot is learned. Names one vote in it that was overwritten without a step. */
+/** Call when the leader learns a slot. Returns a claim for one overwritten vote in it that no earlier step has shown, if there is one. */
 export function claimUnshownOverwrite(c: StepContext, slot: Slot): Claims {
   const nodes = c.world.nodes.filter(({ id }) => c.memory.takeExpected({ kind: 'unshown-overwrite', node: id, slot }) !== null);
   return nodes.flatMap(({ id }) => listVotesOf(c, id, slot).flatMap((old) => claimOverwritten(c, id, old))).slice(0, 1);

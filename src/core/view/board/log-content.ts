@@ -34,7 +34,7 @@ export function shownCellAt(scene: Pick<BoardScene, 'step' | 'newLeader'>, log: 
   const takeover = scene.step?.takeover;
   if (takeover !== undefined && slot < takeover.firstSlot) return cell;
   if (takeover?.reports.some((report) => report.node === node) === true) return cellAt(log, node, slot, takeover);
-  // Beside the promises, a gap in another node's log would look like a slot that the leader must fill.
+  // This node sent no promise. Marking its gap would suggest that the new leader must fill that slot.
   if (takeover !== undefined && cell.state === 'gap') return EMPTY_CELL;
   return scene.newLeader === node && cell.isUnsynced ? (cell.replaced ?? EMPTY_CELL) : cell;
 }

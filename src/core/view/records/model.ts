@@ -41,7 +41,7 @@ export interface DiskRecords {
   readonly later: number;
   /** The record at which the row ends, if the user has scrolled it. */
   readonly anchor?: Lsn;
-  /** The record that the row shows without an anchor, in place of the log's end: the one at a recovery's cursor, or a damaged one. */
+  /** The record to keep in view until the user scrolls: the one at a recovery's cursor, or a damaged one. The default is the log's end. */
   readonly focus?: Lsn;
   /** The last record that an fsync has covered, or 0. It can lie outside `records`. */
   readonly lastSynced: Lsn;

@@ -68,7 +68,7 @@ export function explainAdoption(c: Context, adoption: Adoption): Claims {
     ];
   });
   const isPlayed = c.world.header.subject === 'takeover';
-  // Play and stored positions can skip the cases, so the whole step needs its own reasons unless they are played.
+  // If Play skips the substeps, the viewer sees only the whole step. That step must then give a reason for the adoption itself.
   if (!isPlayed || isUnsafeConfig(c.world.config)) return withSubsteps([headline, ...explainOneSlot(c, adoption)], substeps, { isPlayed });
   // "Why?" looks for the source of a slot's value in the whole step.
   const sources = groups.flatMap(({ proposals }) => claimSource(c, adoption, proposals[0]!));

@@ -14,7 +14,7 @@ export function describePosition(
 ): LastViewedPosition {
   const time = { session: recorder.session, branch: timeline.current.id, at };
   if (isPlaying && timeline.atTip) return time;
-  // An action leads to its first substep without selecting it.
+  // After a user action such as Restart, the board shows a substep although `steps.selection` is null.
   const displayed = findDisplayedPosition(frame);
   const selection = displayed?.substep === undefined ? steps.selection : displayed;
   const selected = selection === null ? { event: timeline.shown.event, step: null } : toStopPosition(selection);

@@ -46,7 +46,7 @@ export async function afterTransitions<T>(action: () => Promise<T>): Promise<T> 
   }
 }
 
-/** Resolves when all transitions have ended, and all waiting actions have started. It takes no turn, so it delays no action. */
+/** Resolves when all transitions have ended, and all waiting actions have started. The caller does not join their queue. */
 export async function waitForActions(): Promise<void> {
   while (isInTransition()) await waitForTransitions();
 }
