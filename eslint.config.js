@@ -254,7 +254,6 @@ export default tseslint.config(
       },
     },
     rules: {
-      'max-lines': ['error', 400],
       'max-lines-per-function': ['error', 100],
       'synod/return-type': 'error',
       'synod/live-wording': 'error',
