@@ -1,5 +1,5 @@
 // Handles dropped and pasted content. Opens a run, a lesson or a link, and reports any other input. Loaded on demand.
-import { findUrlFragments, verbatim, type FragmentParams } from '../base/index.ts';
+import { findUrlFragments, type FragmentParams } from '../base/index.ts';
 import { SUPPORTED_FORMS_ADVICE } from '../core/syntax/detect-sequence.ts';
 import { classifyText, opensInTableEditor } from '../runtime/files/file-kinds.ts';
 import { OPENED_FILES_MESSAGE } from '../runtime/files/opened-files.ts';
@@ -69,7 +69,7 @@ export function classifyImportedText(text: string): ImportedText {
   if (/\.synod(\.json)?$/.test(trimmed) && trimmed.length < 300)
     return {
       kind: 'refused',
-      why: `“${verbatim(trimmed)}” is only the name of a file. Drop the file itself, or open it from the Scenarios menu.`,
+      why: `“${trimmed}” is only the name of a file. Drop the file itself, or open it from the Scenarios menu.`,
     };
   return trimmed === '' ? { kind: 'nothing' } : { kind: 'refused', why: UNRECOGNIZED_TEXT_MESSAGE };
 }

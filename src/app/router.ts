@@ -1,7 +1,7 @@
 // Opens the content that a URL fragment names: at page load, when the address changes, and for a pasted link. The router itself opens the
 // run: `trace` contains a whole run, `run` identifies a stored run, `world` is the title of a stored or built-in run, and `event` is the
 // position. Every other parameter belongs to a feature's route. The router also restores a history entry for Back and Forward.
-import { titleToUrlSlug, formatInteger, parseEventNumber, parseFragment, verbatim, type FragmentParams } from '../base/index.ts';
+import { titleToUrlSlug, formatInteger, parseEventNumber, parseFragment, type FragmentParams } from '../base/index.ts';
 import { closeCoursePage } from '../addons/classroom/learn/state/course-page.ts';
 import { hasStartedFreshRun } from '../features/runs/state/recovery.ts';
 import type { StoredRunSummary } from '../runtime/host/protocol.ts';
@@ -221,7 +221,7 @@ function notifyRunNotFound(slug: string): void {
     : 'The run may have been created in another browser, or deleted with this site’s data.';
   showNotice({
     id: 'address',
-    title: `${slug === '' ? 'The linked run' : `The run “${verbatim(slug.replaceAll('-', ' '))}”`} is not stored in this browser`,
+    title: `${slug === '' ? 'The linked run' : `The run “${slug.replaceAll('-', ' ')}”`} is not stored in this browser`,
     text: `${reason} If you saved the run as a file, open that file.`,
   });
 }

@@ -2,7 +2,7 @@
 // then seeks to the requested event.
 import './standalone-fonts.css';
 import { createRoot } from 'react-dom/client';
-import { truncateText, verbatim, parseFragment } from '../base/index.ts';
+import { truncateText, parseFragment } from '../base/index.ts';
 import { assignedBookmark } from '../ui/state/lecture/bookmark-queries.ts';
 import { showNotice } from '../ui/state/page/notices.ts';
 import { useRunState } from '../ui/state/engine/run-state.ts';
@@ -84,7 +84,7 @@ function showNotesIfPresent(): void {
   showNotice({
     id: 'notes',
     title: 'Notes on this run',
-    text: verbatim(truncateText(run.notes, MAX_SHOWN_NOTES)),
+    text: truncateText(run.notes, MAX_SHOWN_NOTES),
     ...(run.notes.length > MAX_SHOWN_NOTES && { action }),
   });
 }

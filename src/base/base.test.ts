@@ -5,7 +5,8 @@ import { ChunkedArray } from './chunked-array.ts';
 import { digestText, digestValue, makeDigest, addIntegerToDigest, formatDigest } from './digest.ts';
 import { heapKeyPrecedes, Heap, type HeapKey } from './heap.ts';
 import { randomBelow, randomBetween, randomChance, cloneRandomStream, makeRandomStream, nextUint32 } from './prng.ts';
-import { formatAddress, formatPossessive, USER_CLIENT_ID } from './units.ts';
+import { formatAddress, formatPossessive } from './notation/names.ts';
+import { USER_CLIENT_ID } from './units.ts';
 
 describe('heap', () => {
   it('pops items in sorted order regardless of insertion order', () => {

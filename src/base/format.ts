@@ -1,5 +1,5 @@
 // Number, word and list formatting shared by the page, event descriptions and the CLI.
-import { formatInteger, formatAddress, type Micros, type NodeId } from './units.ts';
+import { formatInteger, type Micros } from './units.ts';
 
 /** Formats a count with its noun: `1 vote`, `2,400 votes`. */
 export const pluralize = (n: number, singular: string, pluralForm = `${singular}s`): string =>
@@ -26,14 +26,6 @@ export function formatDuration(micros: number): string {
   const [n, unit] = micros < 1_000_000 ? [micros / 1000, 'ms'] : [micros / 1_000_000, 's'];
   return `${n >= 100 ? formatInteger(Math.round(n)) : Number(n.toPrecision(3))} ${unit}`;
 }
-
-/** Formats node IDs as `n1, n2 and n3`. */
-export function formatNodeList(nodes: readonly NodeId[]): string {
-  return formatWordList(nodes.map(formatAddress));
-}
-
-/** Formats a membership as it appears in a log entry: `{n1 n2 n4}`. */
-export const formatMembers = (members: readonly NodeId[]): string => `{${members.map((n) => `n${n}`).join(' ')}}`;
 
 /** Formats a duration without rounding below ten seconds, for text in which times must add up: `850 µs`, `31.2 ms`, `12.5 s`. */
 export function formatExactDuration(micros: Micros): string {

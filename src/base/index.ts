@@ -7,6 +7,8 @@ export * from './format.ts';
 export * from './json.ts';
 export * from './majority.ts';
 export * from './memoize.ts';
+export * from './notation/current-notation.ts';
+export * from './notation/names.ts';
 export * from './notation/notate.ts';
 export * from './notation/phrases.ts';
 export * from './notation/notation.ts';

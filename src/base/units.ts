@@ -22,12 +22,6 @@ export const USER_CLIENT_ID: ClientId = 100;
 
 export const isClient = (address: Address): boolean => address >= USER_CLIENT_ID;
 
-/** Returns `n3` for a node, and `you` or `c1` for a client. */
-export function formatAddress(address: Address): string {
-  if (address < USER_CLIENT_ID) return `n${address}`;
-  return address === USER_CLIENT_ID ? 'you' : `c${address - USER_CLIENT_ID}`;
-}
-
 /** Formats an integer with thousands separators: `12,345`. */
 export const formatInteger = (n: number): string => String(n).replace(/\B(?=(\d{3})+$)/g, ',');
 
@@ -42,6 +36,3 @@ export const MICROS_PER_MILLI = 1000;
 
 /** Converts milliseconds to integer microseconds. */
 export const ms = (millis: number): Micros => Math.round(millis * MICROS_PER_MILLI);
-
-/** Returns `n3’s`, `c1’s` or `your`. */
-export const formatPossessive = (address: Address): string => (address === USER_CLIENT_ID ? 'your' : `${formatAddress(address)}’s`);

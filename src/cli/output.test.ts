@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { verbatim, withNotation } from '../base/index.ts';
+import { withNotation } from '../base/index.ts';
 import { printJson, printStderr, printStdout, writeOutput } from './output.ts';
 import { withProgress } from './progress-reporter.ts';
 import { useTempFolder } from './testing.ts';
 
-const GUARDED = withNotation({ names: 'S1' }, () => verbatim('n2'));
+const GUARDED = withNotation({ names: 'S1' }, () => 'n2');
 const temp = useTempFolder();
 
 it('prints no guards', () => {

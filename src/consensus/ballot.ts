@@ -1,6 +1,6 @@
 // A ballot identifies a period of leadership: an immutable (round, node) pair, ordered by round and then by node. In Paxos each ballot
 // has an owner and is displayed as `3.n2`. In a protocol with terms, the ballot has no owner and is displayed as `t3`.
-import type { NodeId, Slot } from '../base/index.ts';
+import { currentNotation, formatBallotIn, type NodeId, type Notation, type Slot } from '../base/index.ts';
 import type { Entry } from './entry.ts';
 
 export interface Ballot {
@@ -21,8 +21,14 @@ export const sameBallot = (a: Ballot, b: Ballot): boolean => a.round === b.round
 /** Represents a Raft term as a ballot with no owner, for code that displays or compares both. */
 export const raftTermToBallot = (term: number): Ballot => ({ round: term, node: 0 });
 
-/** Formats a ballot as `3.n2`, a Raft term as `t3`, and `NO_BALLOT` as `none`. */
-export const formatBallot = (b: Ballot): string => (b.round === 0 ? 'none' : b.node === 0 ? `t${b.round}` : `${b.round}.n${b.node}`);
+const writeBallot = (b: Ballot, notation: Notation): string =>
+  b.round === 0 ? 'none' : b.node === 0 ? `t${b.round}` : formatBallotIn(notation, b.round, b.node);
+
+/** Formats a ballot for display: `3.n2` in the default notation, a Raft term as `t3`, and `NO_BALLOT` as `none`. */
+export const formatBallot = (ballot: Ballot): string => writeBallot(ballot, currentNotation());
+
+/** Spells a ballot for a file or a comparison. */
+export const spellBallot = (ballot: Ballot): string => writeBallot(ballot, {});
 
 /** An entry that a node stores in a slot, with the ballot or term in which it was proposed. */
 export interface Vote {

@@ -1,5 +1,15 @@
 // Immutable log entries and their short text forms.
-import { assert, assertNever, formatAddress, truncateText, verbatimCommand, type NodeId, type SessionId } from '../base/index.ts';
+import {
+  assert,
+  assertNever,
+  currentNotation,
+  formatAddress,
+  nodeNameIn,
+  truncateText,
+  type Notation,
+  type NodeId,
+  type SessionId,
+} from '../base/index.ts';
 
 export type Operation =
   | { readonly op: 'put'; readonly key: string; readonly value: string }
@@ -80,39 +90,48 @@ export function spellOperation(o: Operation): string {
   }
 }
 
-/**
- * Spells an entry: `x=4`, `x=4 +2` (batch of three), `∅` (no-op), `{n1 n2 n3}` (configuration), `{n1 n2}+{n3 n4}` (joint configuration).
- */
-export function spellEntry(entry: Entry): string {
+/** The key under which a run stores a plain value, such as `add`. */
+export const BARE_VALUE_KEY = 'v';
+
+/** A value that keeps its key in every notation, because it could be mistaken for a node, a ballot or a no-op. */
+const AMBIGUOUS_VALUE = /^(?:(?:\d+\.)?n\d|no-?op|[\s=]|$)/;
+
+function writeOperation(o: Operation, { values }: Notation): string {
+  const isPlain = values === 'plain' && o.op === 'put' && o.key === BARE_VALUE_KEY && !AMBIGUOUS_VALUE.test(o.value);
+  return isPlain ? o.value : spellOperation(o);
+}
+
+/** Writes `x=4`, `x=4 +2` (batch of three), `∅` (no-op), `{n1 n2 n3}` (configuration) or `{n1 n2}+{n3 n4}` (joint configuration). */
+function writeEntry(entry: Entry, notation: Notation): string {
   switch (entry.type) {
     case 'noop':
       return '∅';
     case 'commands': {
-      const first = spellOperation(entry.commands[0]!.operation);
+      const first = writeOperation(entry.commands[0]!.operation, notation);
       return entry.commands.length === 1 ? first : `${first} +${entry.commands.length - 1}`;
     }
     case 'configuration':
       return (entry.old === undefined ? [entry.members] : [entry.old, entry.members])
-        .map((side) => `{${side.map(formatAddress).join(' ')}}`)
+        .map((side) => `{${side.map((node) => nodeNameIn(notation, node)).join(' ')}}`)
         .join('+');
     default:
       return assertNever(entry);
   }
 }
 
-/** Formats an operation for display. No notation converts its key or its value. */
-export const formatOperation = (operation: Operation): string => verbatimCommand(spellOperation(operation));
+/** Spells an entry for a file or a comparison. */
+export const spellEntry = (entry: Entry): string => writeEntry(entry, {});
+
+/** Formats an entry for display. A notation renames the members of a configuration, but no key or value. */
+export const formatEntry = (entry: Entry): string => writeEntry(entry, currentNotation());
+
+/** Formats an operation for display. With `values=plain`, `v=add` becomes `add`. */
+export const formatOperation = (operation: Operation): string => writeOperation(operation, currentNotation());
 
 /** Formats an item of a node's state for display, as `x=4`. */
 export const formatStateItem = (key: string, value: string): string => formatOperation({ op: 'put', key, value });
 
-/** Prepares a result of `spellEntry` for display, where only that text is stored. Only a configuration is in braces and has no `=`. */
-export const protectEntryText = (text: string): string => (/^\{[^=]*[}…]$/.test(text) ? text : verbatimCommand(text));
-
-const protectUserData = (entry: Entry, text: string): string => (entry.type === 'commands' ? verbatimCommand(text) : text);
-
-/** Formats an entry for display. A notation converts the members of a configuration, but no key or value. */
-export const formatEntry = (entry: Entry): string => protectUserData(entry, spellEntry(entry));
+export const protectEntryText = (text: string): string => text;
 
 /** Compares entries by value. Checks identity first, because entries are usually shared. */
 export function sameEntry(a: Entry, b: Entry): boolean {
@@ -140,9 +159,9 @@ const MAX_ENTRY_CHARS = 28;
 const clip = (text: string): string => truncateText(text, MAX_ENTRY_CHARS);
 
 /** Formats an entry, truncated to 28 characters. */
-export const formatShortEntry = (entry: Entry): string => protectUserData(entry, clip(spellEntry(entry)));
+export const formatShortEntry = (entry: Entry): string => clip(formatEntry(entry));
 
-export const formatShortOperation = (operation: Operation): string => verbatimCommand(clip(spellOperation(operation)));
+export const formatShortOperation = (operation: Operation): string => clip(formatOperation(operation));
 
 /** Formats a command's identifier, such as `c1#7`. */
 export const formatCommandId = (session: SessionId, sequence: number): string => `${formatSession(session)}#${sequence}`;

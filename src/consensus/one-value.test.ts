@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { NOOP, type Entry } from './entry.ts';
-import { BARE_VALUE_KEY, valueEntry, valueOfEntry } from './one-value.ts';
+import { BARE_VALUE_KEY } from './entry.ts';
+import { valueEntry, valueOfEntry } from './one-value.ts';
 
 it('valueOfEntry is the inverse of valueEntry, and returns null for an entry that writes no value', () => {
   const read: Entry = { type: 'commands', commands: [{ session: 101_000, sequence: 1, operation: { op: 'get', key: BARE_VALUE_KEY } }] };

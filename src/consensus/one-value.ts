@@ -1,11 +1,8 @@
 // The vocabulary of Paxos for one value: the roles of the nodes, and the entry that holds a value.
 import { USER_CLIENT_ID, type NodeId, type Slot } from '../base/index.ts';
-import { makeSessionId, type Entry } from './entry.ts';
+import { BARE_VALUE_KEY, makeSessionId, type Entry } from './entry.ts';
 
 export const ONE_VALUE_SLOT: Slot = 1;
-
-/** The key under which a run stores a plain value, such as `add`. */
-export const BARE_VALUE_KEY = 'v';
 
 /** A value that a node can propose is one word of at most 40 characters. */
 export const VALUE_PATTERN = /^\S{1,40}$/;

@@ -1,5 +1,6 @@
 // Commands that send an input to the cluster. Without a target, a command acts on the selected node or message.
 import { Copy, Hand, HardDriveUpload, Hourglass, MailCheck, Pause, Power, PowerOff, Save, Trash2, Unlink, Waypoints } from 'lucide-react';
+import { nodeName } from '../../base/index.ts';
 import { focusWhenRendered } from '../../ui/kit/focus.ts';
 import {
   crashNode,
@@ -268,10 +269,10 @@ function onLeader(needs: Permissions, action: (node: number) => Promise<void>): 
 async function checkpointLeader(id: number): Promise<void> {
   const { status, appliedIndex, checkpoint } = latestSimFrame()!.nodes.find((n) => n.id === id)!;
   const { singular } = currentTerms().checkpoint;
-  if (status === 'paused') return showKeyHint(`The leader n${id} is paused`, 'Resume it first.');
-  if (checkpoint?.taking) return showKeyHint(`n${id} is still saving a ${singular}`, 'Press Next to let it finish.');
+  if (status === 'paused') return showKeyHint(`The leader ${nodeName(id)} is paused`, 'Resume it first.');
+  if (checkpoint?.taking) return showKeyHint(`${nodeName(id)} is still saving a ${singular}`, 'Press Next to let it finish.');
   if (appliedIndex <= (checkpoint?.index ?? 0))
-    return showKeyHint(`n${id} has nothing new to save`, `Send a write, and take the ${singular} when the write is done.`);
+    return showKeyHint(`${nodeName(id)} has nothing new to save`, `Send a write, and take the ${singular} when the write is done.`);
   dismissNotice('key');
   await takeCheckpoint(id);
 }

@@ -2,7 +2,7 @@
 import { useEffect, useId, useMemo, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { Search, X } from 'lucide-react';
 import { Dialog as Radix } from 'radix-ui';
-import { pluralize, verbatim } from '../../base/index.ts';
+import { pluralize } from '../../base/index.ts';
 import { announcedCourse } from '../../addons/classroom/learn/state/announced-course.ts';
 import { loadCourse, useCourse } from '../../addons/classroom/learn/state/course.ts';
 import { MAX_QUERY_LENGTH } from '../../core/text-search/parse-query.ts';
@@ -146,14 +146,14 @@ function ResultSummary({ result: { entry, location, snippet, stemScores } }: { r
 
 /** Lessons, the user guide and authored texts keep their own wording in every notation. */
 function toDisplayedText({ kind, isAuthored = false }: PaletteEntry, text: string): string {
-  if (isAuthored || kind === 'Lesson' || kind === 'Guide') return verbatim(text);
+  if (isAuthored || kind === 'Lesson' || kind === 'Guide') return text;
   return kind === 'Scenario' || kind === 'Assignment' ? notateForOtherRun(text) : text;
 }
 
 function describeResults({ results, matchCount, unknownWords }: PaletteResults): string {
   const count = matchCount > results.length ? `First ${results.length} of ${matchCount} results` : pluralize(matchCount, 'result');
   if (matchCount === 0 || unknownWords.length === 0) return count;
-  return `${count}. Not found: ${verbatim(unknownWords.join(', '))}`;
+  return `${count}. Not found: ${unknownWords.join(', ')}`;
 }
 
 /** Arrow keys wrap around. Page keys stop at the ends of the list. */

@@ -1,6 +1,5 @@
 // Page header: the protocol, the run's title, notices and the menus.
 import { ArrowLeft, ChevronDown, CircleQuestionMark, OctagonAlert, Search, ShieldCheck } from 'lucide-react';
-import { verbatim } from '../../base/index.ts';
 import { Chip } from '../../ui/kit/Chip.tsx';
 import { toggleDrawer, toggleGuidedView, useUiState, openDrawer } from '../../ui/state/ui-state.ts';
 import { isFrameRecorded, useRunState } from '../../ui/state/engine/run-state.ts';
@@ -44,7 +43,7 @@ export function AppHeader({ isPhone }: { readonly isPhone: boolean }) {
   const title = useRunState((s) => (isOpening ? '' : isFrameRecorded(s) ? GUIDED_SCENARIO.title : (s.run?.title ?? '')));
   // The title of an assignment can name its nodes, like its question.
   const isAssignment = useRunState((s) => s.run?.bookmarks.some((b) => b.title === title && b.assignment !== undefined));
-  const shownTitle = isAssignment === true ? title : verbatim(title);
+  const shownTitle = isAssignment === true ? title : title;
   const isGuided = useUiState((c) => c.view === 'guided');
   return (
     <header className="shell-header" data-part="header">
@@ -55,7 +54,7 @@ export function AppHeader({ isPhone }: { readonly isPhone: boolean }) {
       </div>
       <div className="shell-status">
         <div className="shell-titles">
-          {announcedCourse !== null && !isPhone && <a href="#course">{verbatim(announcedCourse.title)}</a>}
+          {announcedCourse !== null && !isPhone && <a href="#course">{announcedCourse.title}</a>}
           <p className="shell-run-title" title={shownTitle}>
             {shownTitle}
           </p>

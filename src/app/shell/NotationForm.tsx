@@ -7,7 +7,6 @@ import {
   notate,
   notationOf,
   printNotation,
-  verbatim,
   capitalize,
   formatBallotIn,
   MAX_NODE_NAME_LENGTH,
@@ -45,7 +44,7 @@ export function NotationForm() {
         <Segmented
           label="Node names"
           value={isList ? 'other' : notation.names}
-          options={[...NAME_CHOICES.map((value) => ({ value, label: verbatim(value) })), { value: 'other', label: 'Other' }]}
+          options={[...NAME_CHOICES.map((value) => ({ value, label: value })), { value: 'other', label: 'Other' }]}
           onChange={(names) => {
             setWantsList(names === 'other');
             change({ names: names === 'other' ? FIRST_LIST : names });
@@ -55,13 +54,13 @@ export function NotationForm() {
         <Segmented
           label="Ballots"
           value={ballotChoices.includes(notation.ballots) ? notation.ballots : '2.5'}
-          options={ballotChoices.map((value) => ({ value, label: verbatim(exampleBallot(value)) }))}
+          options={ballotChoices.map((value) => ({ value, label: exampleBallot(value) }))}
           onChange={(ballots) => change({ ballots })}
         />
         <Segmented<typeof notation.values>
           label="Values"
           value={notation.values}
-          options={{ commands: verbatim('v=add'), plain: 'add' }}
+          options={{ commands: 'v=add', plain: 'add' }}
           onChange={(values) => change({ values })}
         />
         <Segmented<typeof notation.words>
@@ -71,7 +70,7 @@ export function NotationForm() {
           onChange={(words) => change({ words })}
         />
         <p className="kit-sentence">
-          Example: <b>{verbatim(withNotation(notation, writeExample))}</b>
+          Example: <b>{withNotation(notation, writeExample)}</b>
           {isSuspended ? ' This built-in lesson keeps its own notation.' : ' Saved files, links and exports keep the notation.'}
         </p>
         <div className="kit-actions">
@@ -102,7 +101,7 @@ function NameList({ names, onChange }: { readonly names: string; readonly onChan
     <TextField
       label={`Names, in order (up to ${MAX_NODE_NAME_LENGTH} characters each)`}
       value={text}
-      error={parsed.ok ? '' : verbatim(capitalize(parsed.error))}
+      error={parsed.ok ? '' : capitalize(parsed.error)}
       spellCheck={false}
       onChange={(e) => setDraft(e.target.value)}
       onBlur={commit}

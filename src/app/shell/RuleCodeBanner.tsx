@@ -1,6 +1,5 @@
 // The banner of a run with rule code. It also reports an error of the code that has stopped the run.
 import { Code, OctagonAlert } from 'lucide-react';
-import { verbatim } from '../../base/index.ts';
 import { useEditorNavigation } from '../../addons/build-paxos/state/editor-navigation.ts';
 import { useRunState } from '../../ui/state/engine/run-state.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
@@ -20,7 +19,7 @@ export function RuleCodeBanner() {
       title={`Your code stops the run${failure.line === null ? '' : ` in line ${failure.line}`}.`}
       action={action}
     >
-      {verbatim(failure.message)}
+      {failure.message}
     </Banner>
   );
 }

@@ -1,6 +1,5 @@
 // Application shell: header, drawer, main area and timeline.
 import { useEffect, useState } from 'react';
-import { verbatim } from '../../base/index.ts';
 import { NoticeBoundary, PanelBoundary } from '../../ui/kit/Boundaries.tsx';
 import { lazyComponent } from '../../ui/state/page/lazy-component.ts';
 import { useNotation } from '../../ui/state/page/notation.ts';
@@ -85,7 +84,7 @@ export function Shell() {
             </NoticeBoundary>
           )}
           <main id="main" className="shell-main" tabIndex={-1} aria-busy={isOpening}>
-            {embed && <h1 className="unseen">{title === '' ? 'Synod' : verbatim(title)}</h1>}
+            {embed && <h1 className="unseen">{title === '' ? 'Synod' : title}</h1>}
             <PanelBoundary key={notation}>
               {guided ? <GuidedMain mode={mode} /> : phone ? <PhoneMain /> : <Workspace mode={mode} />}
             </PanelBoundary>

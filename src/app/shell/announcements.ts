@@ -12,7 +12,7 @@ import type { Frame } from '../../core/view/frame.ts';
 import { describeInFlightMessage, describeNodeFrame } from '../../core/view/describe-cluster.ts';
 import { captionKeyOf, explainFrame, type FrameExplanation } from '../../ui/panels/guided/explain-frame.ts';
 import { termsOf } from '../../core/sim/protocol/protocol-catalog.ts';
-import { capitalize, pluralize, verbatim } from '../../base/index.ts';
+import { capitalize, nodeName, pluralize } from '../../base/index.ts';
 import { formatSpeedChoice } from '../../ui/state/playback/speed.ts';
 import { selectStoryHint } from '../../ui/state/playback/story-hint.ts';
 import { captionOf, hasPlayheadMoved } from '../../core/view/board/sequence.ts';
@@ -75,7 +75,7 @@ export function announceRunChange(now: AnnouncedRunState, before: AnnouncedRunSt
 }
 
 const describeLeader = ({ leader, config }: Frame): string =>
-  leader === null ? 'There is no leader.' : `n${leader.node} leads ${termsOf(config).nameBallot(leader.ballot.text)}.`;
+  leader === null ? 'There is no leader.' : `${nodeName(leader.node)} leads ${termsOf(config).nameBallot(leader.ballot.text)}.`;
 
 /** True if playback is paused and the displayed event's description already contains `phrase`. */
 function isInEventDescription(phrase: string): boolean {
@@ -88,7 +88,7 @@ function leaderAnnouncement(): string {
   const phrase = describeLeader(latest.state!.frame!);
   if (phrase === announced.leader) return '';
   announced.leader = phrase;
-  return leader !== null && isInEventDescription(`n${leader.node} becomes the leader`) ? '' : phrase;
+  return leader !== null && isInEventDescription(`${nodeName(leader.node)} becomes the leader`) ? '' : phrase;
 }
 
 function chosenAnnouncement(): string {
@@ -150,11 +150,11 @@ function positionAnnouncement(): string {
   const current = getCurrentBookmark(findCurrentBookmark(latest.state!));
   if (current === null) return `${sentence} ${selectStoryHint(useRunState.getState()) ?? ''}`;
   const { bookmark, isOpen } = current;
-  if (isOpen) return `Question: ${verbatim(bookmark.question!.ask)}`;
-  const shownText = bookmark.assignment?.question ?? verbatim(bookmark.text);
+  if (isOpen) return `Question: ${bookmark.question!.ask}`;
+  const shownText = bookmark.assignment?.question ?? bookmark.text;
   if (bookmark.explanation !== undefined)
-    return `Lecture step: ${captionOf(latest.state!.frame?.board?.step ?? null, bookmark)} ${shownText.trim()} ${verbatim(bookmark.explanation)}`;
-  return `Lecture step: ${bookmark.generatedTitle ? '' : `${verbatim(bookmark.title)}. `}${shownText.trim()} ${sentence}`;
+    return `Lecture step: ${captionOf(latest.state!.frame?.board?.step ?? null, bookmark)} ${shownText.trim()} ${bookmark.explanation}`;
+  return `Lecture step: ${bookmark.generatedTitle ? '' : `${bookmark.title}. `}${shownText.trim()} ${sentence}`;
 }
 
 function markersAnnouncement(): string {

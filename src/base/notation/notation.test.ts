@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { currentNotation, formatBallotIn, notate, parseBallotIn, setCurrentNotation, verbatim, withNotation } from './notate.ts';
+import { currentNotation, setCurrentNotation, withNotation } from './current-notation.ts';
+import { formatBallotIn, parseBallotIn } from './names.ts';
+import { notate, verbatim } from './notate.ts';
 import { nodeNamesToField, parseNodeName, parseNotation, printNotation, type Notation } from './notation.ts';
 
 const COURSE: Notation = { names: 'S1', ballots: '2.5', values: 'plain', words: 'proposal' };

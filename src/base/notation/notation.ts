@@ -37,6 +37,7 @@ const RESERVED_NAME = /^([nct]\d+|you|none|all|any|and|or|to|from|for|in|if|by|v
 
 /** A node beyond the end of a list keeps its default name. */
 export function nodeNameIn({ names = 'n1' }: Notation, node: NodeId): string {
+  if (names === 'n1') return `n${node}`;
   const numbered = NUMBERED_SEQUENCE.exec(names);
   if (numbered !== null) return `${numbered[1]!}${node - 1 + Number(numbered[2])}`;
   if (/^[Aa]$/.test(names) && node <= 26) return String.fromCharCode(names.charCodeAt(0) + node - 1);
@@ -44,7 +45,8 @@ export function nodeNameIn({ names = 'n1' }: Notation, node: NodeId): string {
 }
 
 /** The length of the longest name of a list, or of the first name of a sequence. */
-export const longestNameLength = ({ names = 'n1' }: Notation): number => Math.max(...names.split(',').map((name) => name.length));
+export const longestNameLength = ({ names = 'n1' }: Notation): number =>
+  names.includes(',') ? Math.max(...names.split(',').map((name) => name.length)) : names.length;
 
 const listNames = (notation: Notation, count: number): string[] => Array.from({ length: count }, (_, i) => nodeNameIn(notation, i + 1));
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { withNotation } from './notate.ts';
+import { withNotation } from './current-notation.ts';
 import { articleAOr, fillPhrases, perVocabulary, phrase } from './phrases.ts';
 
 const withProposals = <T>(run: () => T): T => withNotation({ words: 'proposal' }, run);

@@ -3,7 +3,7 @@
 // constant.
 import { assert } from '../assert.ts';
 import { capitalize } from '../format.ts';
-import { currentNotation } from './notate.ts';
+import { currentNotation } from './current-notation.ts';
 import { parseNodeName } from './notation.ts';
 
 /** A key is the default wording. If that has several senses, a colon and the sense follow. */

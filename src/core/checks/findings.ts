@@ -1,7 +1,7 @@
 // Formatting helpers for violations. A violation is written for students: one summary sentence, then the two
 // conflicting facts.
-import { formatEventNumber, formatWordList, formatAddress, verbatim, type EventNumber, type NodeId, type Slot } from '../../base/index.ts';
-import { formatEntry, type Ballot, type Entry, type OperationResult } from '../../consensus/index.ts';
+import { formatEventNumber, formatWordList, formatAddress, type EventNumber, type NodeId, type Slot } from '../../base/index.ts';
+import { formatBallot, formatEntry, type Ballot, type Entry, type OperationResult } from '../../consensus/index.ts';
 import type { Violation } from '../sim/types.ts';
 
 /** Title of invariant I10, which `ReadChecker` checks for every protocol. */
@@ -30,7 +30,7 @@ export const encodeBallot = (b: Ballot): number => b.round * 128 + b.node;
 
 /** Formats an encoded ballot, such as `3.n2`. */
 export const formatEncodedBallot = (code: number): string =>
-  code === 0 ? 'none' : `${Math.floor(code / 128)}.n${ownerOfEncodedBallot(code)}`;
+  formatBallot({ round: Math.floor(code / 128), node: ownerOfEncodedBallot(code) });
 
 export const ownerOfEncodedBallot = (code: number): NodeId => code % 128;
 
@@ -53,7 +53,7 @@ export const formatEventPrefix = (event: EventNumber): string => (event < 0 ? 'B
 
 /** Formats a result as `version 3`, `version 3, value 4` or `version 2, failed`. */
 export function formatOperationResult(r: OperationResult): string {
-  const value = r.value === undefined ? '' : `, value ${verbatim(r.value)}`;
+  const value = r.value === undefined ? '' : `, value ${r.value}`;
   const taken = r.ok === undefined ? '' : r.ok ? ', succeeded' : ', failed';
   return `version ${r.version}${value}${taken}`;
 }

@@ -2,7 +2,7 @@
 // older than any state returned before the request was sent. (The full linearizability check is in `linearizability/` and runs on demand.)
 // I11: no read is confirmed under a lease after the members that granted it, or later members, have elected another node
 // with a higher ballot.
-import { phrase, verbatim, type EventNumber, type NodeId, type SessionId, type Slot } from '../../base/index.ts';
+import { nodeName, phrase, type EventNumber, type NodeId, type SessionId, type Slot } from '../../base/index.ts';
 import {
   compareBallots,
   formatBallot,
@@ -143,10 +143,10 @@ export class ReadChecker {
     const list = this.versionsOf(key);
     const shown = m.appliedIndex < firstKnown ? 'forgotten' : stateAt(list, m.appliedIndex);
     const describeReply = (): string =>
-      `${formatEventPrefix(event)} n${node} answers ${formatCommandId(m.session, m.sequence)} with ${formatOperationResult(m.result)}, from its state at ${position} ${m.appliedIndex}.`;
+      `${formatEventPrefix(event)} ${nodeName(node)} answers ${formatCommandId(m.session, m.sequence)} with ${formatOperationResult(m.result)}, from its state at ${position} ${m.appliedIndex}.`;
     if (shown !== 'forgotten' && !matchesState(m.result, shown)) {
-      const state = shown?.value === undefined ? 'absent' : `${verbatim(shown.value)}, version ${shown.version}`;
-      const fact = `After ${position} ${m.appliedIndex}, ${verbatim(key)} is ${state}.`;
+      const state = shown?.value === undefined ? 'absent' : `${shown.value}, version ${shown.version}`;
+      const fact = `After ${position} ${m.appliedIndex}, ${key} is ${state}.`;
       return makeInvariantFinding('I10', [node], m.appliedIndex, IMPOSSIBLE_READ, describeReply(), fact);
     }
     if (m.mode === 'stale' || since === undefined || m.appliedIndex >= since.state.slot || m.result.version >= since.state.version)
@@ -154,7 +154,7 @@ export class ReadChecker {
     // A key that was absent in an old state may be absent again, and then the result is correct.
     if (m.result.version === 0 && findDeleteSince(list, since) !== undefined) return null;
     const { value, version, slot } = since.state;
-    const seen = value === undefined ? `that ${verbatim(key)} is deleted` : `version ${version} of ${verbatim(key)}`;
+    const seen = value === undefined ? `that ${key} is deleted` : `version ${version} of ${key}`;
     const fact = `${formatEventPrefix(since.event)} a client saw ${seen} (${position} ${slot}).`;
     return makeInvariantFinding('I10', [node], slot, STALE_READ, fact, describeReply());
   }
@@ -203,9 +203,9 @@ export class ReadChecker {
       'I11',
       [node, other.ballot.node],
       null,
-      `n${node} answers a read under its lease although another node has been elected.`,
-      `${formatEventPrefix(other.event)} n${other.ballot.node} became the leader ${phrase('of ballot')} ${newerBallot}.`,
-      `${formatEventPrefix(event)} n${node} confirms ${formatCommandId(note.session, note.sequence)} under its lease ${phrase('in ballot')} ${leaseBallot}.`,
+      `${nodeName(node)} answers a read under its lease although another node has been elected.`,
+      `${formatEventPrefix(other.event)} ${nodeName(other.ballot.node)} became the leader ${phrase('of ballot')} ${newerBallot}.`,
+      `${formatEventPrefix(event)} ${nodeName(node)} confirms ${formatCommandId(note.session, note.sequence)} under its lease ${phrase('in ballot')} ${leaseBallot}.`,
     );
     this.outlived.set(note.session, { node, sequence: note.sequence, finding: found });
     return null;

@@ -1,5 +1,5 @@
 // Claims about checkpoints: how they are saved, coordinated, sent and lost.
-import { capitalize, phrase, type NodeId, type Slot } from '../../base/index.ts';
+import { capitalize, nodeName, phrase, type NodeId, type Slot } from '../../base/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import { nameCheckpoint } from './disk-claims.ts';
 import { agree, describeValues, draw, inSlots, nameSlots, nodesAndVerb, type MessageRef, type SlotEntry, type Wordings } from './parts.ts';
@@ -53,8 +53,8 @@ export const CHECKPOINT_WORDINGS: Wordings<CheckpointClaims> = {
       label: capitalize(t.checkpoint.singular),
       text: [
         appliedIndex !== undefined
-          ? `n${node} has applied the log only up to ${t.slot.singular} ${appliedIndex}, but saves a ${t.checkpoint.singular} of ${t.slot.singular} ${slot}${describeValues(values, ':')}.`
-          : `n${node} saves a ${t.checkpoint.singular} of its state after ${t.slot.singular} ${slot}${describeValues(values, ':')}.`,
+          ? `${nodeName(node)} has applied the log only up to ${t.slot.singular} ${appliedIndex}, but saves a ${t.checkpoint.singular} of ${t.slot.singular} ${slot}${describeValues(values, ':')}.`
+          : `${nodeName(node)} saves a ${t.checkpoint.singular} of its state after ${t.slot.singular} ${slot}${describeValues(values, ':')}.`,
         ...(isTruncated ? [`The ${t.checkpoint.singular} replaces the log up to there${independence ?? ''}.`] : []),
       ],
       nodes: [node],
@@ -65,8 +65,8 @@ export const CHECKPOINT_WORDINGS: Wordings<CheckpointClaims> = {
   'checkpoint-sent': ({ node, to, slot, isAsked, messages }, t) => ({
     label: 'Too far behind',
     text: [
-      `n${node} sends n${to} its ${t.checkpoint.singular} of ${t.slot.singular} ${slot}.`,
-      `n${to} ${isAsked ? 'has asked for' : 'needs'} entries that n${node} has only in that ${t.checkpoint.singular}.`,
+      `${nodeName(node)} sends ${nodeName(to)} its ${t.checkpoint.singular} of ${t.slot.singular} ${slot}.`,
+      `${nodeName(to)} ${isAsked ? 'has asked for' : 'needs'} entries that ${nodeName(node)} has only in that ${t.checkpoint.singular}.`,
     ],
     nodes: [node, to],
     slots: [slot],
@@ -75,8 +75,8 @@ export const CHECKPOINT_WORDINGS: Wordings<CheckpointClaims> = {
   'checkpoint-installed': ({ node, from, slot, isWitness, messages }, t) => ({
     label: 'Install',
     text: isWitness
-      ? `The witness n${node} learns from the checkpoint of n${from} that the log is chosen up to slot ${slot}, but gets no state.`
-      : `n${node} installs the ${t.checkpoint.singular} from n${from}, and so has the state after ${t.slot.singular} ${slot}.`,
+      ? `The witness ${nodeName(node)} learns from the checkpoint of ${nodeName(from)} that the log is chosen up to slot ${slot}, but gets no state.`
+      : `${nodeName(node)} installs the ${t.checkpoint.singular} from ${nodeName(from)}, and so has the state after ${t.slot.singular} ${slot}.`,
     nodes: [node],
     slots: [slot],
     messages: draw(messages, 'arrived'),
@@ -85,15 +85,15 @@ export const CHECKPOINT_WORDINGS: Wordings<CheckpointClaims> = {
   'checkpoint-interrupted': ({ nodes, slot }, t) => ({
     text: `${formatNodeNames(nodes)} had begun ${nameCheckpoint(slot, t)} but not written it, so that work is lost.`,
   }),
-  'checkpoint-erased': ({ node, slot }, t) => ({ text: `n${node} had ${nameCheckpoint(slot, t)}, but lost it in a crash.` }),
+  'checkpoint-erased': ({ node, slot }, t) => ({ text: `${nodeName(node)} had ${nameCheckpoint(slot, t)}, but lost it in a crash.` }),
   'truncated-records-lost': ({ nodes }, t) => ({
     text: `${nodesAndVerb(nodes, 'had already truncated its log', 'had already truncated their logs')}, so the ${t.promise.plural} and ${phrase('votes')} that the ${t.checkpoint.singular} replaced are gone too.`,
   }),
   'checkpoint-withheld': ({ node, to, messages }, t) => ({
     label: 'Wait',
     text: [
-      `n${to} still needs the ${t.checkpoint.singular}, but n${node} does not send it again yet.`,
-      `n${node} assumes that its last copy is still in flight, and repeats ${t.checkpoint.withArticle} only after a timeout.`,
+      `${nodeName(to)} still needs the ${t.checkpoint.singular}, but ${nodeName(node)} does not send it again yet.`,
+      `${nodeName(node)} assumes that its last copy is still in flight, and repeats ${t.checkpoint.withArticle} only after a timeout.`,
     ],
     nodes: [node, to],
     messages: draw(messages, 'arrived'),
@@ -101,22 +101,22 @@ export const CHECKPOINT_WORDINGS: Wordings<CheckpointClaims> = {
   'entry-skipped': ({ node, slot, entry }, t) => ({
     label: 'Skipped',
     text: [
-      `n${node} skips ${nameEntry(entry)}, which is ${t.choose.participle} ${inSlots([slot], t)}.`,
-      `Its ${t.checkpoint.singular} covers that ${t.slot.singular} with another entry, so n${node} treats the ${t.slot.singular} as applied.`,
+      `${nodeName(node)} skips ${nameEntry(entry)}, which is ${t.choose.participle} ${inSlots([slot], t)}.`,
+      `Its ${t.checkpoint.singular} covers that ${t.slot.singular} with another entry, so ${nodeName(node)} treats the ${t.slot.singular} as applied.`,
     ],
     nodes: [node],
     slots: [slot],
   }),
   'checkpoint-round': ({ leader, slot, messages }, t) => ({
     label: capitalize(t.checkpoint.singular),
-    text: `n${leader} starts a coordinated ${t.checkpoint.singular} of ${nameSlots([slot], t)}, and asks ${formatNodeNames(messages.map(({ to }) => to))} to take one too.`,
+    text: `${nodeName(leader)} starts a coordinated ${t.checkpoint.singular} of ${nameSlots([slot], t)}, and asks ${formatNodeNames(messages.map(({ to }) => to))} to take one too.`,
     nodes: [leader],
     slots: [slot],
     messages: draw(messages, 'sent'),
   }),
   'checkpoint-round-ended'({ leader, slot, lacking, witnesses, messages }, t) {
     const text = [
-      `n${leader} ends the coordinated ${t.checkpoint.singular}: it truncates its log up to ${nameSlots([slot], t)}, and sends Truncate.`,
+      `${nodeName(leader)} ends the coordinated ${t.checkpoint.singular}: it truncates its log up to ${nameSlots([slot], t)}, and sends Truncate.`,
     ];
     if (lacking.length > 0)
       text.push(

@@ -2,11 +2,11 @@
 import {
   formatDuration,
   formatWordList,
+  nodeName,
   pluralize,
   formatAddress,
   USER_CLIENT_ID,
   phrase,
-  verbatim,
   type Micros,
   type NodeId,
   type Slot,
@@ -122,14 +122,14 @@ function wordRequests(commands: readonly SentCommand[], label: string, sentence:
   const { to } = commands[0]!.message;
   return {
     label,
-    text: sentence(nameCommands(commands), `n${to}`),
+    text: sentence(nameCommands(commands), nodeName(to)),
     nodes: [to],
     messages: commands.flatMap((c) => draw([c.message], 'sent')),
   };
 }
 
 function describeResult(operation: Operation, { value, ok, version }: OperationResult): string {
-  if (operation.op === 'get') return verbatim(`${operation.key} is ${value ?? 'absent'}`);
+  if (operation.op === 'get') return `${operation.key} is ${value ?? 'absent'}`;
   if (operation.op === 'cas' && ok === false)
     return `${nameOperation(operation)} failed, because the key ${version === 0 ? 'is absent' : operation.expect === 0 ? 'exists' : `has version ${version}`}`;
   return `${nameOperation(operation)} is done`;
@@ -138,17 +138,17 @@ function describeResult(operation: Operation, { value, ok, version }: OperationR
 export const CLIENT_WORDINGS: Wordings<ClientClaims> = {
   request: ({ commands }) => wordRequests(commands, 'Request', (what, to) => `You send ${what} to ${to}.`),
   // A removed node has the role of a follower too, but follows nobody.
-  'not-leader': ({ node, role }) => ({ text: `n${node} is ${role === 'candidate' ? 'a candidate, ' : ''}not the leader.` }),
+  'not-leader': ({ node, role }) => ({ text: `${nodeName(node)} is ${role === 'candidate' ? 'a candidate, ' : ''}not the leader.` }),
   unanswered: ({ missing }) => wordMissingReplies([missing]),
   'will-retry': ({ client, micros }) => ({
     text: `Without a reply, ${formatAddress(client)} will retry in ${formatDuration(micros)}.`,
   }),
   retry: ({ commands }) => wordRequests(commands, 'Retry', (what, to) => `You have no reply in time, and send ${what} again, to ${to}.`),
   'retry-at-leader': (command) => wordRequests([command], 'Retry', (what, to) => `You try again, and send ${what} to ${to}.`),
-  'from-retry': ({ node }) => ({ text: `The previous attempt had gone to n${node}.` }),
+  'from-retry': ({ node }) => ({ text: `The previous attempt had gone to ${nodeName(node)}.` }),
   'retry-arrives': (claim) => ({
     label: 'Retry',
-    text: `You have sent ${nameWithMode(claim)} again, and it now reaches n${claim.message.to}.`,
+    text: `You have sent ${nameWithMode(claim)} again, and it now reaches ${nodeName(claim.message.to)}.`,
     nodes: [claim.message.to],
     messages: draw([claim.message], 'arrived'),
   }),
@@ -156,11 +156,11 @@ export const CLIENT_WORDINGS: Wordings<ClientClaims> = {
     label: 'Duplicate',
     text: claim.isOutdated
       ? [
-          `n${claim.node} discards an old request for ${nameCommand(claim)}, and sends no reply.`,
+          `${nodeName(claim.node)} discards an old request for ${nameCommand(claim)}, and sends no reply.`,
           'It has already applied a later command of that session, so the client no longer waits for this one.',
         ]
       : [
-          `n${claim.node} recognizes a second request for ${nameCommand(claim)} by its sequence number.`,
+          `${nodeName(claim.node)} recognizes a second request for ${nameCommand(claim)} by its sequence number.`,
           'The command is already in progress, so this copy does not enter the log.',
         ],
     nodes: [claim.node],
@@ -171,70 +171,70 @@ export const CLIENT_WORDINGS: Wordings<ClientClaims> = {
     label: 'Redirect',
     text:
       claim.leader === 0
-        ? `n${claim.node} rejects ${nameCommand(claim)}, and names no leader.`
-        : `n${claim.node} redirects ${nameCommand(claim)} to n${claim.leader}, which it believes to be the leader.`,
+        ? `${nodeName(claim.node)} rejects ${nameCommand(claim)}, and names no leader.`
+        : `${nodeName(claim.node)} redirects ${nameCommand(claim)} to ${nodeName(claim.leader)}, which it believes to be the leader.`,
     nodes: [claim.node],
     messages: draw([claim.message], 'sent'),
   }),
   queued: (claim) => ({
     label: 'Queued',
-    text: `n${claim.node} queues ${nameCommand(claim)}, because ${queueReasons()[claim.why]}.`,
+    text: `${nodeName(claim.node)} queues ${nameCommand(claim)}, because ${queueReasons()[claim.why]}.`,
     nodes: [claim.node],
   }),
   'stored-reply': (claim) => ({
     label: 'Stored reply',
-    text: `n${claim.node} has already applied ${nameCommand(claim)}, so it sends the stored reply.`,
+    text: `${nodeName(claim.node)} has already applied ${nameCommand(claim)}, so it sends the stored reply.`,
     nodes: [claim.node],
     messages: draw([claim.message], 'sent'),
   }),
   'stored-replies': ({ commands }) => ({
     label: 'Stored replies',
-    text: `n${commands[0]!.message.from} has already applied your ${nameCommands(commands)}, so it sends the stored replies.`,
+    text: `${nodeName(commands[0]!.message.from)} has already applied your ${nameCommands(commands)}, so it sends the stored replies.`,
   }),
   'answered-together': ({ commands }) => ({
     label: 'Replies',
-    text: `You hear from n${commands[0]!.message.from} that ${nameCommands(commands)} are done.`,
+    text: `You hear from ${nodeName(commands[0]!.message.from)} that ${nameCommands(commands)} are done.`,
   }),
   'late-reply': (claim, t) => ({
     label: 'Late reply',
-    text: `n${claim.node} learns that ${nameCommand(claim)} is ${t.choose.participle}, and replies, although it does not lead.`,
+    text: `${nodeName(claim.node)} learns that ${nameCommand(claim)} is ${t.choose.participle}, and replies, although it does not lead.`,
     nodes: [claim.node],
     messages: draw([claim.message], 'sent'),
   }),
   'proposed-again': ({ leader, slot }, t) => ({
-    text: `That is a second copy of the command ${inSlots([slot], t)}, which n${leader} has not applied yet.`,
+    text: `That is a second copy of the command ${inSlots([slot], t)}, which ${nodeName(leader)} has not applied yet.`,
   }),
   'duplicate-skipped': (claim, t) => ({
-    text: `The log has ${nameCommand(claim)} a second time ${inSlots([claim.slot], t)}, and n${claim.node} does not execute it again.`,
+    text: `The log has ${nameCommand(claim)} a second time ${inSlots([claim.slot], t)}, and ${nodeName(claim.node)} does not execute it again.`,
   }),
   'routine-write': ({ client, operation, leader, slot, micros }, t) => ({
     label: 'Write',
-    text: `${formatClientAndVerb(client, 'sent', 'sent')} ${nameOperation(operation)} to n${leader}. It is ${t.choose.participle} ${inSlots([slot], t)}, and done after ${formatDuration(micros)}.`,
+    text: `${formatClientAndVerb(client, 'sent', 'sent')} ${nameOperation(operation)} to ${nodeName(leader)}. It is ${t.choose.participle} ${inSlots([slot], t)}, and done after ${formatDuration(micros)}.`,
     nodes: [leader],
     slots: [slot],
   }),
   answered: ({ client, operation, result, micros, timeouts, message }) => ({
     label: 'Reply',
-    text: `${formatClientAndVerb(client, 'hears', 'hear')} from n${message.from} that ${describeResult(operation, result)}, after ${formatDuration(micros)}${timeouts === 0 ? '' : ` and ${pluralize(timeouts, 'timeout')}`}.`,
+    text: `${formatClientAndVerb(client, 'hears', 'hear')} from ${nodeName(message.from)} that ${describeResult(operation, result)}, after ${formatDuration(micros)}${timeouts === 0 ? '' : ` and ${pluralize(timeouts, 'timeout')}`}.`,
     messages: draw([message], 'arrived'),
   }),
   'unapplied-write': ({ node, slot, operation }, t) => ({
-    text: `That state is out of date: n${node} has not applied ${nameOperation(operation)}, which is ${t.choose.participle} ${inSlots([slot], t)}.`,
+    text: `That state is out of date: ${nodeName(node)} has not applied ${nameOperation(operation)}, which is ${t.choose.participle} ${inSlots([slot], t)}.`,
     slots: [slot],
   }),
   'state-current': ({ node }, t) => ({
-    text: `By this time n${node} has received and applied every ${t.choose.participle} entry, so the result happens to be current.`,
+    text: `By this time ${nodeName(node)} has received and applied every ${t.choose.participle} entry, so the result happens to be current.`,
   }),
   'read-check': (claim) => ({
     label: 'Read check',
-    text: `n${claim.node} ${claim.mode === 'leader-lease' ? 'has no lease that it can use, so it ' : ''}holds ${nameCommand(claim)} until ${claim.needs === 'quorum' ? 'a quorum confirms that it still leads' : 'the leader grants it a lease'}.`,
+    text: `${nodeName(claim.node)} ${claim.mode === 'leader-lease' ? 'has no lease that it can use, so it ' : ''}holds ${nameCommand(claim)} until ${claim.needs === 'quorum' ? 'a quorum confirms that it still leads' : 'the leader grants it a lease'}.`,
     nodes: [claim.node],
     messages: draw(claim.messages, 'sent'),
     captions: { [claim.node]: 'read waits' },
   }),
   'local-read': (claim) => ({
     label: 'Read',
-    text: `n${claim.node} answers ${nameCommand(claim)} from its own state${claim.isStale ? ', without any check' : claim.by === null ? '' : `, ${READ_CHECKS[claim.by]}`}.`,
+    text: `${nodeName(claim.node)} answers ${nameCommand(claim)} from its own state${claim.isStale ? ', without any check' : claim.by === null ? '' : `, ${READ_CHECKS[claim.by]}`}.`,
     nodes: [claim.node],
     messages: draw([claim.message], 'sent'),
   }),

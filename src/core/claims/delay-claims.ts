@@ -1,5 +1,5 @@
 // Claims about why something is late or times out, and about messages that can still arrive.
-import { formatAddress, formatDuration, phrase, pluralize, type Micros, type NodeId, type Slot } from '../../base/index.ts';
+import { formatAddress, formatDuration, nodeName, phrase, pluralize, type Micros, type NodeId, type Slot } from '../../base/index.ts';
 import type { Ballot } from '../../consensus/index.ts';
 import {
   describeMissingGroup,
@@ -66,40 +66,40 @@ export const DELAY_WORDINGS: Wordings<DelayClaims> = {
   }),
   'request-orphaned': ({ node, client, cause }) => ({
     text: {
-      restarted: `n${node} has restarted since ${formatAddress(client)} sent it the request, and pending requests do not survive a crash.`,
-      'stepped-down': `n${node} had added the command to its log, but then lost its leadership.`,
-      'read-unconfirmed': `n${node} received the read as the leader, but lost its leadership before it could answer.`,
+      restarted: `${nodeName(node)} has restarted since ${formatAddress(client)} sent it the request, and pending requests do not survive a crash.`,
+      'stepped-down': `${nodeName(node)} had added the command to its log, but then lost its leadership.`,
+      'read-unconfirmed': `${nodeName(node)} received the read as the leader, but lost its leadership before it could answer.`,
     }[cause],
   }),
   'leader-unheard': ({ message: { from, to, type }, isLost, wasCut }) => ({
     text: wasCut
-      ? `n${from} is the leader, but a cut link blocked its messages to n${to}.`
-      : `n${from} is the leader, but its ${type} to n${to} ${isLost ? 'was lost' : 'has not arrived yet'}.`,
+      ? `${nodeName(from)} is the leader, but a cut link blocked its messages to ${nodeName(to)}.`
+      : `${nodeName(from)} is the leader, but its ${type} to ${nodeName(to)} ${isLost ? 'was lost' : 'has not arrived yet'}.`,
   }),
   'one-way-cut': ({ from, to }) => ({
-    text: `The link from n${from} to n${to} is cut in one direction: n${to} can still send to n${from}.`,
+    text: `The link from ${nodeName(from)} to ${nodeName(to)} is cut in one direction: ${nodeName(to)} can still send to ${nodeName(from)}.`,
   }),
   'election-unsent': ({ node, ballot }, t) => ({
-    text: `The disk of n${node} has held up its election: n${node} must sync ${nameBallot(ballot, t)} before it can ask for ${t.promise.plural}.`,
+    text: `The disk of ${nodeName(node)} has held up its election: ${nodeName(node)} must sync ${nameBallot(ballot, t)} before it can ask for ${t.promise.plural}.`,
     captions: { [node]: 'waits for fsync' },
   }),
   'caught-up-after-pause': ({ node, slot }, t) => ({
     label: 'Catch up',
-    text: `n${node} catches up on what it missed during its pause, up to ${nameSlots([slot], t)}.`,
+    text: `${nodeName(node)} catches up on what it missed during its pause, up to ${nameSlots([slot], t)}.`,
     nodes: [node],
     slots: [slot],
     captions: { [node]: 'catches up' },
   }),
   'awaited-fsync': ({ node, reply: { from }, micros }) => ({
-    text: `n${node} had to wait ${formatDuration(micros)} for ${from === node ? 'its own fsync' : `the fsync of n${from}`}.`,
+    text: `${nodeName(node)} had to wait ${formatDuration(micros)} for ${from === node ? 'its own fsync' : `the fsync of ${nodeName(from)}`}.`,
   }),
   'awaited-message': ({ node, message, micros }) => ({
-    text: `n${node} had to wait for ${nameMessage(message)}, which took ${formatDuration(micros)}.`,
+    text: `${nodeName(node)} had to wait for ${nameMessage(message)}, which took ${formatDuration(micros)}.`,
   }),
   'promise-unheard': ({ vote, missing }, t) => ({
-    text: `n${missing.node} ${phrase('voted for')} ${nameEntries([vote])} ${inSlots([vote.slot], t)}, but ${missing.reason === 'cut-back' ? 'its Promise is lost on the cut link' : describeMissingGroup([missing])}.`,
+    text: `${nodeName(missing.node)} ${phrase('voted for')} ${nameEntries([vote])} ${inSlots([vote.slot], t)}, but ${missing.reason === 'cut-back' ? 'its Promise is lost on the cut link' : describeMissingGroup([missing])}.`,
   }),
   'entry-under-way': (claim, t) => ({
-    text: `The ${claim.message.type} for ${nameSlots([claim.slot], t)} to n${claim.message.to} ${describeWhereabouts(claim)}.`,
+    text: `The ${claim.message.type} for ${nameSlots([claim.slot], t)} to ${nodeName(claim.message.to)} ${describeWhereabouts(claim)}.`,
   }),
 };

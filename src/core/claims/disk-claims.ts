@@ -1,5 +1,15 @@
 // Claims about what a disk has, loses and waits for: crashes, restarts, failed syncs, and the copies of an entry.
-import { formatDuration, formatWordList, groupBy, phrase, pluralize, type Micros, type NodeId, type Slot } from '../../base/index.ts';
+import {
+  formatDuration,
+  formatWordList,
+  groupBy,
+  nodeName,
+  phrase,
+  pluralize,
+  type Micros,
+  type NodeId,
+  type Slot,
+} from '../../base/index.ts';
 import { NO_BALLOT, sameBallot, sameEntry, type Ballot } from '../../consensus/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import {
@@ -191,7 +201,7 @@ export const DISK_WORDINGS: Wordings<DiskClaims> = {
   crash: ({ node, wasLeader, cause, lostRecords, lost }, t) => ({
     label: cause === 'crash' && wasLeader ? 'Leader crashes' : STOPS[cause].label,
     text: [
-      `${wasLeader ? 'The leader ' : ''}n${node} ${STOPS[cause].predicate}.`,
+      `${wasLeader ? 'The leader ' : ''}${nodeName(node)} ${STOPS[cause].predicate}.`,
       ...(lostRecords === 0 ? [] : [`It loses ${describeLostRecords(lost, t)}${describeKeptRecords(lost, 'keeps', t)}.`]),
     ],
     nodes: [node],
@@ -218,7 +228,7 @@ export const DISK_WORDINGS: Wordings<DiskClaims> = {
   'sync-retried': ({ node, records }, t) => ({
     label: 'fsync fails',
     text: [
-      `The fsync of n${node} returns an error, and n${node} tries again.`,
+      `The fsync of ${nodeName(node)} returns an error, and ${nodeName(node)} tries again.`,
       `The second fsync reports success, but ${nameRecords(records, t)} never reached the disk.`,
     ],
     nodes: [node],
@@ -237,10 +247,10 @@ export const DISK_WORDINGS: Wordings<DiskClaims> = {
       label: 'Restart',
       text: isDamaged
         ? [
-            `n${node} has restarted, but cannot trust its disk.`,
+            `${nodeName(node)} has restarted, but cannot trust its disk.`,
             `It may have forgotten a ${t.promise.singular} or an entry, so it takes no part.`,
           ]
-        : `n${node} has restarted as a follower, with ${kept.length === 0 ? 'an empty log' : `${formatWordList(kept)} from its disk`}.`,
+        : `${nodeName(node)} has restarted as a follower, with ${kept.length === 0 ? 'an empty log' : `${formatWordList(kept)} from its disk`}.`,
       nodes: [node],
       captions: { [node]: isDamaged ? 'disk damaged' : 'recovered' },
     };
@@ -249,7 +259,7 @@ export const DISK_WORDINGS: Wordings<DiskClaims> = {
     text: `${nodesAndVerb(nodes, `has loaded its ${t.checkpoint.singular}`, `have loaded their ${t.checkpoint.plural}`)} of ${nameSlots(slots, t)}.`,
   }),
   'entry-erased': ({ node, slot, entry, cause }, t) => ({
-    text: `n${node} had written ${nameEntry(entry)} ${inSlots([slot], t)}, but ${ERASURES[cause]}.`,
+    text: `${nodeName(node)} had written ${nameEntry(entry)} ${inSlots([slot], t)}, but ${ERASURES[cause]}.`,
   }),
   'too-few-copies'({ ballot, nodes, isSpread, rejectedBy, isSyncDoubtful }, t) {
     const names = formatNodeNames(nodes);
@@ -267,7 +277,7 @@ export const DISK_WORDINGS: Wordings<DiskClaims> = {
   'checkpoint-delay': ({ node, slot, entry, micros, messages }, t) => ({
     label: 'Disk busy',
     text: [
-      `n${node} writes ${nameEntry(entry)}, but its disk is still syncing a ${t.checkpoint.singular}.`,
+      `${nodeName(node)} writes ${nameEntry(entry)}, but its disk is still syncing a ${t.checkpoint.singular}.`,
       `The disk runs one fsync at a time, so the entry waits ${formatDuration(micros)} before its own fsync can begin.`,
     ],
     nodes: [node],
@@ -278,7 +288,7 @@ export const DISK_WORDINGS: Wordings<DiskClaims> = {
   'accepted-without-vote': ({ message, entry }) => ({
     label: 'Already chosen',
     text: [
-      `n${message.to} answers the Accept for ${nameEntry(entry)} with Accepted, but stores no ${phrase('vote')}.`,
+      `${nodeName(message.to)} answers the Accept for ${nameEntry(entry)} with Accepted, but stores no ${phrase('vote')}.`,
       `Its checkpoint covers slot ${message.slot}, so it treats that slot as chosen already and keeps no entry there.`,
     ],
     nodes: [message.to],

@@ -1,5 +1,5 @@
 // Claims about elections.
-import { formatDuration, phrase, byVocabulary, perVocabulary, type Micros, type NodeId, type Slot } from '../../base/index.ts';
+import { formatDuration, nodeName, phrase, byVocabulary, perVocabulary, type Micros, type NodeId, type Slot } from '../../base/index.ts';
 import { formatBallot, type Ballot } from '../../consensus/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import {
@@ -175,56 +175,56 @@ const stepDownReasons = perVocabulary(() => ({
 
 const nameLogEnd = ({ index, term }: LogEnd, hidesTerm = false): string =>
   index === 0 ? 'is empty' : `ends at index ${index}${hidesTerm ? '' : ` in term ${term}`}`;
-const nameCandidate = (voter: NodeId, candidate: NodeId): string => (candidate === voter ? 'itself' : `n${candidate}`);
+const nameCandidate = (voter: NodeId, candidate: NodeId): string => (candidate === voter ? 'itself' : nodeName(candidate));
 
 export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
   'pre-vote': ({ node, occasion, messages }) => ({
     label: 'Pre-vote',
-    text: `n${node} ${occasion === null ? '' : `${OCCASIONS[occasion]}, and `}asks for pre-votes.`,
+    text: `${nodeName(node)} ${occasion === null ? '' : `${OCCASIONS[occasion]}, and `}asks for pre-votes.`,
     nodes: [node],
     messages: draw(messages, 'sent'),
     captions: { [node]: 'asks first' },
   }),
-  'pre-vote-before': ({ node }) => ({ text: `n${node} had started another pre-vote in the meantime.` }),
+  'pre-vote-before': ({ node }) => ({ text: `${nodeName(node)} had started another pre-vote in the meantime.` }),
   'pre-vote-granted': ({ message }) => ({
-    text: `The pre-vote of n${message.from} completes its quorum, so the refusal does not matter.`,
+    text: `The pre-vote of ${nodeName(message.from)} completes its quorum, so the refusal does not matter.`,
     messages: draw([message], 'arrived'),
   }),
   follows: ({ message }) => ({
     label: 'Follow',
-    text: `n${message.to} handles the ${message.type} of n${message.from}, and now follows n${message.from}.`,
+    text: `${nodeName(message.to)} handles the ${message.type} of ${nodeName(message.from)}, and now follows ${nodeName(message.from)}.`,
     nodes: [message.to],
     messages: draw([message], 'arrived'),
   }),
   'ballot-raised': ({ node, ballot, elected }, t) => ({
     label: 'Probe',
     text: [
-      `The elected node, n${elected.node}, has not told n${node} in this probe round that it reaches a quorum, so n${node} moves to ${nameOtherBallot('higher', ballot, t)}.`,
-      `Each node answers a probe only with its own ${t.ballot.singular}, so a node that cannot reach n${node} does not try to outbid it.`,
+      `The elected node, ${nodeName(elected.node)}, has not told ${nodeName(node)} in this probe round that it reaches a quorum, so ${nodeName(node)} moves to ${nameOtherBallot('higher', ballot, t)}.`,
+      `Each node answers a probe only with its own ${t.ballot.singular}, so a node that cannot reach ${nodeName(node)} does not try to outbid it.`,
     ],
     nodes: [node],
   }),
   campaign: ({ node, ballot, trigger }, t) => ({
     label: trigger === 'timeout' || trigger === 'retry' ? 'Timeout' : 'Election',
-    text: `n${node} ${triggers()[trigger]} an election ${inBallot(ballot, t)}.`,
+    text: `${nodeName(node)} ${triggers()[trigger]} an election ${inBallot(ballot, t)}.`,
     nodes: [node],
   }),
   'no-campaign': ({ node, occasion, reason, ...lease }) => ({
     label: reason === 'lease' ? 'Lease' : 'No election',
-    text: `n${node} ${occasion === null ? '' : `${OCCASIONS[occasion]}, but `}${occasion === 'asked' ? 'does not' : 'starts no election'}${reason === null ? '' : `, because ${reason === 'lease' ? describeLease(lease) : NO_CAMPAIGN_REASONS[reason]}`}.`,
+    text: `${nodeName(node)} ${occasion === null ? '' : `${OCCASIONS[occasion]}, but `}${occasion === 'asked' ? 'does not' : 'starts no election'}${reason === null ? '' : `, because ${reason === 'lease' ? describeLease(lease) : NO_CAMPAIGN_REASONS[reason]}`}.`,
     nodes: [node],
   }),
   rival: ({ rivals }, t) => ({
     text:
       rivals.length === 1
-        ? `n${rivals[0]!.node} is also a candidate, ${inBallot(rivals[0]!.ballot, t)}.`
+        ? `${nodeName(rivals[0]!.node)} is also a candidate, ${inBallot(rivals[0]!.ballot, t)}.`
         : `${formatNodeNames(rivals.map((r) => r.node))} are also candidates.`,
     nodes: rivals.map((r) => r.node),
   }),
   'election-request': ({ node, messages, firstSlot, logEnd }, t) => ({
     label: messages[0]!.type,
     text:
-      `n${node} sends ${messages[0]!.type} to ${formatNodeNames(messages.map((m) => m.to))}` +
+      `${nodeName(node)} sends ${messages[0]!.type} to ${formatNodeNames(messages.map((m) => m.to))}` +
       (logEnd === undefined
         ? `, for ${t.slot.singular} ${firstSlot!} and all later slots.`
         : `, and reports that its log ${nameLogEnd(logEnd, t.hidesBallots)}.`),
@@ -233,7 +233,7 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
   }),
   'vote-refused'(claim, t) {
     const { node, candidate } = claim;
-    const refuses = `n${node} ${claim.isPreVote ? 'says no to the pre-vote of' : t.rejectsCandidate} n${candidate}`;
+    const refuses = `${nodeName(node)} ${claim.isPreVote ? 'says no to the pre-vote of' : t.rejectsCandidate} ${nodeName(candidate)}`;
     const shown = { label: 'Refused', nodes: [node, candidate], messages: draw(claim.messages, 'sent') };
     if (claim.reason === 'higher-ballot')
       return { ...shown, text: `${refuses}, because it has ${t.describePromiseMade(nameBallot(claim.ballot, t))}.` };
@@ -247,7 +247,7 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
         ...shown,
         text: [
           `${refuses}, after comparing their logs.`,
-          `Its own log ${nameLogEnd(claim.own)}, and that of n${candidate} ${nameLogEnd(claim.candidates)}.`,
+          `Its own log ${nameLogEnd(claim.own)}, and that of ${nodeName(candidate)} ${nameLogEnd(claim.candidates)}.`,
         ],
         slots: [claim.own.index],
       };
@@ -255,23 +255,23 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
       leads: 'it is the leader',
       heard: `it has heard from ${t.electionBlockerPhrase} within its election timeout`,
       lease: describeLease(claim),
-      'not-member': `n${candidate} is not a member`,
+      'not-member': `${nodeName(candidate)} is not a member`,
     }[claim.reason];
     return { ...shown, text: `${refuses}, because ${reason}.` };
   },
-  'no-leader-now': ({ node }) => ({ text: `In fact no running node leads any more, but n${node} cannot know that.` }),
+  'no-leader-now': ({ node }) => ({ text: `In fact no running node leads any more, but ${nodeName(node)} cannot know that.` }),
   'old-promise': ({ message, ballot, isCounted }, t) => ({
     label: 'Old promise',
     text: [
-      `n${message.to} ${isCounted ? 'counts' : 'ignores'} a promise from n${message.from} for its earlier ${t.hidesBallots ? t.ballot.singular : nameBallot(message.ballot!, t)}.`,
-      `That promise says nothing about ${phrase('votes:short')} that n${message.from} has ${byVocabulary('cast', 'accepted')} since, which ${phrase('ballot:attempt')} ${formatBallot(ballot)} must know.`,
+      `${nodeName(message.to)} ${isCounted ? 'counts' : 'ignores'} a promise from ${nodeName(message.from)} for its earlier ${t.hidesBallots ? t.ballot.singular : nameBallot(message.ballot!, t)}.`,
+      `That promise says nothing about ${phrase('votes:short')} that ${nodeName(message.from)} has ${byVocabulary('cast', 'accepted')} since, which ${phrase('ballot:attempt')} ${formatBallot(ballot)} must know.`,
     ],
     nodes: [message.to],
     messages: draw([message], 'arrived'),
   }),
   'election-failed': ({ node, tally }, t) => ({
     label: 'Election fails',
-    text: `The election of n${node} times out with ${describeShortfall(tally, t.promise.plural)}.`,
+    text: `The election of ${nodeName(node)} times out with ${describeShortfall(tally, t.promise.plural)}.`,
     nodes: [node],
     captions: { ...captionEachNode(tally.nodes, `${t.promise.singular} counted`), [node]: 'election failed' },
   }),
@@ -279,19 +279,19 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
     label: 'Split vote',
     text: [
       `The vote splits ${candidates.map((c) => c.voters.length).join(' to ')}, so ${down.length === 0 ? `${nameBallot(ballot, t)} has no leader` : `no candidate can win ${nameBallot(ballot, t)} while ${nodesAndVerb(down, 'is', 'are')} down`}.`,
-      `${joinClauses(candidates.map((c) => `n${c.node} has the ${agree(c.voters, 'vote', 'votes')} of ${formatNodeNames(c.voters)}`))}.`,
+      `${joinClauses(candidates.map((c) => `${nodeName(c.node)} has the ${agree(c.voters, 'vote', 'votes')} of ${formatNodeNames(c.voters)}`))}.`,
     ],
     nodes: candidates.map((c) => c.node),
-    captions: Object.fromEntries(candidates.flatMap((c) => c.voters.map((v) => [v, `voted for n${c.node}`]))),
+    captions: Object.fromEntries(candidates.flatMap((c) => c.voters.map((v) => [v, `voted for ${nodeName(c.node)}`]))),
   }),
   elected: ({ leader, ballot, tally, countsOldPromise, replies, late }, t) =>
     tally.nodes.length === 0
-      ? { label: 'No Phase 1', text: `n${leader} leads ${inBallot(ballot, t)} without promises from a quorum.`, nodes: [leader] }
+      ? { label: 'No Phase 1', text: `${nodeName(leader)} leads ${inBallot(ballot, t)} without promises from a quorum.`, nodes: [leader] }
       : {
           label: replies[0]?.type ?? 'Elected',
           text: [
-            `n${leader} has ${t.promise.plural} from ${nameQuorumBriefly(tally.electorates)}, and becomes the leader.`,
-            `${formatNodeNames(tally.nodes)} ${t.describeElectionSupport(`n${leader}`, `${nameBallot(ballot, t)}${countsOldPromise ? ' or an earlier one' : ''}`)}.`,
+            `${nodeName(leader)} has ${t.promise.plural} from ${nameQuorumBriefly(tally.electorates)}, and becomes the leader.`,
+            `${formatNodeNames(tally.nodes)} ${t.describeElectionSupport(nodeName(leader), `${nameBallot(ballot, t)}${countsOldPromise ? ' or an earlier one' : ''}`)}.`,
           ],
           nodes: [leader],
           messages: [...draw(replies, 'arrived'), ...draw(late, 'late')],
@@ -299,65 +299,65 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
         },
   'step-down': ({ node, was, why, seen, messages }, t) => ({
     label: 'Step down',
-    text: `n${node} ${was === 'leader' ? 'steps down as leader' : 'abandons its election'}, because ${seen === null ? stepDownReasons()[why] : `it learns of ${nameOtherBallot('higher', seen, t)}${messages.length === 0 ? '' : ` from the ${messages[0]!.type} of n${messages[0]!.from}`}`}.`,
+    text: `${nodeName(node)} ${was === 'leader' ? 'steps down as leader' : 'abandons its election'}, because ${seen === null ? stepDownReasons()[why] : `it learns of ${nameOtherBallot('higher', seen, t)}${messages.length === 0 ? '' : ` from the ${messages[0]!.type} of ${nodeName(messages[0]!.from)}`}`}.`,
     nodes: [node],
     messages: draw(messages, 'arrived'),
     captions: { [node]: 'stepped down' },
   }),
   disrupted: ({ node, leader }, t) => ({
-    text: `n${node} raised its ${t.ballot.singular} while it was cut off, and now deposes n${leader}, which can still reach enough nodes.`,
+    text: `${nodeName(node)} raised its ${t.ballot.singular} while it was cut off, and now deposes ${nodeName(leader)}, which can still reach enough nodes.`,
     nodes: [node],
   }),
   'check-quorum': ({ node, micros }, t) => ({
-    text: `The setting check-quorum makes a leader step down after ${formatDuration(micros)} without replies from a quorum. With it off, n${node} would lead until it learns of a higher ${t.ballot.singular}.`,
+    text: `The setting check-quorum makes a leader step down after ${formatDuration(micros)} without replies from a quorum. With it off, ${nodeName(node)} would lead until it learns of a higher ${t.ballot.singular}.`,
   }),
   'just-resumed': ({ node }) => ({
-    text: `n${node} sent and handled nothing during its pause, and its timer was overdue when it resumed.`,
+    text: `${nodeName(node)} sent and handled nothing during its pause, and its timer was overdue when it resumed.`,
   }),
-  reconnected: ({ node }) => ({ text: `n${node} can reach enough nodes at this moment, but has not heard from them yet.` }),
+  reconnected: ({ node }) => ({ text: `${nodeName(node)} can reach enough nodes at this moment, but has not heard from them yet.` }),
   'asked-again': ({ message, isReply }) => ({
-    text: `n${isReply ? message.to : message.from} had to ask again, because ${nameMessage(message)} was lost.`,
+    text: `${nodeName(isReply ? message.to : message.from)} had to ask again, because ${nameMessage(message)} was lost.`,
   }),
-  'lease-over': ({ node }) => ({ text: `The lease that held n${node} back has ended.` }),
+  'lease-over': ({ node }) => ({ text: `The lease that held ${nodeName(node)} back has ended.` }),
   abdicate: ({ node, ballot }, t) => ({
     label: 'Done',
-    text: `n${node} gives up ${nameBallot(ballot, t)}, because Basic Paxos has no stable leader.`,
+    text: `${nodeName(node)} gives up ${nameBallot(ballot, t)}, because Basic Paxos has no stable leader.`,
     nodes: [node],
   }),
   'two-leaders': ({ leader, ballot, old, oldBallot }, t) => ({
     label: 'Two leaders',
-    text: `There are two leaders: n${old} ${inBallot(oldBallot, t)}, and n${leader} ${inBallot(ballot, t)}.`,
+    text: `There are two leaders: ${nodeName(old)} ${inBallot(oldBallot, t)}, and ${nodeName(leader)} ${inBallot(ballot, t)}.`,
     nodes: [leader, old],
   }),
   outranked: ({ node, leader, ballot }, t) => ({
-    text: `n${node} does not know that n${leader} leads ${t.ballotPreposition} ${nameOtherBallot('higher', ballot, t)}.`,
+    text: `${nodeName(node)} does not know that ${nodeName(leader)} leads ${t.ballotPreposition} ${nameOtherBallot('higher', ballot, t)}.`,
   }),
   fenced: ({ old, tally, isSafe }, t) => ({
-    text: `${isSafe ? 'That is safe: ' : ''}${nodesAndVerb(tally.nodes, 'has', 'have')} ${t.describePromiseMade(`a higher ${t.ballot.singular}${isSafe ? '' : ` than that of n${old}, which has not stepped down`}`)}${isSafe ? `, and without ${agree(tally.nodes, 'it', 'them')} n${old} cannot get a new entry ${t.choose.participle}` : ''}.`,
-    captions: captionEachNode(tally.nodes, isSafe ? `rejects n${old}` : `higher ${t.ballot.singular}`),
+    text: `${isSafe ? 'That is safe: ' : ''}${nodesAndVerb(tally.nodes, 'has', 'have')} ${t.describePromiseMade(`a higher ${t.ballot.singular}${isSafe ? '' : ` than that of ${nodeName(old)}, which has not stepped down`}`)}${isSafe ? `, and without ${agree(tally.nodes, 'it', 'them')} ${nodeName(old)} cannot get a new entry ${t.choose.participle}` : ''}.`,
+    captions: captionEachNode(tally.nodes, isSafe ? `rejects ${nodeName(old)}` : `higher ${t.ballot.singular}`),
   }),
   'second-vote': ({ node, candidate, earlier, ballot }, t) => ({
     label: 'Second vote',
     text: [
-      `n${node} votes for n${candidate}, although it has voted for ${nameCandidate(node, earlier)} ${inBallot(ballot, t)}.`,
+      `${nodeName(node)} votes for ${nodeName(candidate)}, although it has voted for ${nameCandidate(node, earlier)} ${inBallot(ballot, t)}.`,
       'Two majorities can now both count this server, so the term can have two leaders.',
     ],
     nodes: [node, candidate],
-    captions: { [node]: `votes for n${candidate}` },
+    captions: { [node]: `votes for ${nodeName(candidate)}` },
   }),
   'vote-for-old-log': ({ node, candidate, own, candidates }) => ({
     label: 'Unsafe vote',
     text: [
-      `n${node} votes for n${candidate}, although its own log is more up to date.`,
-      `Its own log ${nameLogEnd(own)}, and that of n${candidate} ${nameLogEnd(candidates)}.`,
+      `${nodeName(node)} votes for ${nodeName(candidate)}, although its own log is more up to date.`,
+      `Its own log ${nameLogEnd(own)}, and that of ${nodeName(candidate)} ${nameLogEnd(candidates)}.`,
     ],
     nodes: [node, candidate],
     slots: [own.index],
-    captions: { [node]: `votes for n${candidate}` },
+    captions: { [node]: `votes for ${nodeName(candidate)}` },
   }),
   'vote-forgotten': ({ node, candidate, ballot }, t) => ({
     label: 'Vote lost',
-    text: `n${node} has forgotten that it voted for ${nameCandidate(node, candidate)}, so it can vote again ${inBallot(ballot, t)}.`,
+    text: `${nodeName(node)} has forgotten that it voted for ${nameCandidate(node, candidate)}, so it can vote again ${inBallot(ballot, t)}.`,
     captions: { [node]: 'vote lost' },
   }),
 };

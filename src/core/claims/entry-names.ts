@@ -1,16 +1,16 @@
 // How a step names commands and log entries. The page finds these names in a caption to color them.
-import { currentNotation, parseNodeName, truncateText, verbatim } from '../../base/index.ts';
+import { currentNotation, parseNodeName, truncateText } from '../../base/index.ts';
 import { formatShortOperation, type Entry, type Operation } from '../../consensus/index.ts';
 
 /** A plain value that is also the name of a node keeps its key, so that a step does not say “You send B to A”. */
 function keepKeyOfAmbiguousValue(operation: Operation): string {
   const text = formatShortOperation(operation);
-  return operation.op === 'put' && parseNodeName(operation.value, currentNotation()) !== null ? verbatim(text) : text;
+  return operation.op === 'put' && parseNodeName(operation.value, currentNotation()) !== null ? text : text;
 }
 
 const MAX_KEY_CHARS = 28;
 
-export const nameKey = ({ key }: Operation): string => verbatim(truncateText(key, MAX_KEY_CHARS));
+export const nameKey = ({ key }: Operation): string => truncateText(key, MAX_KEY_CHARS);
 
 /** A read and a condition are spelled out, because the board's legend does not explain `x?` or `if v1`. */
 export function nameOperation(operation: Operation, determiner: 'a' | 'that' = 'a'): string {

@@ -5,6 +5,7 @@ import {
   formatDuration,
   formatExactDuration,
   formatWordList,
+  nodeName,
   pluralize,
   formatAddress,
   isClient,
@@ -171,12 +172,12 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
   'load-set': (settings) => ({ label: 'Load', text: wordLoad(settings) }),
   'input-refused': ({ why }) => ({ label: 'No effect', text: ['The action changes nothing.', ...(why === null ? [] : [why])] }),
   unfinished: ({ node, slots }, t) => ({
-    text: `n${node} had not yet learned the outcome of its ${slots.length === 1 ? 'entry' : 'entries'} for ${nameSlots(slots, t)}.`,
+    text: `${nodeName(node)} had not yet learned the outcome of its ${slots.length === 1 ? 'entry' : 'entries'} for ${nameSlots(slots, t)}.`,
     slots,
   }),
   reach({ node, isLeader, goal, tally, isLogRead, repliesEarly }, t) {
     const others = tally.nodes.filter((n) => n !== node);
-    const subject = `${isLeader ? 'The leader ' : ''}n${node}`;
+    const subject = `${isLeader ? 'The leader ' : ''}${nodeName(node)}`;
     if (isQuorum(tally)) {
       const partners = `can ${goal === 'election' ? 'hold an election with' : 'exchange messages with'} ${formatNodeNames(others)}, and together they are`;
       return { text: `${subject} ${others.length === 0 ? 'alone is' : partners} ${nameQuorum(tally.electorates)}.` };
@@ -210,14 +211,14 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
         : `The ${formatWordList([...new Set(messages.map(({ type }) => type))])} messages that were blocked before this repair will not arrive.`,
     messages: draw(messages, 'sent'),
   }),
-  'leader-paused': ({ node }) => ({ text: `n${node} is the leader, so its heartbeats stop.` }),
+  'leader-paused': ({ node }) => ({ text: `${nodeName(node)} is the leader, so its heartbeats stop.` }),
   'node-added': ({ node }) => ({
     label: 'New node',
-    text: [`n${node} is added, with an empty disk.`, 'It is not a member yet, so it counts toward no quorum.'],
+    text: [`${nodeName(node)} is added, with an empty disk.`, 'It is not a member yet, so it counts toward no quorum.'],
     nodes: [node],
   }),
   behind: ({ nodes, leader, upTo }, t) => ({
-    text: `${nodesAndVerb(nodes, 'is', 'are')} behind n${leader}, which has applied the log up to ${t.slot.singular} ${upTo}.`,
+    text: `${nodesAndVerb(nodes, 'is', 'are')} behind ${nodeName(leader)}, which has applied the log up to ${t.slot.singular} ${upTo}.`,
   }),
   'quorum-fsync': ({ micros, before, tally }) => ({
     text:
@@ -246,9 +247,11 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
     }[action];
     return { label: label!, text: sentenceCase(`${nameMessage(message)} ${effect!}.`), messages: draw([message], 'sent') };
   },
-  'resent-copy': ({ message: { from, to } }) => ({ text: `That is a repeated request: n${from} has asked n${to} before.` }),
+  'resent-copy': ({ message: { from, to } }) => ({
+    text: `That is a repeated request: ${nodeName(from)} has asked ${nodeName(to)} before.`,
+  }),
   'was-queued': ({ message }) => ({
-    text: `n${message.to} is handling ${nameReceivedMessage(message)}, which was queued during its pause.`,
+    text: `${nodeName(message.to)} is handling ${nameReceivedMessage(message)}, which was queued during its pause.`,
   }),
   'message-lost': ({ message, why }) => ({
     label: 'Lost',

@@ -3,7 +3,7 @@
 // A "safe run" has no rule switch, replies only after syncs, and quorums that intersect.
 import { formatBallot, type Ballot } from '../../consensus/index.ts';
 import type { Vocabulary } from './parts.ts';
-import { phrase, byVocabulary, articleAOr, explainSingleNumberBallots } from '../../base/index.ts';
+import { nodeName, phrase, byVocabulary, articleAOr, explainSingleNumberBallots } from '../../base/index.ts';
 
 const describeBallotParts = (): string =>
   explainSingleNumberBallots() ?? `${articleAOr('Each')} ${phrase('ballot')} is a round and a node.`;
@@ -11,7 +11,7 @@ const describeBallotParts = (): string =>
 /** Says how to read this ballot. */
 export const explainBallot = (ballot: Ballot): string =>
   explainSingleNumberBallots() ??
-  `${articleAOr('Each')} ${phrase('ballot:attempt')} is one attempt: ${formatBallot(ballot)} is round ${ballot.round}, by n${ballot.node}.`;
+  `${articleAOr('Each')} ${phrase('ballot:attempt')} is one attempt: ${formatBallot(ballot)} is round ${ballot.round}, by ${nodeName(ballot.node)}.`;
 
 const nameProposer = (t: Vocabulary): string => (t.oneValue ? 'proposer' : 'leader');
 

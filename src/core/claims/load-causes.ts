@@ -1,5 +1,14 @@
 // The clauses that name and explain what slows a cluster under load: its limits, and the faults in effect.
-import { capitalize, formatDuration, formatInteger, formatWordList, pluralize, type Micros, type Terms } from '../../base/index.ts';
+import {
+  capitalize,
+  formatDuration,
+  formatInteger,
+  formatWordList,
+  nodeName,
+  pluralize,
+  type Micros,
+  type Terms,
+} from '../../base/index.ts';
 import { hasSlowDisk, type LoadFault } from '../metrics/load/load-faults.ts';
 import type { LoadLimit, LoadReport, LoadSetup } from '../metrics/load/load-report.ts';
 import { agree, nodesAndVerb, type Vocabulary } from './parts.ts';
@@ -95,11 +104,11 @@ function explainDisks({ report: { disk }, setup }: Load): string {
   const fsync = `fsync of about ${formatDuration(micros)}`;
   const isSlow = hasSlowDisk(setup.faults, disk.node);
   if (setup.syncPolicy !== 'each')
-    return isSlow ? `the fastest quorum includes n${disk.node}, with an ${fsync}` : `each write waits for an ${fsync}`;
+    return isSlow ? `the fastest quorum includes ${nodeName(disk.node)}, with an ${fsync}` : `each write waits for an ${fsync}`;
   const perSecond = Math.round(1_000_000 / micros);
   const capacity = perSecond < 1 ? '' : `, which allows ${formatInteger(perSecond)} per second`;
   const reads = setup.hasUnloggedReads ? '; reads need no record' : '';
-  return `each record needs its own ${fsync}${isSlow ? ` at n${disk.node}` : ''}${capacity}${reads}`;
+  return `each record needs its own ${fsync}${isSlow ? ` at ${nodeName(disk.node)}` : ''}${capacity}${reads}`;
 }
 
 /** Returns a clause that says how the limit holds the throughput down. */

@@ -1,5 +1,5 @@
 // Claims about a cluster under load: its rates, and what limits them.
-import { capitalize, formatDuration, formatInteger, pluralize, type Micros, type NodeId } from '../../base/index.ts';
+import { capitalize, formatDuration, formatInteger, nodeName, pluralize, type Micros, type NodeId } from '../../base/index.ts';
 import { hasSlowDisk } from '../metrics/load/load-faults.ts';
 import type { LoadLimit, LoadReport, LoadSetup, LoadState, OutageCause } from '../metrics/load/load-report.ts';
 import { describeFaults, explainLimit, formatMeasuredDuration, nameLimits, nounOf, type Load } from './load-causes.ts';
@@ -133,7 +133,8 @@ type StallCause = Exclude<OutageCause, 'no-leader' | 'stranded'>;
 function explainStall(cause: StallCause, load: Load, t: Vocabulary): (string | null)[] {
   const { report, setup } = load;
   const faults = describeFaults(setup.faults, t);
-  if (cause === 'disks') return [`The fastest quorum includes n${report.awaitedDisk}, which has yet to sync its records.`, faults];
+  if (cause === 'disks')
+    return [`The fastest quorum includes ${nodeName(report.awaitedDisk!)}, which has yet to sync its records.`, faults];
   if (cause === 'retry') return [faults, 'The leader is idle until then.'];
   if (cause === 'delay') return [`A ${nounOf(setup)} needs four messages in a row.`, faults];
   return describeCauses(load, t, cause);

@@ -1,5 +1,15 @@
 // Claims about the replication of the log: proposals, votes, choices and repairs.
-import { capitalize, formatDuration, pluralize, USER_CLIENT_ID, phrase, type Micros, type NodeId, type Slot } from '../../base/index.ts';
+import {
+  capitalize,
+  formatDuration,
+  nodeName,
+  pluralize,
+  USER_CLIENT_ID,
+  phrase,
+  type Micros,
+  type NodeId,
+  type Slot,
+} from '../../base/index.ts';
 import { clientOfSession, type Ballot } from '../../consensus/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import { MAX_NAMED_COMMANDS, nameCommand } from './client-claims.ts';
@@ -147,7 +157,7 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     const what = client === USER_CLIENT_ID ? nameEntries(entries) : nameCommand({ ...commands[0]!, client });
     return {
       label: type ?? 'Proposal',
-      text: `n${leader} ${t.proposes} ${what} ${inSlots(slots, t)}${type === undefined ? '' : `, and sends ${type}${isPartial ? ` only to ${formatNodeNames(messages.map((m) => m.to))}` : ''}`}${isRecovery && type === 'Accept' ? ` ${phrase('in:ballot')} its own ${phrase('ballot')}` : ''}.`,
+      text: `${nodeName(leader)} ${t.proposes} ${what} ${inSlots(slots, t)}${type === undefined ? '' : `, and sends ${type}${isPartial ? ` only to ${formatNodeNames(messages.map((m) => m.to))}` : ''}`}${isRecovery && type === 'Accept' ? ` ${phrase('in:ballot')} its own ${phrase('ballot')}` : ''}.`,
       nodes: [leader],
       slots,
       messages: draw(messages, 'sent'),
@@ -156,8 +166,8 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
   vote: ({ node, slot, entry, waits, micros, messages }, t) => ({
     label: waits ? 'fsync' : 'No fsync',
     text: waits
-      ? `n${node} writes ${nameEntry(entry)} to its log ${inSlots([slot], t)}, and waits${micros === null ? '' : ` ${formatDuration(micros)}`} for fsync.`
-      : `n${node} acknowledges ${nameEntry(entry)} before fsync.`,
+      ? `${nodeName(node)} writes ${nameEntry(entry)} to its log ${inSlots([slot], t)}, and waits${micros === null ? '' : ` ${formatDuration(micros)}`} for fsync.`
+      : `${nodeName(node)} acknowledges ${nameEntry(entry)} before fsync.`,
     nodes: [node],
     slots: [slot],
     messages: draw(messages, 'arrived'),
@@ -165,7 +175,7 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
   }),
   'accept-refused': ({ message, promised, messages }, t) => ({
     label: 'Refused',
-    text: `n${message.to} rejects the Accept of n${message.from}, because it has promised ${nameOtherBallot('higher', promised, t)}.`,
+    text: `${nodeName(message.to)} rejects the Accept of ${nodeName(message.from)}, because it has promised ${nameOtherBallot('higher', promised, t)}.`,
     nodes: [message.to],
     slots: [message.slot],
     messages: [...draw([message], 'arrived'), ...draw(messages, 'sent')],
@@ -216,9 +226,9 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     return {
       label: capitalize(t.choose.participle),
       text: isChosen
-        ? `n${leader} learns that ${what} ${agree(slots, 'is', 'are')} ${t.choose.participle}${then}.`
+        ? `${nodeName(leader)} learns that ${what} ${agree(slots, 'is', 'are')} ${t.choose.participle}${then}.`
         : [
-            `n${leader} treats ${what} as ${t.choose.participle}${then}.`,
+            `${nodeName(leader)} treats ${what} as ${t.choose.participle}${then}.`,
             `At this moment, ${entries.length === 1 ? 'that entry is not' : 'not all of those entries are'} ${t.choose.participle}.`,
           ],
       nodes: [leader],
@@ -239,38 +249,38 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     captions: captionEachNode(nodes, 'not on disk'),
   }),
   short: (claim, t) => ({
-    text: `n${claim.node} has ${describeShortfall(claim.tally, claim.slot === null ? t.promise.plural : 'acknowledgments')} for ${nameRound(claim, t)}.`,
+    text: `${nodeName(claim.node)} has ${describeShortfall(claim.tally, claim.slot === null ? t.promise.plural : 'acknowledgments')} for ${nameRound(claim, t)}.`,
     slots: claim.slot === null ? [] : [claim.slot],
   }),
   missing: ({ missing }) => wordMissingReplies(missing),
   'not-awaited'({ missing }) {
-    const ending = `, but the leader has enough replies without ${agree(missing, `n${missing[0]!.node}`, 'them')}`;
+    const ending = `, but the leader has enough replies without ${agree(missing, nodeName(missing[0]!.node), 'them')}`;
     const { captions = {}, text } = wordMissingReplies(missing, ending);
     return { captions, text };
   },
   'round-over': (claim, t) => ({
-    text: `That changes nothing for ${nameRound(claim, t)}, for which n${claim.node} needs no more replies.`,
+    text: `That changes nothing for ${nameRound(claim, t)}, for which ${nodeName(claim.node)} needs no more replies.`,
   }),
   prospect: (claim, t) => ({
     text: isQuorum(claim.tally)
-      ? `For ${nameRound(claim, t)}, n${claim.node} may still get ${nameQuorum(claim.tally.electorates)}, from ${formatNodeNames(claim.tally.nodes)}.`
-      : `For ${nameRound(claim, t)}, n${claim.node} has or can expect ${describeShortfall(claim.tally, claim.slot === null ? t.promise.plural : 'acknowledgments', { addsOnly: true })}.`,
+      ? `For ${nameRound(claim, t)}, ${nodeName(claim.node)} may still get ${nameQuorum(claim.tally.electorates)}, from ${formatNodeNames(claim.tally.nodes)}.`
+      : `For ${nameRound(claim, t)}, ${nodeName(claim.node)} has or can expect ${describeShortfall(claim.tally, claim.slot === null ? t.promise.plural : 'acknowledgments', { addsOnly: true })}.`,
   }),
   'lease-wait': ({ leader, slot, holders }) => ({
     label: 'Lease',
     text: [
-      `Slot ${slot} has its quorum, but n${leader} waits for ${formatNodeNames(holders)}.`,
+      `Slot ${slot} has its quorum, but ${nodeName(leader)} waits for ${formatNodeNames(holders)}.`,
       `${nodesAndVerb(holders, 'holds a lease', 'hold leases')} and may answer reads from the old state until the lease ends.`,
     ],
     nodes: [leader],
     slots: [slot],
     captions: captionEachNode(holders, 'holds a lease'),
   }),
-  'lease-expired': ({ leader }) => ({ text: `The lease for which n${leader} was waiting has expired.` }),
+  'lease-expired': ({ leader }) => ({ text: `The lease for which ${nodeName(leader)} was waiting has expired.` }),
   applied: ({ node, slots, waited, isCumulative = false, replies }, t) => ({
     label: 'Apply',
     text: [
-      `n${node} ${isCumulative ? `has now applied the log up to ${nameSlots(slots.slice(-1), t)}` : `applies ${nameSlots(slots, t)}`}${replies.length === 0 ? '' : ` and replies to ${clientsOf(replies)}`}.`,
+      `${nodeName(node)} ${isCumulative ? `has now applied the log up to ${nameSlots(slots.slice(-1), t)}` : `applies ${nameSlots(slots, t)}`}${replies.length === 0 ? '' : ` and replies to ${clientsOf(replies)}`}.`,
       ...(waited.length === 0
         ? []
         : [
@@ -284,16 +294,16 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
   }),
   gap: ({ leader, chosen, open, isChosen }) => ({
     label: 'Gap',
-    text: `n${leader} ${isChosen ? `learns that slot ${chosen} is` : `treats slot ${chosen} as`} chosen, but cannot apply it before slot ${open}.`,
+    text: `${nodeName(leader)} ${isChosen ? `learns that slot ${chosen} is` : `treats slot ${chosen} as`} chosen, but cannot apply it before slot ${open}.`,
     nodes: [leader],
     slots: [open],
   }),
   blocked: ({ node, open }) => ({
-    text: `n${node} applies the log in order, so it must wait for the open slots, of which the first is slot ${open}.`,
+    text: `${nodeName(node)} applies the log in order, so it must wait for the open slots, of which the first is slot ${open}.`,
   }),
   resend: ({ leader, slots, isRepeat, messages }, t) => ({
     label: 'Resend',
-    text: `n${leader} ${isRepeat ? 'tries again, and ' : ''}sends ${messages[0]!.type} ${messages[0]!.type === 'Accept' ? 'for' : `with the ${agree(slots, 'entry', 'entries')} at`} ${nameSlots(slots, t)} to ${formatNodeNames(messages.map((m) => m.to))}.`,
+    text: `${nodeName(leader)} ${isRepeat ? 'tries again, and ' : ''}sends ${messages[0]!.type} ${messages[0]!.type === 'Accept' ? 'for' : `with the ${agree(slots, 'entry', 'entries')} at`} ${nameSlots(slots, t)} to ${formatNodeNames(messages.map((m) => m.to))}.`,
     nodes: [leader],
     slots,
     messages: draw(messages, 'sent'),
@@ -302,8 +312,8 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     label: unchosen === undefined ? 'Behind' : 'Not chosen',
     text:
       unchosen !== undefined
-        ? `n${node} wrongly believes that slot ${unchosen} is chosen, and asks n${from} for ${last > first ? `the entries in slots ${first}–${last}` : 'its entry'}.`
-        : `n${node} is behind, and asks n${from} for the chosen ${last > first ? `entries in slots ${first}–${last}` : `entry in slot ${first}`}.`,
+        ? `${nodeName(node)} wrongly believes that slot ${unchosen} is chosen, and asks ${nodeName(from)} for ${last > first ? `the entries in slots ${first}–${last}` : 'its entry'}.`
+        : `${nodeName(node)} is behind, and asks ${nodeName(from)} for the chosen ${last > first ? `entries in slots ${first}–${last}` : `entry in slot ${first}`}.`,
     nodes: [node],
     slots: [first],
     messages: draw(messages, 'sent'),
@@ -311,28 +321,28 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
   }),
   'commit-heard': ({ message: { type, from, to }, slot, isSenderDown }) => ({
     text: isSenderDown
-      ? `Before n${from} crashed, it sent the ${type} that told n${to} that slot ${slot} is chosen. n${to} does not know of the crash.`
-      : `The ${type} from n${from} said that slot ${slot} is chosen, but not which entry.`,
+      ? `Before ${nodeName(from)} crashed, it sent the ${type} that told ${nodeName(to)} that slot ${slot} is chosen. ${nodeName(to)} does not know of the crash.`
+      : `The ${type} from ${nodeName(from)} said that slot ${slot} is chosen, but not which entry.`,
   }),
   'entry-missed'({ message: { type, slot, from, to }, why }) {
-    const what = type === 'Accept' ? `the Accept for slot ${slot}` : `an ${type} from n${from}`;
+    const what = type === 'Accept' ? `the Accept for slot ${slot}` : `an ${type} from ${nodeName(from)}`;
     return {
-      text: `n${to} missed ${what}, ${why === 'down' ? 'because it was down' : `which was lost${why === 'cut' ? ' on a cut link' : ''}`}${type === 'InstallSnapshot' ? ', and a leader repeats a snapshot only after a timeout' : ''}.`,
+      text: `${nodeName(to)} missed ${what}, ${why === 'down' ? 'because it was down' : `which was lost${why === 'cut' ? ' on a cut link' : ''}`}${type === 'InstallSnapshot' ? ', and a leader repeats a snapshot only after a timeout' : ''}.`,
     };
   },
-  'not-asked': ({ node, slot }) => ({ text: `n${node} is not a member for slot ${slot}, so it got no Accept for it.` }),
+  'not-asked': ({ node, slot }) => ({ text: `${nodeName(node)} is not a member for slot ${slot}, so it got no Accept for it.` }),
   'entry-refused': ({ message: { to }, slot }) => ({
-    text: `n${to} had to refuse index ${slot} earlier, because it did not yet have the entry before it.`,
+    text: `${nodeName(to)} had to refuse index ${slot} earlier, because it did not yet have the entry before it.`,
   }),
   'needs-checkpoint': ({ node, leader }, t) => ({
-    text: `n${leader} has truncated the entries that n${node} lacks, so n${node} needs a ${t.checkpoint.singular}.`,
+    text: `${nodeName(leader)} has truncated the entries that ${nodeName(node)} lacks, so ${nodeName(node)} needs a ${t.checkpoint.singular}.`,
   }),
   'vote-unconfirmed': ({ node, slot, ballot, entry }, t) => ({
-    text: `n${node} ${phrase('voted for')} ${nameEntry(entry)} in slot ${slot}, but ${t.ballotPreposition} ${nameOtherBallot('earlier', ballot, t)}, so it cannot tell whether that is the chosen entry.`,
+    text: `${nodeName(node)} ${phrase('voted for')} ${nameEntry(entry)} in slot ${slot}, but ${t.ballotPreposition} ${nameOtherBallot('earlier', ballot, t)}, so it cannot tell whether that is the chosen entry.`,
   }),
   'catch-up': ({ node, entries, gap, alreadyHeld, messages }, t) => ({
     label: 'Catch up',
-    text: `n${node} ${gap === undefined ? 'catches up: it ' : ''}copies ${nameSlots(slotsOf(entries), t)}${messages.length === 0 ? '' : ` from n${messages[0]!.from}`}${alreadyHeld === undefined ? '' : ` (it already had ${nameSlots(alreadyHeld, t)})`}${gap === undefined ? '' : `, but cannot apply ${agree(entries, 'it', 'them')} while it lacks ${nameSlots([gap], t)}`}.`,
+    text: `${nodeName(node)} ${gap === undefined ? 'catches up: it ' : ''}copies ${nameSlots(slotsOf(entries), t)}${messages.length === 0 ? '' : ` from ${nodeName(messages[0]!.from)}`}${alreadyHeld === undefined ? '' : ` (it already had ${nameSlots(alreadyHeld, t)})`}${gap === undefined ? '' : `, but cannot apply ${agree(entries, 'it', 'them')} while it lacks ${nameSlots([gap], t)}`}.`,
     nodes: [node],
     slots: slotsOf(entries),
     messages: draw(messages, 'arrived'),
@@ -340,23 +350,23 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
   }),
   replaced: ({ node, old, entry, messages }, t) => ({
     label: 'Replace',
-    text: `n${node} had ${nameEntry(old.entry)} from ${nameBallot(old.ballot, t)} ${inSlots([old.slot], t)}, and replaces it with ${nameEntry(entry)}.`,
+    text: `${nodeName(node)} had ${nameEntry(old.entry)} from ${nameBallot(old.ballot, t)} ${inSlots([old.slot], t)}, and replaces it with ${nameEntry(entry)}.`,
     nodes: [node],
     slots: [old.slot],
     messages: draw(messages, 'arrived'),
   }),
   overwritten: ({ node, old, isDeleted }, t) => ({
-    text: `n${node} had ${nameEntry(old.entry)} from ${nameBallot(old.ballot, t)} there, and has ${isDeleted ? 'deleted' : 'overwritten'} it.`,
+    text: `${nodeName(node)} had ${nameEntry(old.entry)} from ${nameBallot(old.ballot, t)} there, and has ${isDeleted ? 'deleted' : 'overwritten'} it.`,
   }),
   'suffix-deleted': ({ node, count }) => ({
-    text: `A conflict discards the rest of the log, so n${node} also deletes the ${count === 1 ? 'entry' : `${count} entries`} after it.`,
+    text: `A conflict discards the rest of the log, so ${nodeName(node)} also deletes the ${count === 1 ? 'entry' : `${count} entries`} after it.`,
   }),
   'not-chosen': ({ slot, entry, isSafe }, t) => ({
     text: `${isSafe ? 'That is safe, because ' : 'In this case, '}${nameEntry(entry, 'that')} was never ${t.choose.participle} ${inSlots([slot], t)}.`,
   }),
   mismatch: ({ node, slot, term, messages }) => ({
     label: 'Mismatch',
-    text: `n${node} tells the leader that their logs do not match: it has ${term === null ? 'no entry' : `an entry of another term (${term})`} at index ${slot}.`,
+    text: `${nodeName(node)} tells the leader that their logs do not match: it has ${term === null ? 'no entry' : `an entry of another term (${term})`} at index ${slot}.`,
     nodes: [node],
     slots: [slot],
     messages: draw(messages, 'sent'),
@@ -365,7 +375,7 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
   truncated: ({ node, slots, messages }, t) => ({
     label: 'Truncate',
     text: [
-      `An outdated AppendEntries makes n${node} delete ${nameSlots(slots, t)}.`,
+      `An outdated AppendEntries makes ${nodeName(node)} delete ${nameSlots(slots, t)}.`,
       'Raft deletes entries only after a conflict, because the leader may have counted them toward a commit.',
     ],
     nodes: [node],
@@ -376,7 +386,7 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
   'unchecked-commit': ({ node, slot, term, leadersTerm, messages }) => ({
     label: 'Unchecked',
     text: [
-      `n${node} believes a heartbeat, and takes its own entry at index ${slot} as committed.`,
+      `${nodeName(node)} believes a heartbeat, and takes its own entry at index ${slot} as committed.`,
       `That entry is from term ${term}, but the leader’s entry there is from term ${leadersTerm}.`,
     ],
     nodes: [node],

@@ -1,5 +1,5 @@
 // Claims about changes of the members and transfers of the leadership.
-import type { NodeId, Slot } from '../../base/index.ts';
+import { nodeName, type NodeId, type Slot } from '../../base/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import { agree, captionEachNode, draw, inSlots, nodesAndVerb, type MessageRef, type Wordings } from './parts.ts';
 
@@ -81,18 +81,21 @@ export const MEMBERSHIP_WORDINGS: Wordings<MembershipClaims> = {
   change({ node, stage, members, why }) {
     const names = formatNodeNames(members);
     const stages: Readonly<Record<ChangeStage, readonly [label: string, text: string]>> = {
-      asked: ['Reconfigure', `n${node} is asked to change the members to ${names}.`],
-      refused: ['No change', `n${node} refuses to change the members to ${names}${because(why)}.`],
+      asked: ['Reconfigure', `${nodeName(node)} is asked to change the members to ${names}.`],
+      refused: ['No change', `${nodeName(node)} refuses to change the members to ${names}${because(why)}.`],
       done: ['Complete', `The change is complete: ${nodesAndVerb(members, 'is the only member', 'are the members')}.`],
-      cancelled: ['No change', `n${node} cancels the change of the members.`],
-      'not-cancelled': ['No effect', `n${node} has no change that it can still cancel.`],
-      aborted: ['No change', `n${node} gives up the change to ${names}.`],
-      'caught-up': ['Close enough', `The change may begin: n${node} finds that the log of each new node is close enough to its own.`],
-      holding: ['Hold', `The change uses the stop-the-world method, so n${node} holds back commands until it is in effect.`],
-      resumed: ['Resume', `n${node} no longer holds back commands.`],
-      promises: ['New quorum', `n${node} has promises from a quorum of ${names}, so it may propose in their slots.`],
-      removed: ['Removed', `n${node} learns that it is no longer a member.`],
-      'handed-over': ['Removed', `n${node} steps down, now that the change that removes it is complete.`],
+      cancelled: ['No change', `${nodeName(node)} cancels the change of the members.`],
+      'not-cancelled': ['No effect', `${nodeName(node)} has no change that it can still cancel.`],
+      aborted: ['No change', `${nodeName(node)} gives up the change to ${names}.`],
+      'caught-up': [
+        'Close enough',
+        `The change may begin: ${nodeName(node)} finds that the log of each new node is close enough to its own.`,
+      ],
+      holding: ['Hold', `The change uses the stop-the-world method, so ${nodeName(node)} holds back commands until it is in effect.`],
+      resumed: ['Resume', `${nodeName(node)} no longer holds back commands.`],
+      promises: ['New quorum', `${nodeName(node)} has promises from a quorum of ${names}, so it may propose in their slots.`],
+      removed: ['Removed', `${nodeName(node)} learns that it is no longer a member.`],
+      'handed-over': ['Removed', `${nodeName(node)} steps down, now that the change that removes it is complete.`],
     };
     const [label, text] = stages[stage];
     return { label, text, nodes: [node] };
@@ -100,24 +103,24 @@ export const MEMBERSHIP_WORDINGS: Wordings<MembershipClaims> = {
   'learner-progress': ({ leader, nodes, copied, commitIndex }, t) => ({
     text:
       copied === commitIndex
-        ? `${nodesAndVerb(nodes, 'has', 'have')} every entry that n${leader} knows to be ${t.choose.participle}.`
-        : `${nodesAndVerb(nodes, 'has', 'have')} ${copied} of the ${commitIndex} entries that n${leader} knows to be ${t.choose.participle}, and can copy the rest during the change.`,
+        ? `${nodesAndVerb(nodes, 'has', 'have')} every entry that ${nodeName(leader)} knows to be ${t.choose.participle}.`
+        : `${nodesAndVerb(nodes, 'has', 'have')} ${copied} of the ${commitIndex} entries that ${nodeName(leader)} knows to be ${t.choose.participle}, and can copy the rest during the change.`,
     nodes,
   }),
   'prepare-new-members': ({ leader, members, messages }) => ({
     label: 'Prepare',
     text: [
-      `n${leader} sends Prepare to ${formatNodeNames(messages.map((m) => m.to))}, although it already leads.`,
+      `${nodeName(leader)} sends Prepare to ${formatNodeNames(messages.map((m) => m.to))}, although it already leads.`,
       `It needs promises from a quorum of ${formatNodeNames(members)} before it may propose in their slots.`,
     ],
     nodes: [leader],
     messages: draw(messages, 'sent'),
   }),
   'unaware-of-removal': ({ node, leader, members }) => ({
-    text: `n${node} does not know that its removal has taken effect: the leader n${leader} counts only ${formatNodeNames(members)} as members.`,
+    text: `${nodeName(node)} does not know that its removal has taken effect: the leader ${nodeName(leader)} counts only ${formatNodeNames(members)} as members.`,
   }),
   'informed-by': ({ message }) => ({
-    text: `It finds that out from ${SOURCES[message.type] ?? 'a message from'} n${message.from}.`,
+    text: `It finds that out from ${SOURCES[message.type] ?? 'a message from'} ${nodeName(message.from)}.`,
     messages: draw([message], 'arrived'),
   }),
   'takes-effect'({ slot, from, members, old, followsPending }) {
@@ -139,7 +142,7 @@ export const MEMBERSHIP_WORDINGS: Wordings<MembershipClaims> = {
   },
   window: ({ leader, slots, from, messages }, t) => ({
     label: 'Fill the window',
-    text: `n${leader} proposes ${agree(slots, 'a no-op', 'no-ops')} ${inSlots(slots, t)}, to reach slot ${from} without waiting for commands.`,
+    text: `${nodeName(leader)} proposes ${agree(slots, 'a no-op', 'no-ops')} ${inSlots(slots, t)}, to reach slot ${from} without waiting for commands.`,
     nodes: [leader],
     slots,
     messages: draw(messages, 'sent'),
@@ -147,8 +150,8 @@ export const MEMBERSHIP_WORDINGS: Wordings<MembershipClaims> = {
   joint: ({ leader, old, members }) => ({
     text:
       old === null
-        ? `A configuration counts as soon as it is in the log, so n${leader} now needs only a majority of ${formatNodeNames(members)}.`
-        : `A decision of n${leader} now needs a majority of the old members ${formatNodeNames(old)}, and a majority of the new members ${formatNodeNames(members)}.`,
+        ? `A configuration counts as soon as it is in the log, so ${nodeName(leader)} now needs only a majority of ${formatNodeNames(members)}.`
+        : `A decision of ${nodeName(leader)} now needs a majority of the old members ${formatNodeNames(old)}, and a majority of the new members ${formatNodeNames(members)}.`,
   }),
   'in-effect'({ node, from, members, old }, t) {
     const removed = old.filter((m) => !members.includes(m));
@@ -156,19 +159,19 @@ export const MEMBERSHIP_WORDINGS: Wordings<MembershipClaims> = {
       label: 'In effect',
       text: [
         `The change takes effect: from ${t.slot.singular} ${from} on, ${nodesAndVerb(members, 'is the only member', 'are the members')}.`,
-        `n${node} has learned that all earlier slots are chosen.`,
+        `${nodeName(node)} has learned that all earlier slots are chosen.`,
         ...(removed.length === 0 ? [] : [`${nodesAndVerb(removed, 'counts', 'count')} toward no later quorum.`]),
       ],
       nodes: members,
     };
   },
-  'stood-down': ({ node }) => ({ text: `n${node} steps down.` }),
+  'stood-down': ({ node }) => ({ text: `${nodeName(node)} steps down.` }),
   transfer({ node, to, stage, why, messages }) {
     const text = {
-      asked: `n${node} starts to transfer the leadership to n${to}.`,
-      sent: `n${node} has seen that n${to} is up to date, and tells it to start an election.`,
-      refused: `n${node} refuses to transfer the leadership to n${to}${because(why)}.`,
-      'given-up': `n${node} gives up the transfer to n${to}${because(why)}.`,
+      asked: `${nodeName(node)} starts to transfer the leadership to ${nodeName(to)}.`,
+      sent: `${nodeName(node)} has seen that ${nodeName(to)} is up to date, and tells it to start an election.`,
+      refused: `${nodeName(node)} refuses to transfer the leadership to ${nodeName(to)}${because(why)}.`,
+      'given-up': `${nodeName(node)} gives up the transfer to ${nodeName(to)}${because(why)}.`,
     }[stage];
     return {
       label: stage === 'asked' || stage === 'sent' ? 'Transfer' : 'No transfer',

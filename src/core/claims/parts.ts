@@ -7,7 +7,6 @@ import {
   formatAddress,
   USER_CLIENT_ID,
   groupBy,
-  verbatim,
   type Address,
   type Micros,
   type NodeId,
@@ -263,7 +262,7 @@ export function describeValues(values: readonly (readonly [string, string])[] | 
   if (values === null || values.length === 0) return '';
   const items = values.map(([key, value]) => formatStateItem(key, value));
   // Among other keys, a plain value keeps its key.
-  return `${lead} ${items.length === 1 ? items[0]! : verbatim(formatWordList(items))}`;
+  return `${lead} ${items.length === 1 ? items[0]! : formatWordList(items)}`;
 }
 
 export const quorumNoun = ({ members, needed, phase }: Electorate): string =>

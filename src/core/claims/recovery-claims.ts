@@ -1,5 +1,5 @@
 // Claims for the substeps of a recovery. The engine recovers a node within one event, so each claim describes a part of that event.
-import { formatWordList, phrase, pluralize, type Lsn, type NodeId, type Slot } from '../../base/index.ts';
+import { formatWordList, nodeName, phrase, pluralize, type Lsn, type NodeId, type Slot } from '../../base/index.ts';
 import { formatStateItem, type Ballot, type Entry } from '../../consensus/index.ts';
 import { formatInSlot, nameRange } from '../../base/notation/terms.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
@@ -98,7 +98,7 @@ function wordAction(
 ): Wording {
   return {
     label: isFirst ? 'Restart' : LABELS[action](t),
-    text: [`n${node} ${isFirst ? 'restarts, and ' : ''}${predicate}.`, ...reasons],
+    text: [`${nodeName(node)} ${isFirst ? 'restarts, and ' : ''}${predicate}.`, ...reasons],
     nodes: [node],
     captions: { [node]: REPLAY_CAPTION },
   };
@@ -207,7 +207,7 @@ export const RECOVERY_WORDINGS: Wordings<RecoveryClaims> = {
         `It reads all its records, and takes the highest ${t.ballot.singular}${isSafe ? ', because it must still reject lower ones' : ''}.`,
       );
     if (votedFor === 0) return word(nameBallot(ballot, t), 'Its disk has no vote in that term.');
-    const vote = `its vote for ${votedFor === claim.node ? 'itself' : `n${votedFor}`}`;
+    const vote = `its vote for ${votedFor === claim.node ? 'itself' : nodeName(votedFor)}`;
     return word(formatWordList([nameBallot(ballot, t), vote]), ...listIf(isSafe, 'So it cannot vote for another candidate in that term.'));
   },
   'promise-misread': (claim, t) =>

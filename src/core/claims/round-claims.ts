@@ -1,5 +1,5 @@
 // Claims about single messages of a round: what an acceptor promises and rejects, and why a reply changes nothing.
-import { formatAddress, phrase, type NodeId, type Slot } from '../../base/index.ts';
+import { formatAddress, nodeName, phrase, type NodeId, type Slot } from '../../base/index.ts';
 import { formatBallot, type Ballot } from '../../consensus/index.ts';
 import {
   captionEachNode,
@@ -57,13 +57,13 @@ function describeReport({ firstSlot, votes, chosenUpTo }: RoundClaims['promise']
 function describeUnneeded({ message: { from, to, ballot, slot }, reason }: RoundClaims['reply-unneeded'], t: Vocabulary): string {
   switch (reason) {
     case 'left-ballot':
-      return `That reply is for ${nameBallot(ballot!, t)}, which n${to} no longer uses to lead or to campaign.`;
+      return `That reply is for ${nameBallot(ballot!, t)}, which ${nodeName(to)} no longer uses to lead or to campaign.`;
     case 'duplicate':
-      return `n${to} already has this reply from n${from}, and each node counts only once toward a quorum.`;
+      return `${nodeName(to)} already has this reply from ${nodeName(from)}, and each node counts only once toward a quorum.`;
     case 'chosen':
-      return `n${to} already knows that ${nameSlots([slot], t)} is ${t.choose.participle}, so it needs no more replies.`;
+      return `${nodeName(to)} already knows that ${nameSlots([slot], t)} is ${t.choose.participle}, so it needs no more replies.`;
     case 'elected':
-      return `n${to} has already won that election.`;
+      return `${nodeName(to)} has already won that election.`;
     case 'answered':
       return `An earlier Reply has already given ${formatAddress(to)} the result, so this one changes nothing.`;
   }
@@ -72,14 +72,14 @@ function describeUnneeded({ message: { from, to, ballot, slot }, reason }: Round
 export const ROUND_WORDINGS: Wordings<RoundClaims> = {
   'acknowledgment-sent': ({ message }) => ({
     label: message.type,
-    text: `n${message.from} has finished its fsync, and replies with ${message.type}.`,
+    text: `${nodeName(message.from)} has finished its fsync, and replies with ${message.type}.`,
     nodes: [message.from],
     slots: [message.slot],
     messages: draw([message], 'sent'),
   }),
   'follower-learned': ({ slot, entry, message }, t) => ({
     label: 'Follower learns',
-    text: `n${message.to} learns from the ${message.type} of n${message.from} that ${nameEntries([{ slot, entry }])} is ${t.choose.participle}, and applies it.`,
+    text: `${nodeName(message.to)} learns from the ${message.type} of ${nodeName(message.from)} that ${nameEntries([{ slot, entry }])} is ${t.choose.participle}, and applies it.`,
     nodes: [message.to],
     slots: [slot],
     messages: draw([message], 'arrived'),
@@ -89,7 +89,7 @@ export const ROUND_WORDINGS: Wordings<RoundClaims> = {
     return {
       label: 'New promise',
       text: [
-        `n${to} promises n${from} to reject anything below ${nameBallot(ballot!, t)}.`,
+        `${nodeName(to)} promises ${nodeName(from)} to reject anything below ${nameBallot(ballot!, t)}.`,
         `Its Promise reports ${describeReport(claim, t)}.`,
       ],
       nodes: [to],
@@ -98,11 +98,11 @@ export const ROUND_WORDINGS: Wordings<RoundClaims> = {
     };
   },
   'promise-excludes': ({ node, ballot }) => ({
-    text: `From now on, n${node} must reject what n${ballot.node} sends ${phrase('in ballot')} ${formatBallot(ballot)}.`,
+    text: `From now on, ${nodeName(node)} must reject what ${nodeName(ballot.node)} sends ${phrase('in ballot')} ${formatBallot(ballot)}.`,
   }),
   'round-rejected': ({ node, slot, tally }) => ({
     text: `${nodesAndVerb(tally.nodes, 'has', 'have')} now rejected this ${slot === null ? 'Prepare' : 'Accept'}, so too few members are left for ${nameQuorumBriefly(tally.electorates)}.`,
-    captions: captionEachNode(tally.nodes, `rejects n${node}`),
+    captions: captionEachNode(tally.nodes, `rejects ${nodeName(node)}`),
   }),
   'reply-unneeded': (claim, t) => ({ text: describeUnneeded(claim, t) }),
 };

@@ -2,6 +2,7 @@
 import {
   formatDuration,
   formatWordList,
+  nodeName,
   pluralize,
   byVocabulary,
   formatAddress,
@@ -138,7 +139,7 @@ function describeUnsafeAction({ action, received }: RunClaims['rule-skipped'], t
     case 'support': {
       const { type, from, ballot } = received!;
       if (type === 'Prepare') return `promises ${nameBallot(ballot!, t)}`;
-      return `votes ${action.isSecondVote ? `a second time ${inBallot(ballot!, t)}, now for n${from}` : `for n${from} ${inBallot(ballot!, t)}`}`;
+      return `votes ${action.isSecondVote ? `a second time ${inBallot(ballot!, t)}, now for ${nodeName(from)}` : `for ${nodeName(from)} ${inBallot(ballot!, t)}`}`;
     }
     case 'campaign':
       return `starts ${t.oneValue ? 'an attempt' : 'an election'} ${inBallot(action.ballot, t)}`;
@@ -152,7 +153,7 @@ function describeUnsafeAction({ action, received }: RunClaims['rule-skipped'], t
       return `applies ${name(action.entries)}`;
     case 'store': {
       const promise = action.promised === undefined ? '' : `, but its promise stays at ${nameBallot(action.promised, t)}`;
-      return `accepts ${name(action.entries)} from n${received!.from} ${inBallot(received!.ballot!, t)}${promise}`;
+      return `accepts ${name(action.entries)} from ${nodeName(received!.from)} ${inBallot(received!.ballot!, t)}${promise}`;
     }
     case 'reply':
       return `answers ${nameCommand(action.command)}`;
@@ -183,7 +184,7 @@ export const RUN_WORDINGS: Wordings<RunClaims> = {
       ...(witnesses.length === 0
         ? []
         : [`${nodesAndVerb(witnesses, 'is a witness', 'are witnesses')} (${byVocabulary('a voter', 'an acceptor')} without state)`]),
-      ...disks.map(({ node, micros }) => `the fsync of n${node} takes about ${formatDuration(micros)}`),
+      ...disks.map(({ node, micros }) => `the fsync of ${nodeName(node)} takes about ${formatDuration(micros)}`),
     ];
     return { text: `In this run, ${parts.length === 2 ? parts.join(', and ') : formatWordList(parts, MAX_NAMED_CONDITIONS)}.` };
   },
@@ -202,7 +203,7 @@ export const RUN_WORDINGS: Wordings<RunClaims> = {
   'time-passes': ({ micros }) => ({ label: 'Time passes', text: `${formatDuration(micros)} pass.` }),
   summary(claim, t) {
     const { leader } = claim;
-    const leadership = leader === null ? 'no leader' : `n${leader.node} as the leader ${inBallot(leader.ballot, t)}`;
+    const leadership = leader === null ? 'no leader' : `${nodeName(leader.node)} as the leader ${inBallot(leader.ballot, t)}`;
     return { label: 'Summary', text: `${describeEnd(claim, t)} ${leadership}.`, nodes: leader === null ? [] : [leader.node] };
   },
   agreed({ nodes, slot, values }, t) {
@@ -222,7 +223,7 @@ export const RUN_WORDINGS: Wordings<RunClaims> = {
     };
   },
   'passed-over': ({ node, slot, entry }) => ({
-    text: `n${node} has skipped slot ${slot}, and does not go back to apply ${nameEntry(entry)}.`,
+    text: `${nodeName(node)} has skipped slot ${slot}, and does not go back to apply ${nameEntry(entry)}.`,
     slots: [slot],
   }),
   'not-current'({ behind, stopped }) {
@@ -249,9 +250,9 @@ export const RUN_WORDINGS: Wordings<RunClaims> = {
     return {
       label: 'Missing rule',
       text: [
-        `${node === null ? 'Each node' : `n${node}`} ${describeUnsafeAction(claim, t)}.`,
+        `${node === null ? 'Each node' : nodeName(node)} ${describeUnsafeAction(claim, t)}.`,
         `In this run, ${lowercaseFirst(describeRuleSwitch({ protocol, oneValue: t.oneValue }, ruleSwitch))}`,
-        ...(node === null || difference === '' ? [] : [`With the rule, n${node} would ${difference}.`]),
+        ...(node === null || difference === '' ? [] : [`With the rule, ${nodeName(node)} would ${difference}.`]),
         'This was the rule’s last chance to prevent the violation.',
       ],
       nodes: node === null ? [] : [node],
@@ -263,7 +264,7 @@ export const RUN_WORDINGS: Wordings<RunClaims> = {
     // The checks know a command only by its ID, such as `you#1`.
     const fact =
       (repeated && `${nameCommand(repeated)} takes effect a second time`) ??
-      (unchosen && `n${violation.nodes[0]} answers ${nameCommand(unchosen)}, which is not ${t.choose.participle}`);
+      (unchosen && `${nodeName(violation.nodes[0]!)} answers ${nameCommand(unchosen)}, which is not ${t.choose.participle}`);
     return {
       ...highlightViolation(violation),
       label: 'Violation',

@@ -1,5 +1,5 @@
 // Claims that name a setting, or a property of the hardware, in the step where it has its effect.
-import { capitalize, formatDuration, formatInteger, type Micros, type NodeId, type Slot } from '../../base/index.ts';
+import { capitalize, formatDuration, formatInteger, nodeName, type Micros, type NodeId, type Slot } from '../../base/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import { nameCheckpoint } from './disk-claims.ts';
 import { draw, nameReceivedMessage, nameSlots, type MessageRef, type Vocabulary, type Wordings } from './parts.ts';
@@ -62,10 +62,10 @@ export const SETTING_WORDINGS: Wordings<SettingClaims> = {
   'slow-leader-sync': ({ leader, micros, timeoutMicros, isBlocking }) => ({
     label: 'Slow fsync',
     text: [
-      `The fsync of the leader n${leader} needs another ${formatDuration(micros)}, longer than the election timeout of ${formatDuration(timeoutMicros)}.`,
+      `The fsync of the leader ${nodeName(leader)} needs another ${formatDuration(micros)}, longer than the election timeout of ${formatDuration(timeoutMicros)}.`,
       ...(isBlocking
         ? [
-            `In this run, fsync blocks the node, so n${leader} sends no heartbeats until it ends.`,
+            `In this run, fsync blocks the node, so ${nodeName(leader)} sends no heartbeats until it ends.`,
             'Real systems differ: a slow disk can delay the heartbeats of etcd, but not those of a system that sends them independently.',
           ]
         : [
@@ -77,12 +77,12 @@ export const SETTING_WORDINGS: Wordings<SettingClaims> = {
     captions: { [leader]: 'slow fsync' },
   }),
   'leader-blocked': ({ leader, cause }, t) => ({
-    text: `The leader n${leader} is blocked by its ${nameCause(cause, t)}, and cannot send its heartbeat.`,
+    text: `The leader ${nodeName(leader)} is blocked by its ${nameCause(cause, t)}, and cannot send its heartbeat.`,
     nodes: [leader],
   }),
   'request-blocked': ({ message, cause, micros }, t) => ({
     label: 'Blocked',
-    text: `${capitalize(nameReceivedMessage(message))} is queued at n${message.to}, which is blocked by its ${nameCause(cause, t)} for another ${formatDuration(micros)}.`,
+    text: `${capitalize(nameReceivedMessage(message))} is queued at ${nodeName(message.to)}, which is blocked by its ${nameCause(cause, t)} for another ${formatDuration(micros)}.`,
     nodes: [message.to],
     messages: draw([message], 'arrived'),
   }),
@@ -92,11 +92,11 @@ export const SETTING_WORDINGS: Wordings<SettingClaims> = {
   'checkpoint-begun': ({ node, slot, micros, isBlocking, deferral }, t) => ({
     label: capitalize(t.checkpoint.singular),
     text: [
-      `n${node} ${deferral === null ? '' : DEFERRALS[deferral]}starts ${nameCheckpoint(slot, t)}, which takes ${formatDuration(micros)} to serialize.`,
+      `${nodeName(node)} ${deferral === null ? '' : DEFERRALS[deferral]}starts ${nameCheckpoint(slot, t)}, which takes ${formatDuration(micros)} to serialize.`,
       isBlocking
-        ? `In blocking mode, n${node} handles no messages or timers during that time.`
+        ? `In blocking mode, ${nodeName(node)} handles no messages or timers during that time.`
         : deferral === null
-          ? `n${node} serializes a copy of its state in the background, and keeps handling messages.`
+          ? `${nodeName(node)} serializes a copy of its state in the background, and keeps handling messages.`
           : `In idle mode, a node postpones ${t.checkpoint.withArticle} while it keeps applying entries, up to a time limit.`,
     ],
     nodes: [node],
@@ -106,36 +106,36 @@ export const SETTING_WORDINGS: Wordings<SettingClaims> = {
   'checkpoint-awaited': ({ leader, slot, nodes }, t) => ({
     label: 'Wait',
     text: [
-      `n${leader} waits for ${formatNodeNames(nodes)} to save the ${t.checkpoint.singular} of ${nameSlots([slot], t)}.`,
+      `${nodeName(leader)} waits for ${formatNodeNames(nodes)} to save the ${t.checkpoint.singular} of ${nameSlots([slot], t)}.`,
       `A coordinated ${t.checkpoint.singular} truncates the logs only when every member has it, or a quorum after the maximum wait.`,
     ],
     nodes: [leader, ...nodes],
     slots: [slot],
   }),
   'thrifty-skipped': ({ node, message: { from, slot } }) => ({
-    text: `The thrifty leader n${from} sent the Accept for slot ${slot} only to a quorum, which did not include n${node}.`,
+    text: `The thrifty leader ${nodeName(from)} sent the Accept for slot ${slot} only to a quorum, which did not include ${nodeName(node)}.`,
   }),
   'slow-link': ({ message: { to }, kibPerSecond, micros }) => ({
-    text: `At ${formatInteger(kibPerSecond)} KiB/s, the link to n${to} needs ${formatDuration(micros)} to transmit it, and later messages queue behind it.`,
+    text: `At ${formatInteger(kibPerSecond)} KiB/s, the link to ${nodeName(to)} needs ${formatDuration(micros)} to transmit it, and later messages queue behind it.`,
   }),
   'remote-quorum': ({ leader, node, region, micros }) => ({
-    text: `The quorum includes n${node} in another region (${region}), so n${leader} waits for a round trip of about ${formatDuration(micros)}.`,
+    text: `The quorum includes ${nodeName(node)} in another region (${region}), so ${nodeName(leader)} waits for a round trip of about ${formatDuration(micros)}.`,
   }),
   'lease-margin': ({ leaseMicros, driftPpm }) => ({
     text: `Clocks can drift by ${formatPpm(driftPpm)}, so a node that grants the ${formatDuration(leaseMicros)} lease waits that much longer, and the leader ends it that much sooner.`,
   }),
   'slow-clock': ({ node, driftPpm }) => ({
-    text: `The clock of n${node} runs ${formatPpm(driftPpm)} slow, and its lease does not allow for that.`,
+    text: `The clock of ${nodeName(node)} runs ${formatPpm(driftPpm)} slow, and its lease does not allow for that.`,
   }),
   'torn-record': ({ node, isRemoved, isSafe }) => ({
     text: isRemoved
       ? `It has cut off a torn record${isSafe === true ? ', which it had never acknowledged' : ' at the end of its log'}.`
-      : `The disk had just begun to write a record from the cache, so the log of n${node} ends in a torn record, whose checksum is wrong.`,
+      : `The disk had just begun to write a record from the cache, so the log of ${nodeName(node)} ends in a torn record, whose checksum is wrong.`,
   }),
   'quorum-sizes': ({ members, election, write }) => ({
     text: `A write needs ${write} of the ${members} members, and an election needs ${election}. That is safe, because any ${write} and any ${election} have a member in common.`,
   }),
   witness: ({ node }) => ({
-    text: `n${node} is a witness: it stores the log and counts toward a quorum, but has no state and never leads.`,
+    text: `${nodeName(node)} is a witness: it stores the log and counts toward a quorum, but has no state and never leads.`,
   }),
 };

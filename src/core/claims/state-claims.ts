@@ -1,5 +1,5 @@
 // Claims about the state of a log cell, a node or a client, which the answers to "Why?" need besides those of steps.
-import { formatDuration, type ClientId, type Micros, type NodeId, type Slot } from '../../base/index.ts';
+import { formatDuration, nodeName, type ClientId, type Micros, type NodeId, type Slot } from '../../base/index.ts';
 import type { Ballot, Entry } from '../../consensus/index.ts';
 import { formatClientAndVerb, formatNodeNames } from '../narration/narration-helpers.ts';
 import { nameCommand, type SentCommand } from './client-claims.ts';
@@ -75,19 +75,19 @@ export interface StateClaims {
 function describeDrop({ leader, ballot, reason }: StateClaims['value-dropped'], t: Vocabulary): string {
   switch (reason.why) {
     case 'outvoted':
-      return `the new leader n${leader} found ${nameEntry(reason.by.entry)} from ${nameOtherBallot('higher', reason.by.ballot, t)} in the promise of n${reason.by.node}`;
+      return `the new leader ${nodeName(leader)} found ${nameEntry(reason.by.entry)} from ${nameOtherBallot('higher', reason.by.ballot, t)} in the promise of ${nodeName(reason.by.node)}`;
     case 'unreported':
-      return `no promise reported it: n${leader} took over ${inBallot(ballot, t)} with the promises of ${formatNodeNames(reason.promised)}`;
+      return `no promise reported it: ${nodeName(leader)} took over ${inBallot(ballot, t)} with the promises of ${formatNodeNames(reason.promised)}`;
     case 'not-in-log':
-      return `n${leader} was elected ${inBallot(ballot, t)} without it, and a leader’s log replaces any entry that differs`;
+      return `${nodeName(leader)} was elected ${inBallot(ballot, t)} without it, and a leader’s log replaces any entry that differs`;
   }
 }
 
 export const STATE_WORDINGS: Wordings<StateClaims> = {
   'no-entry': ({ node, slot, isTruncated }, t) => ({
     text: isTruncated
-      ? `The ${t.checkpoint.singular} of n${node} covers ${nameSlots([slot], t)}, so n${node} needs no entry there.`
-      : `n${node} has no entry ${inSlots([slot], t)}.`,
+      ? `The ${t.checkpoint.singular} of ${nodeName(node)} covers ${nameSlots([slot], t)}, so ${nodeName(node)} needs no entry there.`
+      : `${nodeName(node)} has no entry ${inSlots([slot], t)}.`,
     nodes: [node],
     slots: [slot],
   }),
@@ -102,7 +102,7 @@ export const STATE_WORDINGS: Wordings<StateClaims> = {
     };
   },
   known: ({ node, slot, entry, isApplied, isChosen, isUncertain }, t) => ({
-    text: `n${node} ${isChosen ? 'knows' : isUncertain ? 'believes' : 'wrongly believes'} that ${nameEntry(entry)} is ${t.choose.participle} ${inSlots([slot], t)}, ${isApplied ? 'and has' : 'but has not'} applied it.`,
+    text: `${nodeName(node)} ${isChosen ? 'knows' : isUncertain ? 'believes' : 'wrongly believes'} that ${nameEntry(entry)} is ${t.choose.participle} ${inSlots([slot], t)}, ${isApplied ? 'and has' : 'but has not'} applied it.`,
     nodes: [node],
     slots: [slot],
   }),
@@ -121,25 +121,25 @@ export const STATE_WORDINGS: Wordings<StateClaims> = {
     text: `That commits index ${later}, and with it the entry of an earlier term at index ${slot}.`,
   }),
   told: ({ slot, message }, t) => ({
-    text: `n${message.to} learns from the ${message.type} of n${message.from} that ${nameSlots([slot], t)} is ${t.choose.participle}.`,
+    text: `${nodeName(message.to)} learns from the ${message.type} of ${nodeName(message.from)} that ${nameSlots([slot], t)} is ${t.choose.participle}.`,
   }),
   role({ node, role, ballot, leader }, t) {
     const named = nameBallot(ballot, t);
-    const follows = `${leader === 0 ? 'is a follower without a leader' : `follows n${leader}`}${ballot.round === 0 ? '' : `, and has ${t.describePromiseMade(named)}`}`;
+    const follows = `${leader === 0 ? 'is a follower without a leader' : `follows ${nodeName(leader)}`}${ballot.round === 0 ? '' : `, and has ${t.describePromiseMade(named)}`}`;
     return {
-      text: `n${node} ${role === 'follower' ? follows : `is ${role === 'leader' ? 'the' : 'a'} ${role} ${t.ballotPreposition} ${named}`}.`,
+      text: `${nodeName(node)} ${role === 'follower' ? follows : `is ${role === 'leader' ? 'the' : 'a'} ${role} ${t.ballotPreposition} ${named}`}.`,
       nodes: [node],
     };
   },
   waiting: ({ node, wait }, t) => ({ text: wordWait(node, wait, t), nodes: [node] }),
   leaderless: () => ({ text: 'No running node is a leader.' }),
   sent: ({ client, operation, message, isFirst }) => ({
-    text: `${formatClientAndVerb(client, 'sends', 'send')} ${nameOperation(operation)}${isFirst ? '' : ' again,'} to n${message.to}.`,
+    text: `${formatClientAndVerb(client, 'sends', 'send')} ${nameOperation(operation)}${isFirst ? '' : ' again,'} to ${nodeName(message.to)}.`,
   }),
   'client-idle': ({ client }) => ({ text: `${formatClientAndVerb(client, 'has', 'have')} not sent a command yet.` }),
   replied: (claim) => ({ text: sentenceCase(`${nameCommand(claim)} got its reply after ${formatDuration(claim.micros)}.`) }),
   'promise-raised': ({ message, ballot }, t) => ({
-    text: `n${message.to} receives ${nameReceivedMessage(message)}, and has now ${t.describePromiseMade(nameBallot(ballot, t))}.`,
+    text: `${nodeName(message.to)} receives ${nameReceivedMessage(message)}, and has now ${t.describePromiseMade(nameBallot(ballot, t))}.`,
   }),
   conflicting: ({ nodes, slot, entry }, t) => ({
     text: `${nodesAndVerb(nodes, 'treats', 'treat')} ${nameEntry(entry)} as ${t.choose.participle} there instead.`,

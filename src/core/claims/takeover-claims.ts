@@ -1,5 +1,5 @@
 // Claims about what a new Multi-Paxos leader takes over.
-import { capitalize, phrase, byVocabulary, type NodeId, type Slot } from '../../base/index.ts';
+import { capitalize, nodeName, phrase, byVocabulary, type NodeId, type Slot } from '../../base/index.ts';
 import { compareBallots, formatBallot, sameEntry, type Ballot } from '../../consensus/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import {
@@ -89,21 +89,21 @@ function drawPhase1(phase1: Phase1, adopted: readonly SlotEntry[], filled: reado
 
 const describeFreeChoice = ({ leader, firstSlot }: Phase1): string =>
   firstSlot === 1
-    ? `The promises report no ${phrase('votes')}, so n${leader} may propose anything.`
-    : `The promises report no ${phrase('votes')} after slot ${firstSlot - 1}, so n${leader} may propose anything there.`;
+    ? `The promises report no ${phrase('votes')}, so ${nodeName(leader)} may propose anything.`
+    : `The promises report no ${phrase('votes')} after slot ${firstSlot - 1}, so ${nodeName(leader)} may propose anything there.`;
 
 /** Returns the label, and the headline after the slots. */
 function describeCase({ case: kind, leader, entries }: TakeoverClaims['adopt-case']): readonly [label: string, clause: string] {
   const [values, them] = [nameEntries(entries), agree(entries, 'it', 'them')];
   switch (kind) {
     case 'chosen':
-      return ['Already chosen', `${values} ${agree(entries, 'is', 'are')} already chosen, but n${leader} does not know that`];
+      return ['Already chosen', `${values} ${agree(entries, 'is', 'are')} already chosen, but ${nodeName(leader)} does not know that`];
     case 'open':
-      return ['Never chosen', `${values} ${agree(entries, 'was', 'were')} never chosen, but n${leader} rescues ${them}`];
+      return ['Never chosen', `${values} ${agree(entries, 'was', 'were')} never chosen, but ${nodeName(leader)} rescues ${them}`];
     case 'competing':
-      return ['Competing values', `different ${phrase('votes')} compete, and n${leader} adopts ${values}`];
+      return ['Competing values', `different ${phrase('votes')} compete, and ${nodeName(leader)} adopts ${values}`];
     case 'reported':
-      return ['Reported', `the promises report only ${values}, so n${leader} adopts ${them}`];
+      return ['Reported', `the promises report only ${values}, so ${nodeName(leader)} adopts ${them}`];
   }
 }
 
@@ -122,7 +122,7 @@ export const TAKEOVER_WORDINGS: Wordings<TakeoverClaims> = {
   adopt: (claim, t) => ({
     ...drawPhase1(claim, claim.entries, []),
     label: 'Adopt values',
-    text: `n${claim.leader} adopts ${nameEntries(claim.entries)} ${inSlots(slotsOf(claim.entries), t)}.`,
+    text: `${nodeName(claim.leader)} adopts ${nameEntries(claim.entries)} ${inSlots(slotsOf(claim.entries), t)}.`,
     slots: slotsOf(claim.entries),
   }),
   'adopt-case'(claim, t) {
@@ -142,7 +142,7 @@ export const TAKEOVER_WORDINGS: Wordings<TakeoverClaims> = {
     };
   },
   'must-adopt'({ leader, entry, reporters, unheard }) {
-    const heard = `n${leader} hears of it ${reporters.length === 1 ? 'only ' : ''}from ${formatNodeNames(reporters)}`;
+    const heard = `${nodeName(leader)} hears of it ${reporters.length === 1 ? 'only ' : ''}from ${formatNodeNames(reporters)}`;
     return {
       text:
         unheard === null
@@ -158,35 +158,35 @@ export const TAKEOVER_WORDINGS: Wordings<TakeoverClaims> = {
     if (rejected === null) return { text: `${reported}.` };
     const order = compareBallots(adopted.ballot, rejected.ballot);
     const ballot = `the ${order > 0 ? 'lower' : order < 0 ? 'higher' : 'same'} ${phrase('ballot')} ${formatBallot(rejected.ballot)}`;
-    return { text: `${reported}, and n${rejected.node} reported ${nameEntry(rejected.entry)} from ${ballot}.` };
+    return { text: `${reported}, and ${nodeName(rejected.node)} reported ${nameEntry(rejected.entry)} from ${ballot}.` };
   },
   'adopted-status'({ leader, chosen, open }, t) {
     const all = chosen.length + open.length === 2 ? 'both' : 'all of them';
     if (open.length === 0)
-      return { text: `These values are already chosen, but n${leader} has not learned that, so it proposes ${all} again.` };
+      return { text: `These values are already chosen, but ${nodeName(leader)} has not learned that, so it proposes ${all} again.` };
     if (chosen.length === 0)
-      return { text: `None of these values is chosen yet, but n${leader} does not know that, so it proposes ${all}.` };
+      return { text: `None of these values is chosen yet, but ${nodeName(leader)} does not know that, so it proposes ${all}.` };
     const name = (entries: readonly SlotEntry[]): string =>
       `${nameEntries(entries)} ${inSlots(slotsOf(entries), t)} ${agree(entries, 'is', 'are')}`;
     return {
-      text: `In fact ${name(chosen)} already chosen, and ${name(open)} not. n${leader} has not learned that, so it proposes ${all}.`,
+      text: `In fact ${name(chosen)} already chosen, and ${name(open)} not. ${nodeName(leader)} has not learned that, so it proposes ${all}.`,
     };
   },
   'late-promise': ({ message }) => ({
-    text: `The promise of n${message.from} arrives only now, after the election, but n${message.to} has not used that slot yet.`,
+    text: `The promise of ${nodeName(message.from)} arrives only now, after the election, but ${nodeName(message.to)} has not used that slot yet.`,
   }),
   'never-seen': ({ leader, slot, entry }) => ({
-    text: `n${leader} had ${byVocabulary('no vote for', 'not accepted')} ${nameEntry(entry)}, which is already chosen in slot ${slot}: only the promises keep n${leader} from overwriting it.`,
+    text: `${nodeName(leader)} had ${byVocabulary('no vote for', 'not accepted')} ${nameEntry(entry)}, which is already chosen in slot ${slot}: only the promises keep ${nodeName(leader)} from overwriting it.`,
   }),
   'gap-skipped': ({ leader, slots, blocked }, t) => ({
     label: blocked.length === 0 ? 'Gap left open' : 'Stalled',
     text:
       blocked.length === 0
         ? [
-            `n${leader} proposes nothing ${inSlots(slots, t)}, and so leaves a gap.`,
+            `${nodeName(leader)} proposes nothing ${inSlots(slots, t)}, and so leaves a gap.`,
             'With the missing rule, it would propose a no-op there.',
           ]
-        : `${capitalize(nameSlots(blocked, t))} ${agree(blocked, 'is', 'are')} chosen, but n${leader} cannot apply ${agree(blocked, 'it', 'them')}, because it never fills the gap ${inSlots(slots, t)}.`,
+        : `${capitalize(nameSlots(blocked, t))} ${agree(blocked, 'is', 'are')} chosen, but ${nodeName(leader)} cannot apply ${agree(blocked, 'it', 'them')}, because it never fills the gap ${inSlots(slots, t)}.`,
     nodes: [leader],
     slots,
   }),
@@ -198,8 +198,8 @@ export const TAKEOVER_WORDINGS: Wordings<TakeoverClaims> = {
       label: 'Fill the gap',
       text:
         votes.length > 0
-          ? `n${leader} ignores ${nameEntries(votes)}, which the promises reported ${inSlots(slotsOf(votes), t)}.`
-          : `No promise reported ${phrase('a vote')} ${inSlots(slots, t)}, so n${leader} fills ${agree(slots, 'that gap with a no-op', 'those gaps with no-ops')}.`,
+          ? `${nodeName(leader)} ignores ${nameEntries(votes)}, which the promises reported ${inSlots(slotsOf(votes), t)}.`
+          : `No promise reported ${phrase('a vote')} ${inSlots(slots, t)}, so ${nodeName(leader)} fills ${agree(slots, 'that gap with a no-op', 'those gaps with no-ops')}.`,
       slots,
     };
   },

@@ -1,5 +1,5 @@
 // The claim about what a change of fsync latency does to a write.
-import { formatDuration, formatExactDuration, formatWordList, type Micros, type NodeId } from '../../base/index.ts';
+import { formatDuration, formatExactDuration, formatWordList, nodeName, type Micros, type NodeId } from '../../base/index.ts';
 import type { DiskComparison, TrialFailure } from '../metrics/write-trial.ts';
 import { nodesAndVerb, type Wordings } from './parts.ts';
 
@@ -43,7 +43,7 @@ function describeResult(result: DiskComparison): string {
 
 export const TRIAL_WORDINGS: Wordings<TrialClaims> = {
   'write-trial'({ node, micros, result, omitted, unchanged, syncing }) {
-    const setting = `${node === null ? 'An' : `n${node}’s`} fsync now takes ${formatExactDuration(micros)}`;
+    const setting = `${node === null ? 'An' : `${nodeName(node)}’s`} fsync now takes ${formatExactDuration(micros)}`;
     const text = [`${setting}, ${describeResult(result)}.`];
     const exceptions: string[] = [];
     if (unchanged.length > 0) exceptions.push(`${nodesAndVerb(unchanged, 'keeps its', 'keep their')} own fsync setting`);

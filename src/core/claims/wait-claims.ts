@@ -1,5 +1,5 @@
 // What a node is waiting for. A wait follows from the current state alone, so every frame has it.
-import { formatNodeList, pluralize, phrase, type NodeId, type Slot, type Terms } from '../../base/index.ts';
+import { formatNodeList, nodeName, pluralize, phrase, type NodeId, type Slot, type Terms } from '../../base/index.ts';
 
 interface WaitDetails {
   readonly slot: Slot;
@@ -99,5 +99,5 @@ export type Wait = { readonly reason: keyof typeof WAITS } & Partial<WaitDetails
 export function wordWait(node: NodeId, wait: Wait | null, t: Terms): string {
   if (wait === null) return '';
   const { reason, slot = 0, count = 0, nodes = [], text = '' } = wait;
-  return `n${node} ${WAITS[reason]({ slot, count, text, nodes: nodes.length === 0 ? '' : formatNodeList(nodes) }, t)}.`;
+  return `${nodeName(node)} ${WAITS[reason]({ slot, count, text, nodes: nodes.length === 0 ? '' : formatNodeList(nodes) }, t)}.`;
 }

@@ -1,5 +1,5 @@
 // The reply that a client has received, as data for frames and event descriptions, and its wording.
-import { pluralize, verbatim, type Terms } from '../../base/index.ts';
+import { pluralize, type Terms } from '../../base/index.ts';
 import type { Operation, OperationResult } from '../../consensus/index.ts';
 import { describeOperationResult } from '../sim/messages/client.ts';
 
@@ -14,11 +14,9 @@ export interface ClientReply {
 export function describeReplyResult({ op, key }: Operation, result: OperationResult): string {
   switch (op) {
     case 'get':
-      return result.value === undefined
-        ? `${verbatim(key)} is absent`
-        : `${verbatim(key)} is ${verbatim(result.value)}, version ${result.version}`;
+      return result.value === undefined ? `${key} is absent` : `${key} is ${result.value}, version ${result.version}`;
     case 'delete':
-      return result.ok === true ? `${verbatim(key)} is deleted` : `${verbatim(key)} was already absent`;
+      return result.ok === true ? `${key} is deleted` : `${key} was already absent`;
     case 'put':
     case 'cas':
       return describeOperationResult(result);

@@ -1,5 +1,5 @@
 // The label, description, event list topic and timeline marker of each kind of input.
-import { formatAddress, formatExactDuration, formatTime, type NodeId, verbatim, type Terms } from '../../base/index.ts';
+import { formatAddress, formatExactDuration, formatTime, nodeName, type NodeId, type Terms } from '../../base/index.ts';
 import { termsOf } from '../sim/protocol/protocol-catalog.ts';
 import { formatShortOperation, type ReadMode } from '../../consensus/index.ts';
 import {
@@ -30,18 +30,18 @@ type Sentences = string | readonly string[];
 const INPUT_LABELS: InputTexts = {
   set: ({ field, value }, t) => `Set ${lowercaseFirst(configFieldLabel(field, t))} to ${formatSettingValue(field, value)}`,
   'set-node-sync': ({ micros, node }) =>
-    micros === null ? `Reset n${node}’s fsync latency` : `Set n${node}’s fsync latency to ${formatExactDuration(micros)}`,
+    micros === null ? `Reset ${nodeName(node)}’s fsync latency` : `Set ${nodeName(node)}’s fsync latency to ${formatExactDuration(micros)}`,
   'break-rule': ({ name }) => `Break the rule “${name}”`,
-  crash: ({ node }) => `Crash n${node}`,
-  restart: ({ node }) => `Restart n${node}`,
-  pause: ({ node }) => `Pause n${node}`,
-  resume: ({ node }) => `Resume n${node}`,
-  'lose-disk': ({ node }) => `Wipe n${node}’s disk`,
-  damage: ({ lsn, node }) => `Corrupt record ${lsn} of n${node}’s log`,
+  crash: ({ node }) => `Crash ${nodeName(node)}`,
+  restart: ({ node }) => `Restart ${nodeName(node)}`,
+  pause: ({ node }) => `Pause ${nodeName(node)}`,
+  resume: ({ node }) => `Resume ${nodeName(node)}`,
+  'lose-disk': ({ node }) => `Wipe ${nodeName(node)}’s disk`,
+  damage: ({ lsn, node }) => `Corrupt record ${lsn} of ${nodeName(node)}’s log`,
   partition: ({ groups }) => `Partition the network: ${groupsText(groups)}`,
   cut: ({ from, to }) => `Cut the link from ${formatAddress(from)} to ${formatAddress(to)}`,
   mend: ({ from, to }) => `Heal the link from ${formatAddress(from)} to ${formatAddress(to)}`,
-  isolate: ({ node }) => `Isolate n${node}`,
+  isolate: ({ node }) => `Isolate ${nodeName(node)}`,
   'drop-every': (input) => `Drop every ${formatStandingLoss(input)}`,
   'stop-dropping': (input) => `Stop dropping ${formatStandingLoss(input)}`,
   heal: () => 'Heal all links',
@@ -52,21 +52,21 @@ const INPUT_LABELS: InputTexts = {
   deliver: ({ flight }) => `Deliver message ${flight}`,
   command: ({ operation, to, mode }) =>
     `Send ${formatShortOperation(operation)}${to === undefined ? '' : ` to ${formatAddress(to)}`}${modeText(mode)}`,
-  stall: ({ node, micros }) => `Stall n${node}’s fsync for ${formatExactDuration(micros)}`,
-  'fill-disk': ({ node }) => `Fill n${node}’s disk`,
-  'free-disk': ({ node }) => `Free space on n${node}’s disk`,
-  'fail-sync': ({ node }) => `Fail n${node}’s next fsync`,
-  'battery-failure': ({ node }) => `Fail n${node}’s cache battery`,
-  checkpoint: ({ node }, t) => `Take a ${t.checkpoint.singular} on n${node}`,
+  stall: ({ node, micros }) => `Stall ${nodeName(node)}’s fsync for ${formatExactDuration(micros)}`,
+  'fill-disk': ({ node }) => `Fill ${nodeName(node)}’s disk`,
+  'free-disk': ({ node }) => `Free space on ${nodeName(node)}’s disk`,
+  'fail-sync': ({ node }) => `Fail ${nodeName(node)}’s next fsync`,
+  'battery-failure': ({ node }) => `Fail ${nodeName(node)}’s cache battery`,
+  checkpoint: ({ node }, t) => `Take a ${t.checkpoint.singular} on ${nodeName(node)}`,
   'add-node': () => 'Add a node',
   reconfigure: ({ members, policy }, t) =>
     `Change the members to ${formatNodeNames(members)}${t.namesMembershipPolicy ? ` (${POLICIES[policy]})` : ''}`,
   'cancel-reconfigure': () => 'Cancel the membership change',
-  transfer: ({ to }) => `Transfer leadership to n${to}`,
-  propose: ({ node, value }) => `Let n${node} propose ${verbatim(value)}`,
-  send: ({ node, message, to }) => `Send ${message} from n${node} to ${formatNodeNames(to)}`,
-  campaign: ({ node }) => `Start an election on n${node}`,
-  'election-timer': ({ node }) => `Fire n${node}’s election timer`,
+  transfer: ({ to }) => `Transfer leadership to ${nodeName(to)}`,
+  propose: ({ node, value }) => `Let ${nodeName(node)} propose ${value}`,
+  send: ({ node, message, to }) => `Send ${message} from ${nodeName(node)} to ${formatNodeNames(to)}`,
+  campaign: ({ node }) => `Start an election on ${nodeName(node)}`,
+  'election-timer': ({ node }) => `Fire ${nodeName(node)}’s election timer`,
   'power-failure': () => 'Cut the power',
   'go-on': () => 'Continue past the violation',
 };
@@ -124,31 +124,34 @@ const INPUT_EFFECTS: Partial<InputTexts<Sentences>> = {
     `“${configFieldLabel(field, t)}” is ${typeof value === 'boolean' ? 'turned' : 'set to'} ${formatSettingValue(field, value)}.`,
   'set-node-sync': ({ micros, node }) =>
     micros === null
-      ? `n${node}’s fsync latency is reset to the cluster’s setting.`
-      : `n${node}’s fsync latency is now ${formatExactDuration(micros)}.`,
+      ? `${nodeName(node)}’s fsync latency is reset to the cluster’s setting.`
+      : `${nodeName(node)}’s fsync latency is now ${formatExactDuration(micros)}.`,
   'break-rule': ({ name }) => `From here on, the nodes skip one line of their rules (the switch “${name}”).`,
-  'election-timer': ({ node }) => `n${node}’s election timer is fired manually.`,
-  send: ({ node, message, to }) => `n${node} sends ${message} to ${formatNodeNames(to)}.`,
-  checkpoint: ({ node }, t) => `n${node} is asked to take a ${t.checkpoint.singular}.`,
-  stall: ({ node, micros }) => [`n${node}’s disk stalls.`, `The next fsync to complete takes ${formatExactDuration(micros)} longer.`],
-  'fill-disk': ({ node }) => `n${node}’s disk is full, so its next write will fail.`,
-  'free-disk': ({ node }) => `n${node}’s disk has free space again.`,
-  'fail-sync': ({ node }) => `n${node}’s current or next fsync will return an error.`,
+  'election-timer': ({ node }) => `${nodeName(node)}’s election timer is fired manually.`,
+  send: ({ node, message, to }) => `${nodeName(node)} sends ${message} to ${formatNodeNames(to)}.`,
+  checkpoint: ({ node }, t) => `${nodeName(node)} is asked to take a ${t.checkpoint.singular}.`,
+  stall: ({ node, micros }) => [
+    `${nodeName(node)}’s disk stalls.`,
+    `The next fsync to complete takes ${formatExactDuration(micros)} longer.`,
+  ],
+  'fill-disk': ({ node }) => `${nodeName(node)}’s disk is full, so its next write will fail.`,
+  'free-disk': ({ node }) => `${nodeName(node)}’s disk has free space again.`,
+  'fail-sync': ({ node }) => `${nodeName(node)}’s current or next fsync will return an error.`,
   'battery-failure': ({ node }) => [
-    `n${node}’s cache battery has failed.`,
+    `${nodeName(node)}’s cache battery has failed.`,
     'Its next crash can lose records that were reported as durable.',
   ],
-  pause: ({ node }) => [`n${node} is paused.`, 'Its timers wait until it resumes, and messages to it wait in the network.'],
-  resume: ({ node }) => `n${node} resumes, and handles its timers and the waiting messages that can still reach it.`,
-  'lose-disk': ({ node }, t) => `n${node}’s disk is wiped, so ${t.diskWipedEffect}.`,
-  damage: ({ lsn, node }) => `Record ${lsn} of n${node}’s log is corrupted on disk.`,
+  pause: ({ node }) => [`${nodeName(node)} is paused.`, 'Its timers wait until it resumes, and messages to it wait in the network.'],
+  resume: ({ node }) => `${nodeName(node)} resumes, and handles its timers and the waiting messages that can still reach it.`,
+  'lose-disk': ({ node }, t) => `${nodeName(node)}’s disk is wiped, so ${t.diskWipedEffect}.`,
+  damage: ({ lsn, node }) => `Record ${lsn} of ${nodeName(node)}’s log is corrupted on disk.`,
   partition: ({ groups }) => [`The network is partitioned: ${groupsText(groups)}.`, 'Messages pass only within a group.'],
   cut: ({ from, to }) => [
     `Messages from ${formatAddress(from)} to ${formatAddress(to)} are now dropped.`,
     'The opposite direction is not affected.',
   ],
   mend: ({ from, to }) => `The link from ${formatAddress(from)} to ${formatAddress(to)} is healed.`,
-  isolate: ({ node }) => [`n${node} is isolated.`, 'All messages to and from it are dropped.'],
+  isolate: ({ node }) => [`${nodeName(node)} is isolated.`, 'All messages to and from it are dropped.'],
   'drop-every': (input) => [`Every ${formatStandingLoss(input)} is now dropped.`, 'This does not affect other messages.'],
   'stop-dropping': (input) => `The standing loss of ${formatStandingLoss(input)} ends.`,
   heal: () => 'All links are healed.',
@@ -168,7 +171,7 @@ export function describeAppliedInput(input: SimulationInput, t: Terms): string[]
 /** Explains why a node ignored a forced election or its election timer. */
 export function describeNoElection(node: NodeId, world: AnyWorld): string {
   const reason = nodeStateReaderOf(world).explainNoElection?.(world.node(node).node);
-  return `n${node} does not start an election${reason === undefined ? '' : `, because ${reason}`}.`;
+  return `${nodeName(node)} does not start an election${reason === undefined ? '' : `, because ${reason}`}.`;
 }
 
 function describeFlightInput(input: Exclude<InFlightMessageAction, { kind: 'drop' }>, c: NarrationContext<AnyProtocol>): string {

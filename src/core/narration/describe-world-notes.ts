@@ -1,5 +1,5 @@
 // Describes the trace events that the simulator emits: client requests and replies, and external events on nodes and disks.
-import { formatExactDuration, pluralize, formatPossessive, formatAddress, USER_CLIENT_ID, verbatim } from '../../base/index.ts';
+import { formatExactDuration, nodeName, pluralize, formatPossessive, formatAddress, USER_CLIENT_ID } from '../../base/index.ts';
 import { formatCommandId, formatShortOperation, type Operation, type OperationResult } from '../../consensus/index.ts';
 import type { SimulatorNote, AnyProtocol, AnyWorld } from '../sim/types.ts';
 import { describeInput, lowercaseFirst } from './describe-input.ts';
@@ -62,7 +62,7 @@ const DESCRIBERS: { readonly [K in WorldNote['kind']]: NoteDescriber<WorldNoteOf
     const text =
       n.leader === 0
         ? `${from} has declined ${command} without naming a leader, so ${formatAddress(n.client)} will try another node after a delay.`
-        : `${from} is not the leader and has redirected ${formatAddress(n.client)} to n${n.leader}.`;
+        : `${from} is not the leader and has redirected ${formatAddress(n.client)} to ${nodeName(n.leader)}.`;
     return fixedSentence(text, { weight: 60, rules: ['L7'], topics: ['client'], command });
   },
   crashed(n, c) {
@@ -80,7 +80,13 @@ const DESCRIBERS: { readonly [K in WorldNote['kind']]: NoteDescriber<WorldNoteOf
     const interest = n.lsns.length > 0 ? 'notable' : 'routine';
     // A power failure has no acting node.
     const isActor = n.node === c.record.actor;
-    return { weight: 89, text: (s) => `${isActor ? s.start : `n${n.node}`} ${what}`, rules: ['D7'], topics: ['disk', 'fault'], interest };
+    return {
+      weight: 89,
+      text: (s) => `${isActor ? s.start : nodeName(n.node)} ${what}`,
+      rules: ['D7'],
+      topics: ['disk', 'fault'],
+      interest,
+    };
   },
   // Describes the start of a sync only for a group commit timeout. Other syncs are visible in the disk view.
   'sync-begins'(n, c) {
@@ -91,7 +97,7 @@ const DESCRIBERS: { readonly [K in WorldNote['kind']]: NoteDescriber<WorldNoteOf
   deferred(n, c) {
     const wait =
       c.record.happening.kind === 'deliver' ? 'waits in the network, where it can still be lost' : 'is queued until the node resumes';
-    const text = `n${n.node} is paused, so ${describeQueuedEvent(c)} ${wait}.`;
+    const text = `${nodeName(n.node)} is paused, so ${describeQueuedEvent(c)} ${wait}.`;
     return makeRoutineDescription(text, ['fault'], [], { weight: 60 });
   },
   // The node's own `truncate` note already describes the log truncation.
@@ -99,25 +105,25 @@ const DESCRIBERS: { readonly [K in WorldNote['kind']]: NoteDescriber<WorldNoteOf
   busy(n, c) {
     const behind = n.waiting === 1 ? '' : ` behind ${pluralize(n.waiting - 1, 'other event')}`;
     const state = isBlockedBySync(c.world.node(n.node).disk, c.world.config) ? 'blocked by its fsync' : 'busy';
-    return makeRoutineDescription(`n${n.node} is ${state}, so ${describeQueuedEvent(c)} is queued${behind}.`, ['network'], [], {
+    return makeRoutineDescription(`${nodeName(n.node)} is ${state}, so ${describeQueuedEvent(c)} is queued${behind}.`, ['network'], [], {
       weight: 60,
     });
   },
   'disk-full'(n, c) {
     const sent = narratorOf(c.world.config).sentBeforeFailure?.(c) ?? '';
     const left = sent === '' ? '' : ` ${sent}`;
-    const text = `n${n.node} stops, because its disk is full and a write failed. Messages that depend on the write are not sent.${left}`;
+    const text = `${nodeName(n.node)} stops, because its disk is full and a write failed. Messages that depend on the write are not sent.${left}`;
     return fixedSentence(text, { weight: 93, rules: ['D2', 'D3'], topics: ['fault', 'disk'], interest: 'landmark' });
   },
   'sync-failed'(n) {
     const outcome = n.isRetried
-      ? `n${n.node} retries, because the rule to stop is disabled. The second fsync writes nothing but reports success, so n${n.node} continues.`
-      : `n${n.node} must stop, because a second fsync could report success without writing anything.`;
-    const text = `The fsync of ${pluralize(n.lsns.length, 'record')} on n${n.node} returns an error. ${outcome}`;
+      ? `${nodeName(n.node)} retries, because the rule to stop is disabled. The second fsync writes nothing but reports success, so ${nodeName(n.node)} continues.`
+      : `${nodeName(n.node)} must stop, because a second fsync could report success without writing anything.`;
+    const text = `The fsync of ${pluralize(n.lsns.length, 'record')} on ${nodeName(n.node)} returns an error. ${outcome}`;
     return fixedSentence(text, { weight: 93, rules: ['D9'], topics: ['fault', 'disk'], interest: 'landmark' });
   },
   added(n) {
-    const text = `n${n.node} is added with an empty disk. It is a non-voting learner until a membership change adds it.`;
+    const text = `${nodeName(n.node)} is added with an empty disk. It is a non-voting learner until a membership change adds it.`;
     return fixedSentence(text, { weight: 91, rules: ['M5'], topics: ['membership', 'input'], interest: 'landmark' });
   },
   dropped({ flight: { from, to, message } }) {
@@ -154,14 +160,14 @@ function describeClientResult(o: Operation, r: OperationResult): string {
       return `${what} is done, version ${r.version}`;
     case 'get':
       return r.value === undefined
-        ? `${verbatim(o.key)} is absent`
+        ? `${o.key} is absent`
         : `${formatShortOperation({ op: 'put', key: o.key, value: r.value })}, version ${r.version}`;
     case 'delete':
-      return r.ok === true ? `${verbatim(o.key)} is deleted` : `${verbatim(o.key)} was absent`;
+      return r.ok === true ? `${o.key} is deleted` : `${o.key} was absent`;
     case 'cas':
       return r.ok === true
         ? `${formatShortOperation({ op: 'put', key: o.key, value: o.value })} is done, version ${r.version}`
-        : `the compare-and-set failed, because ${verbatim(o.key)} is at version ${r.version}, not ${o.expect}`;
+        : `the compare-and-set failed, because ${o.key} is at version ${r.version}, not ${o.expect}`;
   }
 }
 

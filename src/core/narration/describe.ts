@@ -1,6 +1,6 @@
 // Describes an event in sentences, with its reason and protocol rules, for the event list, screen readers, exports and scenarios. The
 // sentences follow the order of what happened. Uses only the event record and the world state after the event.
-import { formatAddress, formatPossessive, formatTime, groupBy, isClient, USER_CLIENT_ID } from '../../base/index.ts';
+import { formatAddress, formatPossessive, formatTime, groupBy, isClient, nodeName, USER_CLIENT_ID } from '../../base/index.ts';
 import { clientOfSession, formatCommandId, type ClientRequest } from '../../consensus/index.ts';
 import {
   isConfiguredWitness,
@@ -138,7 +138,7 @@ function describeEventTrigger(c: NarrationContext<AnyProtocol>, hasSentences: bo
     case 'deliver':
       return describeDelivery(h.flight, c) ?? narrator.delivered(h.flight, c);
     case 'group':
-      return makeRoutineDescription(`n${h.node}’s group commit timer expires, but no records need an fsync.`, ['disk']);
+      return makeRoutineDescription(`${nodeName(h.node)}’s group commit timer expires, but no records need an fsync.`, ['disk']);
     case 'sync':
       return narrator.sync(h, c);
     case 'timer':
@@ -155,7 +155,7 @@ function describeClientRequest(receiver: string, m: ClientRequest, { record, wor
   if (world.node(record.actor).node.role === 'leader')
     return makeRoutineDescription(`${receiver} rejects ${command}, because its request queue is full.`, ['client'], [], { command });
   const client = formatAddress(clientOfSession(m.session));
-  const action = redirect.leader === 0 ? `tells ${client} that it knows no leader` : `redirects ${client} to n${redirect.leader}`;
+  const action = redirect.leader === 0 ? `tells ${client} that it knows no leader` : `redirects ${client} to ${nodeName(redirect.leader)}`;
   const [reason, rule] = isConfiguredWitness(world.config, record.actor)
     ? [`is a witness and cannot answer ${command}`, 'W1']
     : [`receives ${command} but is not the leader`, 'L7'];

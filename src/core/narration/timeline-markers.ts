@@ -1,5 +1,5 @@
 // Timeline markers for significant events. Violation markers are added by the code that runs the invariant checks.
-import { formatWordList, formatAddress, type Terms, formatInSlot } from '../../base/index.ts';
+import { formatWordList, formatAddress, nodeName, type Terms, formatInSlot } from '../../base/index.ts';
 import { formatBallot } from '../../consensus/index.ts';
 import {
   isHeartbeat,
@@ -37,8 +37,8 @@ function markersFromProposals(notes: readonly NodeEvent[], actor: number): Marke
     .filter((n) => n.kind === 'propose')
     .map(({ why, entry }) =>
       why === 'adopted'
-        ? ['adopted', `n${actor} adopts ${formatEntryPhrase(entry)}`]
-        : ['election', `n${actor} proposes ${formatEntryPhrase(entry)}`],
+        ? ['adopted', `${nodeName(actor)} adopts ${formatEntryPhrase(entry)}`]
+        : ['election', `${nodeName(actor)} proposes ${formatEntryPhrase(entry)}`],
     );
 }
 
@@ -72,8 +72,11 @@ function markersFromWorldNotes(notes: readonly SimulatorNote<AnyProtocol>[]): Ma
   const found: MarkerText[] = [];
   for (const n of notes) {
     if (n.kind === 'crashed')
-      found.push(['crash', notes.some((x) => x.kind === 'disk-full') ? `n${n.node} stops: its disk is full` : `n${n.node} crashes`]);
-    if (n.kind === 'sync-failed' && n.isRetried) found.push(['lost', `n${n.node} retries a failed fsync`]);
+      found.push([
+        'crash',
+        notes.some((x) => x.kind === 'disk-full') ? `${nodeName(n.node)} stops: its disk is full` : `${nodeName(n.node)} crashes`,
+      ]);
+    if (n.kind === 'sync-failed' && n.isRetried) found.push(['lost', `${nodeName(n.node)} retries a failed fsync`]);
     if (n.kind === 'dropped')
       found.push(['lost', `${formatMessageWithSender(n.flight.message, n.flight.from)} to ${formatAddress(n.flight.to)} dropped`]);
   }

@@ -1,5 +1,5 @@
 // Draws logs, or a table of logs, as a grid for print: a row for each node and a column for each slot. Slots that do not fit continue below.
-import { notate, verbatim } from '../../base/index.ts';
+import { nodeName, notate } from '../../base/index.ts';
 import { termsOf } from '../sim/protocol/protocol-catalog.ts';
 import { formatBallot, type Ballot } from '../../consensus/index.ts';
 import { firstSlotOf, type LogTable, type TableEntry, type TableRow } from '../table/log-table.ts';
@@ -207,15 +207,15 @@ export function drawLogTableFigure(table: LogTable): VectorImage {
     { heading: hasTerms ? 'Term' : 'Promised', read: ({ promised }: TableRow) => (promised === null ? '?' : formatRound(promised)) },
     {
       heading: 'Voted for',
-      read: ({ votedFor }: TableRow) => (votedFor === undefined ? '?' : votedFor === null ? 'none' : `n${votedFor}`),
+      read: ({ votedFor }: TableRow) => (votedFor === undefined ? '?' : votedFor === null ? 'none' : nodeName(votedFor)),
     },
   ].filter(({ read }) => table.rows.some((row) => read(row) !== '?'));
   const entryLines = ({ ballot, value }: TableEntry): { readonly text: string; readonly detail: string } =>
     hasValues
-      ? { text: verbatim(value ?? '?'), detail: hasTerms ? formatBallot(ballot) : formatRound(ballot) }
+      ? { text: value ?? '?', detail: hasTerms ? formatBallot(ballot) : formatRound(ballot) }
       : { text: formatRound(ballot), detail: '' };
   const rows = table.rows.map((row, i) => ({
-    labels: [`n${i + 1}`, ...columns.map(({ read }) => read(row))],
+    labels: [nodeName(i + 1), ...columns.map(({ read }) => read(row))],
     cells: row.entries.slice(table.chosenPrefix).map((entry) => entry && { ...entryLines(entry), marked: false }),
   }));
   const legend = `Columns: ${words.slot.singular}. Cells: ${hasValues ? `value above ${words.ballot.singular}` : words.ballot.singular}.`;

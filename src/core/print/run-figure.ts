@@ -1,5 +1,5 @@
 // Draws one moment of a run as a black-and-white figure for print.
-import { capitalize, formatAddress, notate, verbatim, type Slot } from '../../base/index.ts';
+import { capitalize, formatAddress, nodeName, notate, type Slot } from '../../base/index.ts';
 import { modeOf, termsOf } from '../sim/protocol/protocol-catalog.ts';
 import type { BoardView } from '../history/run-annotations.ts';
 import { focusOfStep, type BoardFrame } from '../view/board/board-frame.ts';
@@ -87,7 +87,7 @@ function drawPages(frame: Frame, options: RunFigureOptions, rangePageHeight: num
 function assembleFigure(frame: Frame, options: RunFigureOptions, body: readonly FigurePart[]): VectorImage {
   const { title = '', caption = '' } = options;
   const width = Math.max(...body.map((part) => part.width), title === '' && caption === '' ? 0 : MIN_WIDTH_WITH_TEXT);
-  const parts = [...drawText(verbatim(title), 11, 700, width), ...body, ...drawText(caption, 9, 400, width)];
+  const parts = [...drawText(title, 11, 700, width), ...body, ...drawText(caption, 9, 400, width)];
   let y = 1;
   const shapes = parts.map((part) => {
     const group = makeGroupShape((width - part.width) / 2, y, part.shapes);
@@ -237,7 +237,7 @@ function drawLogFigure(scene: BoardScene, { answers, slots: range }: RunFigureOp
     const cellOf = (slot: Slot): DiskCell =>
       isNewLeader && slot >= (takeover?.firstSlot ?? 0) ? shownCellAt(scene, log, node.id, slot) : cellAt(log, node.id, slot);
     return {
-      labels: [`n${node.id}`, ...(hidesBallots ? [] : [node.promised?.text ?? (isNodeDown(node) ? '' : 'none')])],
+      labels: [nodeName(node.id), ...(hidesBallots ? [] : [node.promised?.text ?? (isNodeDown(node) ? '' : 'none')])],
       note: isNodeDown(node) ? 'down' : node.role === 'follower' ? '' : node.role,
       cells: slots.map((slot) => toCell(cellOf(slot))),
     };
@@ -249,7 +249,7 @@ function drawLogFigure(scene: BoardScene, { answers, slots: range }: RunFigureOp
   }
   if (takeover !== undefined && takeover.proposals.length > 0) {
     const proposed = slots.map((slot) => toCell(takeover.proposals.find((proposal) => proposal.slot === slot)?.cell));
-    rows.push({ labels: [`n${takeover.leader} proposes`], cells: proposed.map((cell) => cell && { ...cell, dashed: false }) });
+    rows.push({ labels: [`${nodeName(takeover.leader)} proposes`], cells: proposed.map((cell) => cell && { ...cell, dashed: false }) });
   }
   const has = (test: (cell: GridCell) => boolean): boolean => rows.some((row) => row.cells.some((cell) => cell !== null && test(cell)));
   const legend = [

@@ -1,6 +1,6 @@
 // Finds the rule that a step shows. It sees only the step's claims and the configuration, and marks a line as executed only if a claim
 // establishes that. An unmarked line may or may not have been executed.
-import { isClient, type NodeId, type Terms } from '../../base/index.ts';
+import { isClient, nodeName, type NodeId, type Terms } from '../../base/index.ts';
 import { termsOf } from '../sim/protocol/protocol-catalog.ts';
 import { formatBallot } from '../../consensus/index.ts';
 import type { Claim, ClaimKind } from '../claims/claim.ts';
@@ -37,7 +37,8 @@ const ruleWithSwitch = (catalog: Partial<RuleCatalog>, ruleSwitch: AnyRuleSwitch
   (Object.keys(catalog) as RuleName[]).find((name) => Object.values(catalog[name]!.lines).some((line) => line[1] === ruleSwitch))!;
 
 const general = (rule: RuleName, title: string, executed: RuleUse['executed'] = {}): RuleUse => ({ rule, title, executed });
-const at = (node: NodeId, rule: RuleName, executed?: RuleUse['executed']): RuleUse => general(rule, `The rule at n${node}`, executed);
+const at = (node: NodeId, rule: RuleName, executed?: RuleUse['executed']): RuleUse =>
+  general(rule, `The rule at ${nodeName(node)}`, executed);
 const fault = (executed: RuleUse['executed'] = {}): RuleUse => general('faults', 'The faults that the protocol must survive', executed);
 const client = (executed: RuleUse['executed']): RuleUse => general('client', 'The rule at the client', executed);
 const readDisk = ({ node }: { readonly node: NodeId }): RuleUse => at(node, 'restart', { read: '' });
@@ -76,7 +77,7 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
   ...ONE_VALUE_RULE_USES,
   'messages-lost': ({ losses }) => fault({ network: `${losses.length} lost` }),
   'deliveries-changed': ({ messages }) => fault({ network: messages[0]!.type }),
-  crash: ({ node, cause }) => (cause === 'sync-failed' ? at(node, 'accept', { failure: '' }) : fault({ crash: `n${node}` })),
+  crash: ({ node, cause }) => (cause === 'sync-failed' ? at(node, 'accept', { failure: '' }) : fault({ crash: nodeName(node) })),
   'sync-retried': ({ node }) => at(node, 'accept'),
   'checkpoint-delay': ({ node, entry }) => at(node, 'accept', { write: nameEntry(entry), fsync: '' }),
   'accepted-without-vote': ({ message }) => at(message.to, 'accept', { reply: '' }),
@@ -86,9 +87,9 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
   'no-quorum': () => fault({ quorum: '' }),
   handled: ({ message, outcome }, t) =>
     atReceiver(message, {
-      grant: outcome === 'promised' && (message.type === 'Prepare' ? formatBallot(message.ballot!) : `n${message.from}`),
+      grant: outcome === 'promised' && (message.type === 'Prepare' ? formatBallot(message.ballot!) : nodeName(message.from)),
       write: outcome === 'voted' && (message.type === 'Accept' ? nameSlots([message.slot], t.terms) : ''),
-      wait: outcome === 'counted' && `n${message.from}`,
+      wait: outcome === 'counted' && nodeName(message.from),
     }),
   follows: ({ message }) => atReceiver(message),
   restart: ({ node, ballot, isDamaged }) => at(node, 'restart', isDamaged ? { damaged: '' } : { read: formatBallot(ballot), follow: '' }),
@@ -109,15 +110,15 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
   'election-request': ({ messages }) => general('vote', `The rule at each node, when ${messages[0]!.type} arrives`),
   promise: ({ message }) => at(message.to, 'vote', { grant: formatBallot(message.ballot!) }),
   'vote-refused'(claim) {
-    if (claim.isPreVote) return at(claim.node, 'pre-vote', { refuse: `n${claim.candidate}` });
-    if (claim.reason === 'lease') return at(claim.node, 'lease', { refuse: `n${claim.candidate}` });
+    if (claim.isPreVote) return at(claim.node, 'pre-vote', { refuse: nodeName(claim.candidate) });
+    if (claim.reason === 'lease') return at(claim.node, 'lease', { refuse: nodeName(claim.candidate) });
     if (claim.reason === 'higher-ballot') return at(claim.node, 'vote', { outdated: `at ${formatBallot(claim.ballot)}` });
-    if (claim.reason === 'voted') return at(claim.node, 'vote', { voted: `n${claim.votedFor}` });
+    if (claim.reason === 'voted') return at(claim.node, 'vote', { voted: nodeName(claim.votedFor) });
     return at(claim.node, 'vote', { behind: claim.reason === 'log' && `index ${claim.candidates.index}, term ${claim.candidates.term}` });
   },
-  'no-campaign': ({ node, reason }) => (reason === 'lease' ? at(node, 'lease', { refuse: `n${node}` }) : at(node, 'campaign')),
-  'second-vote': ({ node, candidate }) => at(node, 'vote', { grant: `n${candidate}` }),
-  'vote-for-old-log': ({ node, candidate }) => at(node, 'vote', { grant: `n${candidate}` }),
+  'no-campaign': ({ node, reason }) => (reason === 'lease' ? at(node, 'lease', { refuse: nodeName(node) }) : at(node, 'campaign')),
+  'second-vote': ({ node, candidate }) => at(node, 'vote', { grant: nodeName(candidate) }),
+  'vote-for-old-log': ({ node, candidate }) => at(node, 'vote', { grant: nodeName(candidate) }),
   'split-vote': () => general('vote', 'The rule at each server'),
   'old-promise': ({ message, ballot, isCounted }) =>
     at(message.to, 'elect', { outdated: !isCounted && `${formatBallot(message.ballot!)} < ${formatBallot(ballot)}` }),
@@ -127,7 +128,7 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
     at(node, 'step-down', { [why]: seen === null ? '' : `${formatBallot(seen)} > ${formatBallot(ballot)}` }),
   summary: ({ leader }) => (leader === null ? undefined : at(leader.node, 'heartbeat')),
   abdicate: ({ node }) => at(node, 'step-down'),
-  'two-leaders': ({ leader, old }) => general('accept', `The rule at n${leader}, if an entry from n${old} arrived now`),
+  'two-leaders': ({ leader, old }) => general('accept', `The rule at ${nodeName(leader)}, if an entry from ${nodeName(old)} arrived now`),
   adopt: ({ leader, entries }, t) => at(leader, 'take-over', { highest: '', adopt: nameSlots(slotsOf(entries), t.terms) }),
   'adopt-case': ({ leader, entries }, t) => at(leader, 'take-over', { highest: '', adopt: nameSlots(slotsOf(entries), t.terms) }),
   'gap-skipped': ({ leader, slots }, t) => at(leader, 'take-over', { fill: nameSlots(slots, t.terms) }),
@@ -160,7 +161,7 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
   applied: ({ node, slots, replies }, t) => at(node, 'apply', { apply: nameSlots(slots, t.terms), reply: replies.length > 0 && '' }),
   'duplicate-skipped': ({ node, operation }) => at(node, 'apply', { duplicate: nameOperation(operation) }),
   resend: ({ leader, slots }, t) => at(leader, 'resend', { send: nameSlots(slots, t.terms) }),
-  'catch-up-request': ({ node, from }) => at(node, 'learn', { ask: `n${from}` }),
+  'catch-up-request': ({ node, from }) => at(node, 'learn', { ask: nodeName(from) }),
   'catch-up': ({ node, entries }, t) => at(node, 'learn', { copy: nameSlots(slotsOf(entries), t.terms) }),
   'unchecked-commit': ({ node, slot }, t) => at(node, 'learn', { commit: nameSlots([slot], t.terms) }),
   checkpoint: ({ node, slot, isTruncated }, t) =>
@@ -169,7 +170,7 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
   'checkpoint-round-ended': ({ leader }) => at(leader, 'checkpoint', { truncate: '' }),
   'entry-skipped': ({ node }) => at(node, 'checkpoint'),
   'checkpoint-withheld': ({ node }) => at(node, 'install'),
-  'checkpoint-sent': ({ node, to }) => at(node, 'install', { send: `n${to}` }),
+  'checkpoint-sent': ({ node, to }) => at(node, 'install', { send: nodeName(to) }),
   'checkpoint-installed': ({ node, slot }, t) => at(node, 'install', { install: nameSlots([slot], t.terms) }),
 
   request: ({ commands }) => client({ send: `number ${commands[0]!.sequence}` }),
@@ -178,7 +179,7 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
   'retry-arrives': ({ message }) => atReceiver(message),
   'late-reply': ({ node }) => at(node, 'apply', { reply: '' }),
   answered: ({ operation }) => client({ reply: nameOperation(operation) }),
-  redirect: ({ node, leader }) => at(node, 'request', { redirect: leader === 0 ? '' : `n${leader}` }),
+  redirect: ({ node, leader }) => at(node, 'request', { redirect: leader === 0 ? '' : nodeName(leader) }),
   queued: ({ node, operation }) => at(node, 'request', { queue: nameOperation(operation) }),
   'duplicate-request': ({ node }) => at(node, 'request'),
   'stored-reply': ({ node, operation }) => at(node, 'request', { stored: nameOperation(operation) }),
@@ -193,11 +194,11 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
   'takes-effect': ({ from }) => general('change', 'The rule at each node', { effect: `slot ${from}` }),
   window: ({ leader, slots }, t) => at(leader, 'change', { fill: nameSlots(slots, t.terms) }),
   'in-effect': ({ node, members }) => at(node, 'change', { effect: formatNodeNames(members) }),
-  transfer: ({ node, to, stage }) => at(node, 'transfer', stage === 'sent' ? { lease: '', send: `n${to}` } : {}),
+  transfer: ({ node, to, stage }) => at(node, 'transfer', stage === 'sent' ? { lease: '', send: nodeName(to) } : {}),
   input: ({ input }, t) =>
     input.kind === 'break-rule' ? general(ruleWithSwitch(t.catalog, input.name), 'The rule at each node') : fault(),
   'rule-skipped': ({ ruleSwitch, node }, t) =>
-    general(ruleWithSwitch(t.catalog, ruleSwitch), `The rule at ${node === null ? 'each node' : `n${node}`}`),
+    general(ruleWithSwitch(t.catalog, ruleSwitch), `The rule at ${node === null ? 'each node' : nodeName(node)}`),
   violation: ({ violation }) => general('check', 'The rule of the simulator', { check: '', stop: violation.invariant }),
 };
 

@@ -1,6 +1,6 @@
 // An assignment is a question and goals attached to a point in a run. It is stored as bookmark text (the question, then `goal` lines and
 // options), so it travels with the run in files, links and browser storage.
-import { currentNotation, parseNodeName, type Micros } from '../../base/index.ts';
+import { currentNotation, parseNodeName, spellNode, type Micros } from '../../base/index.ts';
 import { printMicros, readMicros } from '../syntax/token-reader.ts';
 import type { TraceFile } from '../trace/version.ts';
 import { ALLOW_WORDS } from './allowed-actions.ts';
@@ -60,7 +60,7 @@ export const pointsOfGoal = ({ points }: AssignmentOptions, index: number): numb
 export const withDefaultNodeNames = (text: string, notation = currentNotation()): string =>
   text.replace(/(?<![\p{L}\d_=])(?:\p{Lu}[\p{L}\d]+|\p{L}+\d+)(?![\p{L}\d_=])/gu, (word) => {
     const node = parseNodeName(word, notation);
-    return node === null ? word : `n${node}`;
+    return node === null ? word : spellNode(node);
   });
 
 /** Returns `options` with the option line `word rest` applied, or null if the line is invalid. `points` refers to the last goal so far. */

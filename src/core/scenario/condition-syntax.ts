@@ -1,7 +1,6 @@
 // Parser and printer for conditions. The syntax is documented in docs/reference/scenarios.md, Conditions.
 import {
   verbatimCommand,
-  verbatim,
   assertNever,
   formatAddress,
   currentNotation,
@@ -319,7 +318,7 @@ export const formatCondition = (c: ScenarioCondition): string => printCondition(
 /** Like `formatCondition`, for the text of a condition. The text is reformatted only if a key or a value needs `verbatim`. */
 export function protectConditionText(text: string): string {
   const parsed = parseCondition(text);
-  if (!parsed.ok) return verbatim(text);
+  if (!parsed.ok) return text;
   const formatted = formatCondition(parsed.value);
   return formatted === printCondition(parsed.value) ? text : formatted;
 }

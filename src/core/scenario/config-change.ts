@@ -1,5 +1,5 @@
 // The configuration change of a what-if comparison, and its URL text, which uses the option syntax of the scenario language.
-import { errorResult, type Result } from '../../base/index.ts';
+import { errorResult, spellNode, type Result } from '../../base/index.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config/config.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../sim/config/fields.ts';
 import { MAX_INITIAL_NODES } from '../sim/config/node-limits.ts';
@@ -55,7 +55,7 @@ export function printConfigChange(change: ConfigChange): string {
     const value = change[f];
     return value === undefined ? [] : [`${f === 'nodes' ? 'nodes' : CONFIG_OPTION_NAMES[f]}=${printOptionValue(f, value)}`];
   });
-  const nodeSyncs = (change.nodeSyncMicros ?? []).map((m, i) => `sync.n${i + 1}=${m === null ? 'same' : printMicros(m)}`);
+  const nodeSyncs = (change.nodeSyncMicros ?? []).map((m, i) => `sync.${spellNode(i + 1)}=${m === null ? 'same' : printMicros(m)}`);
   const broken = change.switches === undefined ? [] : [`break=${change.switches.length === 0 ? 'none' : change.switches.join(',')}`];
   return [...words, ...nodeSyncs, ...broken].join(' ');
 }

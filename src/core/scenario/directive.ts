@@ -5,6 +5,7 @@ import {
   parseNodeName,
   parseNotation,
   printNotation,
+  spellNode,
   type Micros,
   type NodeId,
   type Result,
@@ -217,7 +218,7 @@ function takeCluster(words: TokenReader): ScenarioDirective {
     const option = parseConfigOption(word, initialNodeCount({ ...DEFAULT_CONFIG, ...settings }), { ...words.notation, ...names });
     // `break=` options, which disable protocol rules, may be repeated and accumulate.
     if (option.kind !== 'break')
-      guard.once(`value for ${option.kind === 'field' ? word.split('=')[0] : `sync.n${option.node}`}`, word, option);
+      guard.once(`value for ${option.kind === 'field' ? word.split('=')[0] : `sync.${spellNode(option.node)}`}`, word, option);
     settings = applyConfigOption(settings, option);
   }
   const conflict = findSettingConflict({ ...DEFAULT_CONFIG, ...settings });
@@ -321,7 +322,7 @@ function takePartition(words: TokenReader): ScenarioDirective {
   }
   if (groups.some((g) => g.length === 0)) throwUnexpectedToken(undefined, 'groups of nodes separated by |, such as n1 n2 | n3');
   const duplicateNode = groups.flat().find((n, i, all) => all.indexOf(n) !== i);
-  if (duplicateNode !== undefined) throwUnexpectedToken(`n${duplicateNode}`, 'each node in one group only');
+  if (duplicateNode !== undefined) throwUnexpectedToken(spellNode(duplicateNode), 'each node in one group only');
   return input({ kind: 'partition', groups });
 }
 
@@ -329,7 +330,7 @@ function takeLink(words: TokenReader): { readonly from: NodeId; readonly to: Nod
   const from = words.node();
   if (!words.takeIf('->') && !words.takeIf('→')) throwUnexpectedToken(words.peek(), '-> between two nodes');
   const to = words.node();
-  return from === to ? throwUnexpectedToken(`n${to}`, 'another node') : { from, to };
+  return from === to ? throwUnexpectedToken(spellNode(to), 'another node') : { from, to };
 }
 
 function takeStandingLoss(words: TokenReader): StandingLoss {

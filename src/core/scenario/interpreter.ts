@@ -1,5 +1,5 @@
 // Executes the directives of a parsed scenario, and collects what they print.
-import { formatInteger, pluralize, assertNever, type EventNumber, type Micros } from '../../base/index.ts';
+import { formatInteger, nodeName, pluralize, assertNever, type EventNumber, type Micros } from '../../base/index.ts';
 import { type AnyEventRecord, type AnyWorld, type RunHeader, type SimulationInput, type Violation } from '../sim/index.ts';
 import { describeEvent, describeNodeRefusal } from '../narration/describe.ts';
 import { protectConditionText, formatCondition, type ScenarioCondition } from './condition.ts';
@@ -87,7 +87,7 @@ export class ScenarioInterpreter {
       case 'crash-after-write':
         this.checkStopReason(
           this.runner.runUntilRecord((r) => r.actor === d.node && r.written.length > 0),
-          `n${d.node} did not write`,
+          `${nodeName(d.node)} did not write`,
         );
         return this.applyInput({ kind: 'crash', node: d.node });
       case 'open-here':

@@ -1,6 +1,6 @@
 // Parses the configuration options of `cluster` and `set`, such as `sync=3ms loss=5% fifo=yes sync.n3=40ms break=reply-early`. Valid ranges
 // are defined in core/sim/config/config.ts.
-import { parseNodeName, type Micros, type NodeId, type Notation } from '../../base/index.ts';
+import { parseNodeName, spellNode, type Micros, type NodeId, type Notation } from '../../base/index.ts';
 import {
   DEFAULT_CONFIG,
   NO_SECONDARY_DELAYS,
@@ -66,7 +66,7 @@ const readSwitch = (word: string): AnyRuleSwitch =>
     : throwUnexpectedToken(word, `a switch: ${allRuleSwitches().join(', ')}`);
 
 function readNodeSync(node: NodeId, value: string, nodes: number): ConfigOption {
-  if (node < 1 || node > nodes) return throwUnexpectedToken(`sync.n${node}`, `a node from n1 to n${nodes}`);
+  if (node < 1 || node > nodes) return throwUnexpectedToken(`sync.${spellNode(node)}`, `a node from n1 to ${spellNode(nodes)}`);
   if (value === 'same') return { kind: 'node-sync', node, micros: null };
   const micros = readMicros(value) ?? throwUnexpectedToken(value, 'a time, such as 40ms, or “same”');
   validateValue('syncMicros', value, micros);

@@ -1,6 +1,6 @@
 // Parses scenario text into blocks of lines, each with its expected output (docs/reference/scenarios.md, Syntax). The text is untrusted, so
 // its size is limited.
-import { MAX_SCENARIO_CHARACTERS, ok, errorResult, notationOf, type Result, type Notation } from '../../base/index.ts';
+import { MAX_SCENARIO_CHARACTERS, nodeName, ok, errorResult, notationOf, type Result, type Notation } from '../../base/index.ts';
 import { DEFAULT_CONFIG, type RunHeader, type WorldConfig } from '../sim/index.ts';
 import { isDirective, parseDirective, type MetadataFieldName, type ScenarioDirective } from './directive.ts';
 import { tryParse, TokenReader, isPlainValue, toFileError } from '../syntax/token-reader.ts';
@@ -177,8 +177,10 @@ function describeMisplacement(d: ScenarioDirective, { steps, isPastHeader, hasAc
     return 'a misplaced code line; expected it after “rules api=1” and before the first action';
   if (d.kind !== 'holds') return null;
   const { node } = d.held;
-  if (hasActions) return `“holds n${node}” after the run has started; expected it before the first action`;
-  return holdsLinesOf(steps).some(({ held }) => held.node === node) ? `n${node} a second time; expected one line for each node` : null;
+  if (hasActions) return `“holds ${nodeName(node)}” after the run has started; expected it before the first action`;
+  return holdsLinesOf(steps).some(({ held }) => held.node === node)
+    ? `${nodeName(node)} a second time; expected one line for each node`
+    : null;
 }
 
 function configOf(steps: readonly ScenarioStep[], engine: number | null = null): WorldConfig {

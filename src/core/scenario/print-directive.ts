@@ -1,5 +1,5 @@
 // Prints directives as scenario lines; the inverse of directive.ts. Throws a `ParseError` for anything that the language cannot express.
-import { assertNever, formatAddress, type NodeId } from '../../base/index.ts';
+import { assertNever, spellAddress, spellNode, type NodeId } from '../../base/index.ts';
 import { type Operation, initialNodeCount } from '../../consensus/index.ts';
 import {
   CONFIG_FIELD_NAMES,
@@ -34,7 +34,7 @@ export function printDirective(d: ScenarioDirective): string {
     case 'message':
       return printMessageDirective(d);
     case 'crash-after-write':
-      return `crash n${d.node} after-write`;
+      return `crash ${spellNode(d.node)} after-write`;
     case 'open-here':
       return 'open here';
     case 'run':
@@ -46,7 +46,7 @@ export function printDirective(d: ScenarioDirective): string {
     case 'expect':
       return `expect ${d.text}`;
     case 'show':
-      return ['show', d.show, ...d.nodes.map(formatAddress)].join(' ');
+      return ['show', d.show, ...d.nodes.map(spellAddress)].join(' ');
     case 'trace':
       return `trace ${d.level}`;
     default:
@@ -71,13 +71,13 @@ export function printRunHeader({ config, disks, student }: RunHeader): readonly 
 
 /** Prints `cluster n1 n2 n3 seed=7 …`, with only the options that differ from the defaults of its engine. */
 export function printClusterDirective(config: WorldConfig): string {
-  const nodes = Array.from({ length: config.nodes }, (_, i) => `n${i + 1}`);
+  const nodes = Array.from({ length: config.nodes }, (_, i) => spellNode(i + 1));
   const defaults = scenarioDefaultsOf(config.engine);
   const options = CONFIG_FIELD_NAMES.flatMap((f) =>
     f === 'nodes' || config[f] === defaults[f] ? [] : [`${CONFIG_OPTION_NAMES[f]}=${printOptionValue(f, config[f])}`],
   );
   const syncs = config.nodeSyncMicros.flatMap((m, i) =>
-    m === null || i >= initialNodeCount(config) ? [] : [`sync.n${i + 1}=${printMicros(m)}`],
+    m === null || i >= initialNodeCount(config) ? [] : [`sync.${spellNode(i + 1)}=${printMicros(m)}`],
   );
   const broken = config.switches.length === 0 ? [] : [`break=${config.switches.join(',')}`];
   return ['cluster', ...nodes, ...options, ...syncs, ...broken].join(' ');
@@ -93,24 +93,24 @@ export function printInputDirective(i: SimulationInput, run: HasProtocolName = {
     case 'break-rule':
       return `set break=${i.name}`;
     case 'set-node-sync':
-      return `set sync.n${i.node}=${i.micros === null ? 'same' : printMicros(i.micros)}`;
+      return `set sync.${spellNode(i.node)}=${i.micros === null ? 'same' : printMicros(i.micros)}`;
     case 'crash':
-      return `crash n${i.node}${i.keeps === undefined ? '' : ` keeping ${i.keeps}`}`;
+      return `crash ${spellNode(i.node)}${i.keeps === undefined ? '' : ` keeping ${i.keeps}`}`;
     case 'campaign':
-      return `timeout n${i.node}${i.round === undefined ? '' : ` ${hasTerms(run) ? 'term' : 'ballot'} ${i.round}`}${i.proposer === true ? ' as proposer' : ''}`;
+      return `timeout ${spellNode(i.node)}${i.round === undefined ? '' : ` ${hasTerms(run) ? 'term' : 'ballot'} ${i.round}`}${i.proposer === true ? ' as proposer' : ''}`;
     case 'propose':
-      return `propose n${i.node} ${i.value}${i.round === undefined ? '' : ` ballot ${i.round}`}${printRecipients(i.to)}`;
+      return `propose ${spellNode(i.node)} ${i.value}${i.round === undefined ? '' : ` ballot ${i.round}`}${printRecipients(i.to)}`;
     case 'send':
-      return `send ${i.message} n${i.node}${printRecipients(i.to)}`;
+      return `send ${i.message} ${spellNode(i.node)}${printRecipients(i.to)}`;
     case 'transfer':
-      return `transfer to n${i.to}`;
+      return `transfer to ${spellNode(i.to)}`;
     case 'damage':
-      return `damage n${i.node} ${i.lsn}`;
+      return `damage ${spellNode(i.node)} ${i.lsn}`;
     case 'partition':
-      return `partition ${i.groups.map((g) => g.map(formatAddress).join(' ')).join(' | ')}`;
+      return `partition ${i.groups.map((g) => g.map(spellAddress).join(' ')).join(' | ')}`;
     case 'cut':
     case 'mend':
-      return `${i.kind} n${i.from} -> n${i.to}`;
+      return `${i.kind} ${spellNode(i.from)} -> ${spellNode(i.to)}`;
     case 'drop-every':
     case 'stop-dropping':
       return `${i.kind.replace('-', ' ')} ${formatStandingLoss(i)}`;
@@ -123,9 +123,9 @@ export function printInputDirective(i: SimulationInput, run: HasProtocolName = {
     case 'command':
       return printCommandLine(i);
     case 'stall':
-      return `stall n${i.node} ${printMicros(i.micros)}`;
+      return `stall ${spellNode(i.node)} ${printMicros(i.micros)}`;
     case 'reconfigure':
-      return `reconfigure ${i.members.map(formatAddress).join(' ')} by ${i.policy}`;
+      return `reconfigure ${i.members.map(spellAddress).join(' ')} by ${i.policy}`;
     case 'cancel-reconfigure':
       return 'cancel reconfigure';
     case 'power-failure':
@@ -136,15 +136,15 @@ export function printInputDirective(i: SimulationInput, run: HasProtocolName = {
     case 'add-node':
       return i.kind;
     default:
-      return `${i.kind} n${i.node}`;
+      return `${i.kind} ${spellNode(i.node)}`;
   }
 }
 
-const printRecipients = (to?: readonly NodeId[]): string => (to === undefined ? '' : ` to ${to.map(formatAddress).join(' ')}`);
+const printRecipients = (to?: readonly NodeId[]): string => (to === undefined ? '' : ` to ${to.map(spellAddress).join(' ')}`);
 
 function printCommandLine({ operation, mode, to }: Extract<SimulationInput, { kind: 'command' }>): string {
   const how = mode === undefined || operation.op !== 'get' ? '' : ` ${mode}`;
-  return `command ${printOperation(operation)}${how}${to === undefined ? '' : ` to n${to}`}`;
+  return `command ${printOperation(operation)}${how}${to === undefined ? '' : ` to ${spellNode(to)}`}`;
 }
 
 function printOperation(o: Operation): string {

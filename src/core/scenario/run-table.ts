@@ -1,5 +1,5 @@
 // Reads a table of logs from a run: the logs at its end, or the table that its scenario declares.
-import { errorResult, ok, type Result } from '../../base/index.ts';
+import { errorResult, nodeName, ok, type Result } from '../../base/index.ts';
 import { protocolSimulationOf } from '../sim/protocol/protocol.ts';
 import { replayJournal } from '../history/replay-journal.ts';
 import { makeAnyWorld, nodeStateReaderOf, type DiskRow, type SimulationInput } from '../sim/index.ts';
@@ -76,6 +76,6 @@ export function scenarioToTable(text: string): Result<LogTable | null> {
     (line) => (line.checkpoint ?? 0) >= MAX_TABLE_SLOTS || line.ranges.some(({ lastSlot }) => lastSlot > MAX_TABLE_SLOTS),
   );
   if (tooLong !== undefined)
-    return errorResult(`The log of n${tooLong.node} goes past slot ${MAX_TABLE_SLOTS}, which is the limit of a table.`);
+    return errorResult(`The log of ${nodeName(tooLong.node)} goes past slot ${MAX_TABLE_SLOTS}, which is the limit of a table.`);
   return ok(holdsLinesToTable(lines, read.value.config));
 }

@@ -1,5 +1,5 @@
 // Implements the `show` scenario directive: formats the current simulation state as text, without modifying it.
-import { maxOf, assertNever, formatAddress, notate, type NodeId } from '../../base/index.ts';
+import { maxOf, assertNever, formatAddress, nodeName, notate, type NodeId } from '../../base/index.ts';
 import {
   formatBallot,
   formatEntry,
@@ -53,7 +53,9 @@ export function formatWorldState(
     case 'clients':
       return orNone(world.sessions.map(showSession));
     case 'clocks':
-      return nodes.map(({ id, clock }) => `n${id} ${signed(clock.driftPpm)} ppm, ${signed(localTime(clock, world.now) - world.now)} us`);
+      return nodes.map(
+        ({ id, clock }) => `${nodeName(id)} ${signed(clock.driftPpm)} ppm, ${signed(localTime(clock, world.now) - world.now)} us`,
+      );
     case 'state':
       return nodes.map((n) => showState(world, n));
     default:
@@ -78,15 +80,15 @@ function showOneValueNode(world: AnyWorld, { id, node }: AnySimNode): string {
     node.role !== 'follower' && `Phase ${node.role === 'candidate' ? 1 : 2} of ${formatBallot(reader.ballot(node))}`,
     decision && `knows ${formatEntry(decision)}`,
   ];
-  return `n${id} ${parts.filter(Boolean).join(', ')}`;
+  return `${nodeName(id)} ${parts.filter(Boolean).join(', ')}`;
 }
 
 function showNode(world: AnyWorld, n: AnySimNode): string {
   const reader = nodeStateReaderOf(world);
   const t = termsOf(world.config);
   const { node } = n;
-  if (n.status === 'crashed') return `n${n.id} crashed`;
-  if (n.status === 'damaged') return `n${n.id} damaged: ${node.damage!}`;
+  if (n.status === 'crashed') return `${nodeName(n.id)} crashed`;
+  if (n.status === 'damaged') return `${nodeName(n.id)} damaged: ${node.damage!}`;
   if (world.config.oneValue) return showOneValueNode(world, n);
   const role =
     node.role === 'follower'
@@ -103,12 +105,12 @@ function showNode(world: AnyWorld, n: AnySimNode): string {
   ];
   const followers = reader.followers?.(node) ?? [];
   for (const name of followers.length === 0 ? [] : (['nextIndex', 'matchIndex'] as const))
-    parts.push(`${name} ${followers.map((f) => `n${f.node}=${f[name]}`).join(' ')}`);
+    parts.push(`${name} ${followers.map((f) => `${nodeName(f.node)}=${f[name]}`).join(' ')}`);
   if (n.disk.durable < n.disk.rows.length) parts.push(`${n.disk.rows.length - n.disk.durable} unsynced`);
   const checkpoint = reader.checkpoint(node);
   if (checkpoint !== null) parts.push(`${t.checkpoint.singular} ${checkpoint.index}`);
   if (n.status === 'paused') parts.push('paused');
-  return `n${n.id} ${parts.join(', ')}`;
+  return `${nodeName(n.id)} ${parts.join(', ')}`;
 }
 
 /** Formats the log as a table with one row per slot: the entry that the votes on disk have chosen, then each node's entry. */
@@ -153,9 +155,10 @@ const isSynced = (reader: NodeStateReader<AnyProtocol>, n: AnySimNode, slot: num
 
 function showDisk(n: AnySimNode): string[] {
   const lines = rowsOf(n).map(
-    ({ lsn, record, flaw }, i) => `n${n.id} #${lsn} ${formatDiskRecord(record)} (${flaw ?? (i < n.disk.durable ? 'synced' : 'unsynced')})`,
+    ({ lsn, record, flaw }, i) =>
+      `${nodeName(n.id)} #${lsn} ${formatDiskRecord(record)} (${flaw ?? (i < n.disk.durable ? 'synced' : 'unsynced')})`,
   );
-  return lines.length === 0 ? [`n${n.id} empty`] : lines;
+  return lines.length === 0 ? [`${nodeName(n.id)} empty`] : lines;
 }
 
 function showSession(s: AnyWorld['sessions'][number]): string {
@@ -167,8 +170,8 @@ function showSession(s: AnyWorld['sessions'][number]): string {
 }
 
 function showState(world: AnyWorld, n: AnySimNode): string {
-  if (n.status === 'crashed' || n.status === 'damaged') return `n${n.id} ${n.status}`;
-  if (isConfiguredWitness(world.config, n.id)) return `n${n.id} is a witness: no state`;
+  if (n.status === 'crashed' || n.status === 'damaged') return `${nodeName(n.id)} ${n.status}`;
+  if (isConfiguredWitness(world.config, n.id)) return `${nodeName(n.id)} is a witness: no state`;
   const items = n.node.machine.contents().map(([key, value, version]) => `${formatStateItem(key, value)} v${version}`);
-  return `n${n.id} at ${n.node.appliedIndex}: ${items.length === 0 ? 'empty' : items.join(', ')}`;
+  return `${nodeName(n.id)} at ${n.node.appliedIndex}: ${items.length === 0 ? 'empty' : items.join(', ')}`;
 }

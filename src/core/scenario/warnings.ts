@@ -25,7 +25,7 @@ import { CLIENT_EVENTS, type EventCondition } from './occurrences.ts';
 import { CONFIG_OPTION_NAMES, EXACT_TIMING_CONFIG, printOptionValue } from './options.ts';
 import type { Scenario, ScenarioBlock } from './parse-scenario.ts';
 import { readBallot } from '../syntax/token-reader.ts';
-import { formatAddress, isClient, USER_CLIENT_ID, type Address } from '../../base/index.ts';
+import { formatAddress, isClient, nodeName, USER_CLIENT_ID, type Address } from '../../base/index.ts';
 import { isConfiguredWitness } from '../sim/config/quorums.ts';
 import { findTimeoutWarnings } from './timeout-warnings.ts';
 
@@ -121,7 +121,7 @@ function checkSetting(name: ConfigFieldName, value: number | string | boolean, c
 
 function checkNodeSync(node: number, configs: Configs): readonly string[] {
   const found = findInAll(configs, (c) => findSettingLimitation(c, 'syncMicros'));
-  return limited(`sync.n${node}`, found);
+  return limited(`sync.${nodeName(node)}`, found);
 }
 
 function checkInput(input: SimulationInput, configs: Configs): readonly string[] {
@@ -183,7 +183,7 @@ function checkCondition(c: ScenarioCondition, configs: Configs): readonly string
 /** Checks that the node or client that the condition names can do what the condition asks. */
 function findWrongSubject(c: ScenarioCondition, config: WorldConfig): Limitation | null {
   const witness = (node: Address | null): Limitation | null =>
-    noEffectIf(node !== null && isConfiguredWitness(config, node), `n${node} is a witness`);
+    node === null ? null : noEffectIf(isConfiguredWitness(config, node), `${nodeName(node)} is a witness`);
   if (c.kind === 'leader' || c.kind === 'candidate') return witness(c.node);
   if (c.kind === 'applied' && typeof c.where === 'number') return witness(c.where);
   if (c.kind === 'unknown-outcome') return findMissingClient(c.client, config);

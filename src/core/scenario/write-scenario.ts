@@ -1,6 +1,6 @@
 // Writes a violating run as a readable scenario that reproduces the violation: the non-default cluster options, then the inputs. Fails if
 // the scenario language cannot express the run.
-import { errorResult, removeGuards, type Result } from '../../base/index.ts';
+import { errorResult, type Result } from '../../base/index.ts';
 import { makeInvariantChecks, type InputJournalEntry, type RunHeader, type Violation } from '../sim/index.ts';
 import { insertEngineDirective } from './engine-line.ts';
 import { loadAndSetUpScenario } from './open-scenario.ts';
@@ -45,7 +45,7 @@ function write(found: ViolatingRun, title: string, notation: string | undefined)
   const headerLines = [...(notation === undefined ? [] : [`notation ${notation}`]), ...printRunHeader(header)];
   const lines = transcribe(found);
   const facts = [`# ${violation.facts[0]}`, `# ${violation.facts[1]}`];
-  return removeGuards([`title ${title}`, `about ${violation.says}`, '', ...facts, ...headerLines, '', ...lines, ''].join('\n'));
+  return [`title ${title}`, `about ${violation.says}`, '', ...facts, ...headerLines, '', ...lines, ''].join('\n');
 }
 
 /** Converts the run to scenario lines, up to its violation. */

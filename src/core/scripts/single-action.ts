@@ -1,5 +1,5 @@
 // The inputs of the buttons that act at once. They repair nothing, so the user sees what the cluster does in the state that it is in.
-import { errorResult, groupBy, ok, type NodeId, type Result } from '../../base/index.ts';
+import { errorResult, groupBy, nodeName, ok, type NodeId, type Result } from '../../base/index.ts';
 import type { Operation } from '../../consensus/index.ts';
 import { isConfiguredWitness, type AnyWorld, type SimulationInput } from '../sim/index.ts';
 import type { ScriptId } from '../sim/script-mark.ts';
@@ -43,7 +43,7 @@ function cutOff(world: AnyWorld, node: NodeId): Result<SimulationInput[]> {
   const cuts = ids.flatMap((from) =>
     ids.filter((to) => crosses(from, to) && !world.isCut(from, to)).map((to): SimulationInput => ({ kind: 'cut', from, to })),
   );
-  if (cuts.length === 0) return errorResult(`n${node} is already cut off from the majority.`);
+  if (cuts.length === 0) return errorResult(`${nodeName(node)} is already cut off from the majority.`);
   const reachedBy = (from: NodeId): string => ids.filter((to) => !crosses(from, to) && !world.isCut(from, to)).join();
   const sides = [...groupBy([...new Set([...minority!, ...ids])], reachedBy)];
   const isPartition = sides.every(([reached, side]) => reached === side.join());

@@ -1,6 +1,6 @@
 // Applies inputs to a world: faults, message manipulation, setting changes and user commands. An invalid input changes nothing and records
 // the reason.
-import { assertNever, USER_CLIENT_ID, type Address, type Micros, type NodeId } from '../../base/index.ts';
+import { assertNever, nodeName, USER_CLIENT_ID, type Address, type Micros, type NodeId } from '../../base/index.ts';
 import type { Operation, ReadMode } from '../../consensus/index.ts';
 import { sendNewRequest } from './cluster/clients.ts';
 import type { WorldConfig, Flight, InFlightMessageAction, SimulationInput, AnyProtocol, AnyWorld } from './types.ts';
@@ -174,7 +174,7 @@ function fireElectionTimer(world: AnyWorld, n: SimNode<AnyProtocol>): void {
   const hasFired = n.inbox.some(({ what }) => what.kind === 'timer' && what.timer === timer);
   const obstacle = isBlockedBySync(n.disk, world.config) ? 'the fsync' : 'the CPU';
   const reason = hasFired ? `it has already fired and is waiting for ${obstacle}` : reader.explainNoElection?.(n.node);
-  refuse(world, `n${n.id}’s election timer is not running${reason === undefined ? '' : `: ${reason}`}.`);
+  refuse(world, `${nodeName(n.id)}’s election timer is not running${reason === undefined ? '' : `: ${reason}`}.`);
 }
 
 function restart(world: AnyWorld, n: SimNode<AnyProtocol>): void {
@@ -189,7 +189,7 @@ function damage(world: AnyWorld, n: SimNode<AnyProtocol>, lsn: number): void {
     n.disk.rows.set(i, { ...row, flaw: 'damaged' });
     return;
   }
-  refuse(world, `n${n.id}’s ${world.config.oneValue ? 'disk' : 'log'} has no record ${lsn}.`);
+  refuse(world, `${nodeName(n.id)}’s ${world.config.oneValue ? 'disk' : 'log'} has no record ${lsn}.`);
 }
 
 // Discards all volatile state: memory, write caches and in-flight messages. Clients are unaffected and keep waiting.

@@ -1,5 +1,5 @@
 // Checks whether a run can start from a header, and whether an input can be applied to a world in its current state.
-import { formatAddress, isClient, phrase, type Micros, type NodeId } from '../../base/index.ts';
+import { formatAddress, isClient, nodeName, phrase, type Micros, type NodeId } from '../../base/index.ts';
 import { PROTOCOL_DEFINITIONS, termsOf } from './protocol/protocol-catalog.ts';
 import { describeRuleCodeConflict, findOneValueError, findRuleCodeConfigError, validateConfigField } from './config/config.ts';
 import { CONFIG_FIELDS } from './config/fields.ts';
@@ -41,7 +41,7 @@ export function validateInput(world: AnyWorld, input: SimulationInput): string |
   if (unsupported !== null) return unsupported;
   const ids = world.nodes.map((n) => n.id);
   const unknownNode = referencedNodes(input).find((n) => !ids.includes(n));
-  if (unknownNode !== undefined) return `There is no n${unknownNode}; expected ${ids.map(formatAddress).join(', ')}.`;
+  if (unknownNode !== undefined) return `There is no ${nodeName(unknownNode)}; expected ${ids.map(formatAddress).join(', ')}.`;
   if (world.config.oneValue && INPUTS_FOR_A_LOG.includes(input.kind))
     return 'Paxos for one value does not have this action; expected a proposal, a fault or an action on a message.';
   switch (input.kind) {
@@ -60,7 +60,7 @@ export function validateInput(world: AnyWorld, input: SimulationInput): string |
     case 'break-rule':
       return validateNewSwitch(world.config, input.name);
     case 'crash':
-      return world.node(input.node).status === 'crashed' ? `n${input.node} is down already.` : null;
+      return world.node(input.node).status === 'crashed' ? `${nodeName(input.node)} is down already.` : null;
     case 'restart':
     case 'lose-disk':
     case 'damage':
@@ -70,13 +70,13 @@ export function validateInput(world: AnyWorld, input: SimulationInput): string |
     case 'election-timer':
       return world.node(input.node).status === 'up'
         ? validateCampaign(world, input)
-        : `n${input.node} is ${world.node(input.node).status}; expected it to be up.`;
+        : `${nodeName(input.node)} is ${world.node(input.node).status}; expected it to be up.`;
     case 'checkpoint':
       return validateCheckpoint(world, input.node);
     case 'delay':
       return validateDelay('delay', input.byMicros);
     case 'free-disk':
-      return world.node(input.node).disk.full ? null : `The disk of n${input.node} is not full.`;
+      return world.node(input.node).disk.full ? null : `The disk of ${nodeName(input.node)} is not full.`;
     case 'stall':
       return validateDelay('stall', input.micros);
     case 'battery-failure':
@@ -88,7 +88,7 @@ export function validateInput(world: AnyWorld, input: SimulationInput): string |
         ? null
         : 'The list of members is empty or contains a duplicate.';
     case 'resume':
-      return world.node(input.node).status === 'paused' ? null : `n${input.node} is not paused.`;
+      return world.node(input.node).status === 'paused' ? null : `${nodeName(input.node)} is not paused.`;
     default:
       return null;
   }
@@ -96,22 +96,24 @@ export function validateInput(world: AnyWorld, input: SimulationInput): string |
 
 function validateProposerInput(world: AnyWorld, input: ProposerInput & { readonly node: NodeId }): string | null {
   const { status, node } = world.node(input.node);
-  if (status !== 'up') return `n${input.node} is ${status}; expected it to be up.`;
+  if (status !== 'up') return `${nodeName(input.node)} is ${status}; expected it to be up.`;
   if (input.kind === 'propose' && !VALUE_PATTERN.test(input.value)) return 'A value must be one word of at most 40 characters.';
   if (input.to !== undefined && (input.to.length === 0 || new Set(input.to).size < input.to.length))
     return 'The list of recipients is empty or contains a duplicate.';
   const reason = nodeStateReaderOf(world).explainRefusedProposerInput?.(node, input);
   if (reason === undefined) return `${termsOf(world.config).title} has no proposers.`;
-  return reason === null ? null : `n${input.node} cannot ${input.kind === 'send' ? `send ${input.message}` : 'propose'}: ${reason}.`;
+  return reason === null
+    ? null
+    : `${nodeName(input.node)} cannot ${input.kind === 'send' ? `send ${input.message}` : 'propose'}: ${reason}.`;
 }
 
 function validateCheckpoint(world: AnyWorld, id: NodeId): string | null {
   const { status, node } = world.node(id);
-  if (status !== 'up') return `n${id} is ${status}; expected it to be up.`;
+  if (status !== 'up') return `${nodeName(id)} is ${status}; expected it to be up.`;
   const texts = termsOf(world.config);
   const reason = nodeStateReaderOf(world).explainNoCheckpoint?.(node);
   if (reason === undefined) return `${texts.title} has no ${texts.checkpoint.plural}.`;
-  return reason === null ? null : `n${id} cannot take a ${texts.checkpoint.singular}: ${reason}.`;
+  return reason === null ? null : `${nodeName(id)} cannot take a ${texts.checkpoint.singular}: ${reason}.`;
 }
 
 function validateDelay(noun: string, micros: Micros): string | null {
@@ -120,7 +122,7 @@ function validateDelay(noun: string, micros: Micros): string | null {
 }
 
 const requireCrashed = (world: AnyWorld, node: NodeId): string | null =>
-  world.node(node).status === 'crashed' ? null : `n${node} is ${world.node(node).status}; expected it to be crashed.`;
+  world.node(node).status === 'crashed' ? null : `${nodeName(node)} is ${world.node(node).status}; expected it to be crashed.`;
 
 function referencedNodes(input: SimulationInput): readonly NodeId[] {
   if (input.kind === 'propose' || input.kind === 'send') return [input.node, ...(input.to ?? [])];
@@ -138,7 +140,9 @@ function validateCampaign(world: AnyWorld, input: SimulationInput): string | nul
   if (input.kind !== 'campaign' || (input.round === undefined && input.proposer === undefined)) return null;
   const seen = nodeStateReaderOf(world).highestRound?.(world.node(input.node).node);
   if (seen === undefined) return validateCampaignTerm(world, input);
-  return (input.round ?? Infinity) > seen ? null : `n${input.node} has seen ${phrase('ballot')} ${seen}; expected a higher number.`;
+  return (input.round ?? Infinity) > seen
+    ? null
+    : `${nodeName(input.node)} has seen ${phrase('ballot')} ${seen}; expected a higher number.`;
 }
 
 // Rule RE9: in a protocol with terms, `round` is the term of the election.
@@ -146,7 +150,7 @@ function validateCampaignTerm(world: AnyWorld, { node, round, proposer }: Extrac
   if (round === undefined || proposer !== undefined)
     return `${termsOf(world.config).title} has no ballots and no proposers; expected a plain timeout.`;
   const term = nodeStateReaderOf(world).promised(world.node(node).node).round;
-  return round > term ? null : `n${node} is in term ${term}; expected a higher term.`;
+  return round > term ? null : `${nodeName(node)} is in term ${term}; expected a higher term.`;
 }
 
 /** Explains why the header's engine cannot start a run with its rule switches and disks, or returns null. */
@@ -158,7 +162,7 @@ export function findRunHeaderError({ config, disks = [] }: RunHeader): string | 
         rows.map((row) => row.record),
         config,
       ) ?? null;
-    if (error !== null) return `The disk of n${i + 1}: ${error}.`;
+    if (error !== null) return `The disk of ${nodeName(i + 1)}: ${error}.`;
   }
   return findOneValueError(config) ?? findRuleCodeConfigError(config) ?? unsupportedSwitchError(config);
 }

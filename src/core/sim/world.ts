@@ -6,6 +6,7 @@ import {
   assert,
   assertNever,
   AssertionFailure,
+  nodeName,
   randomBetween,
   cloneRandomStream,
   makeRandomStream,
@@ -126,7 +127,7 @@ export class World<P extends AnyProtocol> {
 
   node(id: NodeId): SimNode<P> {
     const found = this.nodes[id - 1];
-    if (found === undefined) throw new AssertionFailure(`there is no n${id}`);
+    if (found === undefined) throw new AssertionFailure(`there is no ${nodeName(id)}`);
     return found;
   }
 

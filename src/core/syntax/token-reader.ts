@@ -4,10 +4,10 @@ import {
   errorResult,
   ok,
   ms,
+  spellNode,
   USER_CLIENT_ID,
   currentNotation,
   notate,
-  verbatim,
   parseBallotIn,
   parseNodeName,
   type Result,
@@ -39,7 +39,7 @@ export function tryParse<T>(where: string, read: () => T): Result<T> {
 }
 
 /** Writes a syntax error in the file's notation. The reader's notation must not convert it, because the file does not accept that one. */
-export const toFileError = (error: string, notation: Notation): string => verbatim(notate(error, notation));
+export const toFileError = (error: string, notation: Notation): string => notate(error, notation);
 
 /** Tracks the settings parsed from one scenario line, so that a later token cannot overwrite an earlier value. */
 export class DuplicateSettingGuard {
@@ -170,7 +170,7 @@ export class TokenReader {
 
   private expectedNodeText(): string {
     const text =
-      this.nodes === MAX_NODE_ID ? 'a node, such as n3' : this.nodes === 1 ? 'n1, the only node' : `a node, n1 to n${this.nodes}`;
+      this.nodes === MAX_NODE_ID ? 'a node, such as n3' : this.nodes === 1 ? 'n1, the only node' : `a node, n1 to ${spellNode(this.nodes)}`;
     const { names = 'n1' } = currentNotation();
     const isUndeclared = (word: string): boolean => parseNodeName(word, {}) === null && parseNodeName(word, { names }) !== null;
     const needsLine = this.notation.names === undefined && this.list.some(isUndeclared);
@@ -272,7 +272,7 @@ export function readDistinctNodes(words: TokenReader): NodeId[] {
   const expected = 'a list of distinct members, such as n1 n2 n4';
   const nodes: NodeId[] = [];
   for (let node = words.nodeIf(); node !== null; node = words.nodeIf())
-    nodes.push(nodes.includes(node) ? throwUnexpectedToken(`n${node}`, expected) : node);
+    nodes.push(nodes.includes(node) ? throwUnexpectedToken(spellNode(node), expected) : node);
   return nodes.length > 0 ? nodes : throwUnexpectedToken(words.peek(), expected);
 }
 

@@ -1,5 +1,5 @@
 // Parses and prints the `holds` scenario directive, which declares the contents of one node's disk at the start of a run.
-import { parseBallotIn, type NodeId, type Slot } from '../../base/index.ts';
+import { parseBallotIn, spellNode, type NodeId, type Slot } from '../../base/index.ts';
 import { NO_BALLOT, sameBallot, type Ballot } from '../../consensus/index.ts';
 import { entryCommandText, formatTableBallot, normalizeValue, operationToValue, parseTableBallot, parseTableTerm } from './table-value.ts';
 import { NO_OP_KEYWORD, readOperation, throwUnexpectedToken, TokenReader } from '../syntax/token-reader.ts';
@@ -139,9 +139,9 @@ export function printHoldsLine(line: HoldsLine): string {
   const clauses = line.checkpoint === undefined ? [] : [`checkpoint ${line.checkpoint}`];
   if (promised !== null && hasTerms) clauses.push(`term ${promised.round}`);
   else if (promised !== null) clauses.push(`promised ${promised.round === 0 ? 'none' : formatTableBallot(promised)}`);
-  if (votedFor !== undefined) clauses.push(`voted for ${votedFor === null ? 'none' : `n${votedFor}`}`);
+  if (votedFor !== undefined) clauses.push(`voted for ${votedFor === null ? 'none' : spellNode(votedFor)}`);
   const entries = hasTerms && fitsInLogClause(line) ? printLogClause(line) : ranges.map((range) => printRange(range, hasTerms));
-  return `holds n${node} ${[...clauses, ...entries].join(', ') || 'log'}`;
+  return `holds ${spellNode(node)} ${[...clauses, ...entries].join(', ') || 'log'}`;
 }
 
 /** Longer runs of one entry are easier to read as a range. */

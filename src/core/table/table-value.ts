@@ -2,6 +2,7 @@
 // value as the command `v=x`.
 import {
   NO_BALLOT,
+  spellBallot,
   spellEntry,
   spellOperation,
   NOOP,
@@ -93,4 +94,4 @@ export function parseTableTerm(word: string): Ballot | null {
 }
 
 /** Formats a ballot as `3.n1`, or as `3` if it is a term or its owner is unknown. */
-export const formatTableBallot = ({ round, node }: Ballot): string => (node === 0 ? String(round) : `${round}.n${node}`);
+export const formatTableBallot = ({ round, node }: Ballot): string => (node === 0 ? String(round) : spellBallot({ round, node }));

@@ -1,7 +1,7 @@
 // Assembles a run from trace file lines (docs/reference/trace-format.md). Each line must match its schema and the preceding lines: branches
 // follow their parents, inputs and digests are ordered and within their branch, and the end line is last with a correct count.
 import * as v from 'valibot';
-import { formatInteger } from '../../base/index.ts';
+import { formatInteger, spellNode } from '../../base/index.ts';
 import { compareBookmarkPositions, ANNOTATION_LIMITS, pickAnnotations, type Bookmark } from '../history/run-annotations.ts';
 import { MAX_BRANCHES, type TraceDigest } from '../history/branch.ts';
 import type { Run, RunBranch } from '../history/run.ts';
@@ -198,7 +198,9 @@ export class TraceReader {
     const disk = this.parse(traceDiskLineSchema, line);
     const next = this.disks.length + 1;
     if (next > RUN_DATA_LIMITS.nodes || disk.node !== next)
-      this.reject(`found the disk of n${disk.node}; expected ${next > RUN_DATA_LIMITS.nodes ? 'no further disk' : `that of n${next}`}.`);
+      this.reject(
+        `found the disk of ${spellNode(disk.node)}; expected ${next > RUN_DATA_LIMITS.nodes ? 'no further disk' : `that of ${spellNode(next)}`}.`,
+      );
     this.disks.push([]);
   }
 

@@ -5,6 +5,7 @@ import {
   formatDuration,
   formatWordList,
   formatNodeList,
+  nodeName,
   pluralize,
   formatAddress,
   USER_CLIENT_ID,
@@ -36,13 +37,14 @@ export function describeLeadership(frame: Frame): string {
   if (frame.chosenValues !== undefined) return describeChosenValues(frame.chosenValues);
   const t = termsOf(frame.config);
   const down = frame.nodes.filter((n) => n.status === 'crashed').length;
-  if (frame.leader !== null) return `n${frame.leader.node} leads ${t.nameBallot(frame.leader.ballot.text)}${describeStaleLeaders(frame)}`;
+  if (frame.leader !== null)
+    return `${nodeName(frame.leader.node)} leads ${t.nameBallot(frame.leader.ballot.text)}${describeStaleLeaders(frame)}`;
   if (down === frame.nodes.length) return frame.nodes.length === 1 ? 'The node is down' : 'All nodes are down';
   const candidates = frame.nodes.filter((n) => n.role === 'candidate' && n.status !== 'crashed');
   if (candidates.length === 0) return 'No leader';
   if (candidates.length > 1) return `${formatNodeList(candidates.map((n) => n.id))} are candidates`;
   const [c] = candidates;
-  return `n${c!.id} asks for ${t.promise.plural} in ${c!.ballot?.text ?? `a ${t.ballot.singular}`}${promiseCount(c!, t)}`;
+  return `${nodeName(c!.id)} asks for ${t.promise.plural} in ${c!.ballot?.text ?? `a ${t.ballot.singular}`}${promiseCount(c!, t)}`;
 }
 
 /** Whether the node still considers itself leader although another node leads a higher ballot. */
@@ -77,7 +79,7 @@ export function describeClusterDiagram(frame: Frame): string[] {
 }
 
 /** Returns a short description that rarely changes, used as the accessible name of a focused node during playback. */
-export const summarizeNode = (n: NodeViewModel): string => `n${n.id}, ${describeNodeStatus(n)}.`;
+export const summarizeNode = (n: NodeViewModel): string => `${nodeName(n.id)}, ${describeNodeStatus(n)}.`;
 
 /** Describes a node in full, such as `n2, follower, has promised 3.n3. Chosen up to slot 12, applied up to slot 12.` */
 export function describeNodeFrame(n: NodeViewModel, at: Micros | null = null): string {
@@ -129,7 +131,7 @@ function checkpointSentences(n: NodeViewModel): string[] {
   const truncated = n.logFloor === c.index ? ', and its log is truncated up to there' : '';
   const sentences = c.index === 0 ? [] : [`Its ${t.checkpoint.singular} is at ${t.slot.singular} ${c.index}${truncated}.`];
   if (c.taking !== null) sentences.push(`It is taking a ${t.checkpoint.singular} at ${t.slot.singular} ${c.taking.index}.`);
-  if (c.installingFrom !== 0) sentences.push(`It is installing a ${t.checkpoint.singular} from n${c.installingFrom}.`);
+  if (c.installingFrom !== 0) sentences.push(`It is installing a ${t.checkpoint.singular} from ${nodeName(c.installingFrom)}.`);
   return sentences;
 }
 
@@ -137,9 +139,9 @@ function checkpointSentences(n: NodeViewModel): string[] {
 function leaseSentences(n: NodeViewModel, at: Micros): string[] {
   return (n.leases ?? []).map((l) => {
     const left = formatDuration(Math.max(0, l.until - at));
-    if (l.what === 'holder') return `The lease of n${l.node} is valid for another ${left}.`;
+    if (l.what === 'holder') return `The lease of ${nodeName(l.node)} is valid for another ${left}.`;
     if (l.what !== 'bound') return `It may serve reads locally for another ${left}.`;
-    return `It rejects ${l.node === 0 ? 'every candidate' : `candidates other than n${l.node}`} for another ${left}.`;
+    return `It rejects ${l.node === 0 ? 'every candidate' : `candidates other than ${nodeName(l.node)}`} for another ${left}.`;
   });
 }
 
@@ -149,7 +151,7 @@ export function describeDiskRecords({ id, disk }: NodeViewModel, hidesUnsynced =
     records.length === 0 ? [] : [`${title}: ${records.map((r) => r.label + (r.isDamaged ? ', damaged' : '')).join('; ')}.`];
   const synced = disk.records.synced.filter(({ kind }) => kind !== 'identity').slice(-MAX_LISTED_RECORDS);
   return [
-    `An fsync of n${id} takes ${formatDuration(disk.syncMicros)}.`,
+    `An fsync of ${nodeName(id)} takes ${formatDuration(disk.syncMicros)}.`,
     ...list('Last synced', synced),
     ...list('Not synced', hidesUnsynced ? [] : disk.records.unsynced),
     ...list('Lost in the crash', disk.records.lost),
@@ -220,8 +222,8 @@ export function describeClientFrame(c: ClientViewModel, t: Micros | null): strin
       : `${clientName}: last reply: ${c.last}. ${pluralize(c.acknowledged, 'command')} acknowledged.`;
   const since = t === null ? '' : formatDuration(Math.max(0, t - c.since));
   if (c.state === 'waiting')
-    return `${clientName} ${isUser ? 'are' : 'is'} waiting for a reply to ${request}, sent to n${c.to}${since === '' ? '' : ` ${since} ago`}.`;
-  return `${clientName}: ${request} has no reply${since === '' ? '' : ` after ${since}`}, so its outcome is unknown. The client resent it to n${c.to} with the same request number (attempt ${c.attempt}).`;
+    return `${clientName} ${isUser ? 'are' : 'is'} waiting for a reply to ${request}, sent to ${nodeName(c.to)}${since === '' ? '' : ` ${since} ago`}.`;
+  return `${clientName}: ${request} has no reply${since === '' ? '' : ` after ${since}`}, so its outcome is unknown. The client resent it to ${nodeName(c.to)} with the same request number (attempt ${c.attempt}).`;
 }
 
 const QUORUM_WORDS: Readonly<Record<QuorumStatus, string>> = {

@@ -1,6 +1,6 @@
 // Builds the view data for renderers and panels. Runs up to 60 times per second, so its cost must depend on visible content, not log
 // length. Never mutates the simulation.
-import { isClient, USER_CLIENT_ID, verbatim, type ClientId, type Micros, type NodeId } from '../../base/index.ts';
+import { isClient, USER_CLIENT_ID, type ClientId, type Micros, type NodeId } from '../../base/index.ts';
 import { formatOperation, formatSession, type Operation, type OperationResult } from '../../consensus/index.ts';
 import { MAX_KEPT_ANSWERS, type ClientAnswer, type SimClientSession } from '../sim/cluster/clients.ts';
 import { networkMessageTypesOf, type AnyWorld, type ChosenValueLookup, type Violation } from '../sim/index.ts';
@@ -124,7 +124,7 @@ function listShownSessions(world: AnyWorld): SimClientSession[] {
 
 function projectAnswer(client: ClientId, { operation, result, afterMicros }: ClientAnswer, since: Micros): AnswerViewModel {
   const kind = operation.op === 'get' ? 'read' : operation.op === 'cas' && result.ok === false ? 'failed' : 'done';
-  const outcome = kind === 'read' ? `got ${verbatim(result.value ?? 'no value')}` : kind;
+  const outcome = kind === 'read' ? `got ${result.value ?? 'no value'}` : kind;
   return { client, operation: formatOperation(operation), since, micros: afterMicros, kind, outcome };
 }
 

@@ -1,5 +1,5 @@
 // Leads from a checkpoint to its transfer: crash a follower, send a write, take a checkpoint, and restart the follower.
-import type { NodeId } from '../../base/index.ts';
+import { nodeName, type NodeId } from '../../base/index.ts';
 import { configuredQuorumSize } from '../sim/config/quorums.ts';
 import { termsOf } from '../sim/protocol/protocol-catalog.ts';
 import type { Step } from './board/step.ts';
@@ -34,12 +34,12 @@ export function suggestTransfer({ claims: [claim], asserts }: Step, frame: Frame
   const action = isRequest && asserts === undefined ? findTransferAction(frame) : null;
   if (action === null) return [];
   const { singular } = termsOf(frame.config).checkpoint;
-  const rest = `take another ${singular}, and restart n${action.node}`;
+  const rest = `take another ${singular}, and restart ${nodeName(action.node)}`;
   const actions = {
-    crash: `crash n${action.node}, send a write, ${rest}`,
+    crash: `crash ${nodeName(action.node)}, send a write, ${rest}`,
     write: `send a write, ${rest}`,
     checkpoint: rest,
-    restart: `restart n${action.node} after the ${singular} is saved`,
+    restart: `restart ${nodeName(action.node)} after the ${singular} is saved`,
   };
   return [`To see a transfer, ${actions[action.kind]}.`];
 }

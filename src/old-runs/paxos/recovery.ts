@@ -1,4 +1,5 @@
 // Rebuilds a node by replaying its disk records (rule D7). A node whose disk is damaged or lost does not vote (rules D7, D8).
+import { spellNode } from '../../base/index.ts';
 import type { NodeId, Slot } from '../../base/units.ts';
 import { compareBallots, NO_BALLOT, type Ballot } from '../../consensus/ballot.ts';
 import { restoreCheckpoint, type Checkpoint } from './checkpoint.ts';
@@ -65,7 +66,7 @@ export function recoverNode(id: NodeId, settings: PaxosSettings, records: Iterab
 // Rule D8: a disk without an identity record is lost or wiped, and is never treated as a new node's disk.
 function identityDamage(id: NodeId, settings: PaxosSettings, identity: NodeId | null): string | null {
   if (identity === id || settings.broken.has('amnesia')) return null;
-  return identity === null ? 'its disk is empty: what it had promised is lost' : `its disk is n${identity}’s`;
+  return identity === null ? 'its disk is empty: what it had promised is lost' : `its disk is ${spellNode(identity)}’s`;
 }
 
 /** State accumulated while replaying disk records. Mutable; do not share. */

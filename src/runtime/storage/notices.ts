@@ -1,5 +1,5 @@
 // Text of all user-facing notices about storage loss and recovery.
-import { formatAddress, verbatim, type NodeId } from '../../base/index.ts';
+import { spellAddress, type NodeId } from '../../base/index.ts';
 import type { Notice } from '../host/protocol.ts';
 
 const withTone =
@@ -9,15 +9,15 @@ const [info, warning, error] = [withTone('info'), withTone('warning'), withTone(
 const rebuilt = (text: string): Notice => warning('rebuilt', 'The run was rebuilt', text);
 const restarted = (text: string): Notice => error('restarted', 'The nodes were restarted from their disks', text);
 
-const formatNodes = (nodes: readonly NodeId[]): string => nodes.map(formatAddress).join(', ');
+const formatNodes = (nodes: readonly NodeId[]): string => nodes.map(spellAddress).join(', ');
 const joinDamage = (messages: readonly string[]): string => messages.slice(0, 4).join(' ');
 const REBUILT_TEXT = 'Synod replayed the run from its backup journal and restored every disk. No acknowledged data was lost.';
 
 export const STORAGE_NOTICES = {
-  rebuiltFromNothing: (title: string) => rebuilt(`The browser lost the IndexedDB data of “${verbatim(title)}”. ${REBUILT_TEXT}`),
-  rebuiltFromBehind: (title: string) => rebuilt(`The IndexedDB data of “${verbatim(title)}” was out of date. ${REBUILT_TEXT}`),
+  rebuiltFromNothing: (title: string) => rebuilt(`The browser lost the IndexedDB data of “${title}”. ${REBUILT_TEXT}`),
+  rebuiltFromBehind: (title: string) => rebuilt(`The IndexedDB data of “${title}” was out of date. ${REBUILT_TEXT}`),
   rebuiltFromUnreadable: (title: string, why: string) =>
-    rebuilt(`The IndexedDB data of “${verbatim(title)}” could not be read. ${why} ${REBUILT_TEXT}`),
+    rebuilt(`The IndexedDB data of “${title}” could not be read. ${why} ${REBUILT_TEXT}`),
   rowsRebuilt: (nodes: readonly NodeId[]) =>
     warning(
       'rows-rebuilt',
@@ -71,7 +71,7 @@ export const STORAGE_NOTICES = {
       `Stored records of ${formatNodes(nodes)} are missing or damaged and cannot be rebuilt. A node that has lost its promises must never participate again under its old identity (rule D8).`,
     ),
   notRebuilt: (title: string, why: string) =>
-    error('not-rebuilt', 'The run could not be rebuilt', `The backup journal of “${verbatim(title)}” could not be replayed: ${why}`),
+    error('not-rebuilt', 'The run could not be rebuilt', `The backup journal of “${title}” could not be replayed: ${why}`),
   backupMissing: () =>
     info(
       'second-missing',
@@ -88,13 +88,13 @@ export const STORAGE_NOTICES = {
     error(
       'both-gone',
       'The stored run is gone',
-      `“${verbatim(title)}” was stored in this browser, but both IndexedDB and the backup journal are empty. The site’s data was cleared or lost. Synod started a new run.`,
+      `“${title}” was stored in this browser, but both IndexedDB and the backup journal are empty. The site’s data was cleared or lost. Synod started a new run.`,
     ),
   outOfReach: (title: string, why: string) =>
     error(
       'out-of-reach',
       'The stored run is not accessible',
-      `“${verbatim(title)}” was stored in this browser. ${why} Synod started a new run in memory.`,
+      `“${title}” was stored in this browser. ${why} Synod started a new run in memory.`,
     ),
   unreadable: (why: string) =>
     error(
@@ -103,11 +103,7 @@ export const STORAGE_NOTICES = {
       `${why} There is no backup journal to rebuild the run from, so Synod started a new run.`,
     ),
   laterGone: (title: string) =>
-    error(
-      'later-gone',
-      'A later run is gone',
-      `“${verbatim(title)}” was started after the run that is now open, but all of its data is lost.`,
-    ),
+    error('later-gone', 'A later run is gone', `“${title}” was started after the run that is now open, but all of its data is lost.`),
   noBackup: (why: string) =>
     info('no-second', 'No backup journal', `${why} If the browser loses its IndexedDB data, the run cannot be recovered.`),
   readOnly: () =>

@@ -1,6 +1,6 @@
 // Stored form of a disk row: canonical JSON plus a checksum over the text and its position. Equal records have equal text regardless of
 // field order, so disks can be compared as text. Decoding reports damage and never repairs it.
-import { digestText, formatDigest, type Lsn } from '../../base/index.ts';
+import { digestText, formatDigest, spellNode, type Lsn } from '../../base/index.ts';
 import { NO_BALLOT } from '../../consensus/index.ts';
 import { inSchemaOrder } from '../../core/sim/protocol/record-format.ts';
 import type { DiskRow } from '../../core/sim/types.ts';
@@ -30,7 +30,7 @@ const makeUnreadableRow = (lsn: Lsn): DiskRow => ({
 /** Decodes a stored row, validating the checksum and then the schema. `why` describes the damage, or is null. */
 export function decodeStoredRow(stored: StoredRow): { readonly row: DiskRow; readonly why: string | null } {
   const { node, lsn, after, text, sum } = stored;
-  const bad = (why: string) => ({ row: makeUnreadableRow(lsn), why: `n${node + 1}’s record ${lsn} ${why}` });
+  const bad = (why: string) => ({ row: makeUnreadableRow(lsn), why: `${spellNode(node + 1)}’s record ${lsn} ${why}` });
   if (typeof text !== 'string' || typeof sum !== 'string') return bad('has no text.');
   if (sum !== storageChecksum(rowPosition(node, lsn, after), text)) return bad('has a wrong checksum.');
   const [, json = text, flaw] = / (torn|damaged)$/.test(text) ? (/^(.*) (torn|damaged)$/s.exec(text) ?? []) : [text, text];

@@ -1,6 +1,6 @@
 // Exports stored runs as JSON records and merges such records back in. Nothing is executed, so this works for runs of every engine.
 import * as v from 'valibot';
-import { errorMessageOf, jsonChecksum, verbatim } from '../../base/index.ts';
+import { errorMessageOf, jsonChecksum } from '../../base/index.ts';
 import { formatRunTitle, ANNOTATION_LIMITS, pickAnnotations } from '../../core/history/run-annotations.ts';
 import { annotationsSchema, validateWithSchema, journalEntrySchema } from '../../core/trace/schema.ts';
 import type { RunLibrary, StoredRunEntry } from './library.ts';
@@ -61,9 +61,9 @@ export async function exportRuns(library: RunLibrary, onlyId: string | null = nu
     try {
       const run = await library.read(entry.id);
       if (run !== null) records.push(toRecord(entry, run));
-      else if (entry.title !== '') problems.push(`“${verbatim(entry.title)}”: The run is not in the browser’s storage.`);
+      else if (entry.title !== '') problems.push(`“${entry.title}”: The run is not in the browser’s storage.`);
     } catch (error) {
-      problems.push(`“${verbatim(formatRunTitle(entry.title))}”: ${errorMessageOf(error)}`);
+      problems.push(`“${formatRunTitle(entry.title)}”: ${errorMessageOf(error)}`);
     }
   }
   return { records, problems };
@@ -82,7 +82,7 @@ export async function importRuns(library: RunLibrary, records: readonly unknown[
   const storedIds = new Map<string, string>();
   const problems: string[] = [];
   for (const [index, found] of records.entries()) {
-    const name = v.is(v.object({ about: annotationsSchema }), found) ? `“${verbatim(found.about.title)}”` : `Run ${index + 1}`;
+    const name = v.is(v.object({ about: annotationsSchema }), found) ? `“${found.about.title}”` : `Run ${index + 1}`;
     try {
       const record = parseRecord(found);
       const run = resolveConflict(toContent(record), existing);

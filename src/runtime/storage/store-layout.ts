@@ -2,7 +2,7 @@
 // a checksum, and counts kept with the stored position reveal missing rows.
 import * as v from 'valibot';
 import { makeRunAnnotations, type RunAnnotations } from '../../core/history/run-annotations.ts';
-import { errorResult, type Result } from '../../base/index.ts';
+import { errorResult, spellNode, type Result } from '../../base/index.ts';
 import { defaultConfigOf, toStoredConfig, type DiskRow, type InputJournalEntry, type RunHeader } from '../../core/sim/index.ts';
 import { eventNumberSchema, RUN_DATA_LIMITS, microsSchema } from '../../core/trace/value-schemas.ts';
 import {
@@ -143,7 +143,10 @@ export class StoredRunAssembler {
       const read = decodeStoredRow(row);
       if (read.why !== null) this.damageNode(node, read.why);
       else if (after !== before)
-        this.damageNode(node, `n${node + 1}’s record ${lsn} follows record ${before || 'none'}; it should follow ${after || 'none'}.`);
+        this.damageNode(
+          node,
+          `${spellNode(node + 1)}’s record ${lsn} follows record ${before || 'none'}; it should follow ${after || 'none'}.`,
+        );
       this.disks[node]!.push(read.row);
     }
   }
@@ -203,8 +206,10 @@ export class StoredRunAssembler {
 
   private countRows(node: number, required = { count: 0, last: 0 }): void {
     const rows = (this.disks[node] ??= []);
-    if (rows.length !== required.count) this.damageNode(node, `n${node + 1} has ${rows.length} of its ${required.count} records.`);
-    else if ((rows.at(-1)?.lsn ?? 0) !== required.last) this.damageNode(node, `n${node + 1}’s last record is not record ${required.last}.`);
+    if (rows.length !== required.count)
+      this.damageNode(node, `${spellNode(node + 1)} has ${rows.length} of its ${required.count} records.`);
+    else if ((rows.at(-1)?.lsn ?? 0) !== required.last)
+      this.damageNode(node, `${spellNode(node + 1)}’s last record is not record ${required.last}.`);
   }
 
   private readJournal(cut: StoredCut, branches: readonly RunBranch[]): Map<number, readonly InputJournalEntry[]> {

@@ -1,5 +1,5 @@
 // Describes a run as text: its metadata, its notable events (or all events, or its steps), scenario output and final node states.
-import { notate, verbatim } from '../../base/index.ts';
+import { notate } from '../../base/index.ts';
 import type { ShowTraceOptions, ShowTraceResult, TraceOperationInput, ChunkedTask } from './trace-operations.ts';
 import { formatBookmarkQuestion } from '../../core/history/run-annotations.ts';
 import { formatWorldState } from '../../core/scenario/show.ts';
@@ -28,7 +28,7 @@ export function* describeRunAsText(source: TraceOperationInput, options: ShowTra
     done: last?.events ?? 0,
     total: course.events,
   });
-  yield toPart(verbatim(sanitizeForTerminal(formatHeader(opened))));
+  yield toPart(sanitizeForTerminal(formatHeader(opened)));
   if (steps) yield* describeSteps(course, json);
   for (const { record, world, violation } of executeBranchOrThrow(course)) {
     last = world;

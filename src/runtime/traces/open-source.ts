@@ -1,6 +1,6 @@
 // Reads trace or scenario text as a run or as its settings, and executes one of its branches.
 import type { Run } from '../../core/history/run.ts';
-import { verbatim, notationOf, type Notation } from '../../base/index.ts';
+import { notationOf, type Notation } from '../../base/index.ts';
 import { loadAndSetUpScenario, type LinePrinter } from '../../core/scenario/open-scenario.ts';
 import { readScenario } from '../../core/scenario/scenario-json.ts';
 import { findGoalWarnings } from '../../core/scenario/warnings.ts';
@@ -25,12 +25,12 @@ export interface OpenedTraceOrScenario {
 /** Opens a trace or scenario. `print` receives a scenario's output. Throws if the text is invalid. */
 export function openTraceOrScenario({ name, text, branch = null }: TraceOperationInput, print?: LinePrinter): OpenedTraceOrScenario {
   if (isTraceText(text)) return openedBranch(name, readTraceOrThrow({ name, text }), branch);
-  if (branch !== null) throw new UserFacingError(`${verbatim(name)} is a scenario and has no branches; expected a trace for --branch.`);
-  const { title, header, journal, startEvent } = unwrapOrReject(loadAndSetUpScenario(text, undefined, print), `${verbatim(name)}: `);
+  if (branch !== null) throw new UserFacingError(`${name} is a scenario and has no branches; expected a trace for --branch.`);
+  const { title, header, journal, startEvent } = unwrapOrReject(loadAndSetUpScenario(text, undefined, print), `${name}: `);
   return { title, course: { header, journal, events: startEvent }, file: null, digests: new Map() };
 }
 
-export const readTraceOrThrow = ({ name, text }: TraceOperationInput): TraceFile => unwrapOrReject(readTrace(text), `${verbatim(name)}: `);
+export const readTraceOrThrow = ({ name, text }: TraceOperationInput): TraceFile => unwrapOrReject(readTrace(text), `${name}: `);
 
 /** Reads the settings of a trace or scenario without executing it. Returns null for an invalid text. */
 export function readRunSettings(text: string): { readonly config: WorldConfig; readonly notation: Notation } | null {
@@ -47,7 +47,7 @@ export function findBranchIdOrThrow(run: Run, { name, branch = null }: Omit<Trac
     branch === null ? run.current : run.branches.find((b) => b.id === branch || b.name === branch || String(b.id) === branch)?.id;
   if (found === undefined) {
     const names = run.branches.map((b) => `${b.id} “${b.name}”`).join(', ');
-    throw new UserFacingError(`${verbatim(name)} has no branch ${branch}; expected one of ${sanitizeForTerminal(names)}.`);
+    throw new UserFacingError(`${name} has no branch ${branch}; expected one of ${sanitizeForTerminal(names)}.`);
   }
   return found;
 }

@@ -1,6 +1,6 @@
 // Labeled number and text inputs. Validation errors appear below the field.
 import { useId, useState, type ComponentPropsWithRef } from 'react';
-import { formatInteger, verbatim } from '../../base/index.ts';
+import { formatInteger } from '../../base/index.ts';
 import './choose.css';
 import './field.css';
 
@@ -67,7 +67,7 @@ export function validateIntegerInput(text: string, min: number, max: number, uni
   const n = Number(text);
   if (text.trim() !== '' && Number.isSafeInteger(n) && n >= min && n <= max) return '';
   const range = `a whole number from ${formatInteger(min)} to ${formatInteger(max)}${unit === '' ? '' : ` ${unit}`}`;
-  return `${text.trim() === '' ? '' : `“${verbatim(text)}” is not valid. `}Enter ${range}.`;
+  return `${text.trim() === '' ? '' : `“${text}” is not valid. `}Enter ${range}.`;
 }
 
 export interface TextFieldProps extends Omit<ComponentPropsWithRef<'input'>, 'type'> {

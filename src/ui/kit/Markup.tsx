@@ -1,6 +1,5 @@
 // Renders parsed Markdown as React elements. No HTML string is involved. Lessons and the user guide keep their own wording.
 import { createElement, type ReactNode } from 'react';
-import { verbatim } from '../../base/index.ts';
 import { isVoidElement, type MarkupNode } from '../../core/markdown/markup.ts';
 import { TranslatableText } from './TranslatableText.tsx';
 
@@ -12,7 +11,7 @@ interface MarkupProps {
 
 export function Markup({ nodes, emphasis = 'em' }: MarkupProps): ReactNode {
   return nodes.map((node, key) => {
-    if (typeof node === 'string') return <TranslatableText key={key} text={verbatim(node)} />;
+    if (typeof node === 'string') return <TranslatableText key={key} text={node} />;
     const children = isVoidElement(node) ? undefined : <Markup nodes={node.children} emphasis={emphasis} />;
     const element = createElement(node.tag === 'em' ? emphasis : node.tag, { key, ...node.attributes }, children);
     if (node.tag !== 'table') return element;

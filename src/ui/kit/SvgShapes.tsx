@@ -1,6 +1,5 @@
 // Renders shapes as SVG elements.
 import { memo, type SVGAttributes, type ReactNode } from 'react';
-import { verbatim } from '../../base/index.ts';
 import { splitByColor, type ImageShape, type ShapeStyle } from '../../core/view/drawing/shapes.ts';
 
 /** A group whose shapes are the same array as before is not rendered again. */
@@ -36,10 +35,10 @@ function renderShape(s: ImageShape, key: string): ReactNode {
           {...(s.halo !== undefined && { stroke: s.halo, strokeWidth: s.size * 0.36, strokeLinejoin: 'round', paintOrder: 'stroke' })}
         >
           {s.coloredRanges === undefined
-            ? verbatim(s.text)
+            ? s.text
             : splitByColor(s).map(({ text, fill }, i) => (
                 <tspan key={i} fill={fill}>
-                  {verbatim(text)}
+                  {text}
                 </tspan>
               ))}
         </text>

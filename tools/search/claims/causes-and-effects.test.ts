@@ -2,7 +2,6 @@
 import '../../../src/protocols/register/all.ts';
 import { expect, it } from 'vitest';
 import { eachByTier } from '../../../src/base/tier-testing.ts';
-import { removeGuards } from '../../../src/base/index.ts';
 import type { ClaimKind } from '../../../src/core/claims/claim.ts';
 import { findFault } from './check-claims.ts';
 import { checkRun, scenarioToRun } from './check-run.ts';
@@ -276,7 +275,7 @@ eachByTier(
 )('explains %s', (_name, { script, tells, omits, falsified }) => {
   const run = scenarioToRun(script.replaceAll('; ', '\n'));
   const { record, explanations, rejected } = checkRun({ ...run, events: run.journal.at(-1)!.event + EVENTS_AFTER_INPUTS });
-  const text = removeGuards(explanations.map((explanation) => explanation.text).join('\n'));
+  const text = explanations.map((explanation) => explanation.text).join('\n');
   expect(rejected.map(({ claim, reason }) => `${claim.kind}: ${reason}`)).toEqual([]);
   for (const phrase of tells) expect(text).toContain(phrase);
   if (omits !== undefined) expect(text).not.toMatch(omits);

@@ -2,7 +2,6 @@
 import '../../../src/protocols/register/all.ts';
 import { expect, it } from 'vitest';
 import { eachByTier } from '../../../src/base/tier-testing.ts';
-import { removeGuards } from '../../../src/base/index.ts';
 import type { ClaimKind } from '../../../src/core/claims/claim.ts';
 import { findBuiltInScenario } from '../../../src/core/scenario/built-in-scenarios.ts';
 import { findFault } from './check-claims.ts';
@@ -156,7 +155,7 @@ eachByTier(
   const run = scenarioToRun(findBuiltInScenario(script)?.text ?? script.replaceAll('; ', '\n'));
   const { record, explanations, rejected } = checkRun({ ...run, events: run.journal.at(-1)!.event + EVENTS_AFTER_INPUTS });
   expect(rejected.map(({ claim, reason }) => `${claim.kind}: ${reason}`)).toEqual([]);
-  expect(removeGuards(explanations.map(({ text }) => text).join('\n'))).toContain(tells);
+  expect(explanations.map(({ text }) => text).join('\n')).toContain(tells);
   const { event, claims } = explanations.findLast((explanation) => explanation.claims.some((claim) => claim.kind === kind))!;
   expect(findFault(record, event, { ...claims.find((claim) => claim.kind === kind)!, ...change }, claims)).not.toBeNull();
 });

@@ -1,5 +1,5 @@
 // The ways into the editor, and the way out.
-import { errorMessageOf, errorResult, formatInteger, jsonChecksum, verbatim, type Result } from '../../../base/index.ts';
+import { errorMessageOf, errorResult, formatInteger, jsonChecksum, type Result } from '../../../base/index.ts';
 import type { RuleFunctionName } from '../../../consensus/rule-code.ts';
 import { REFERENCE_FUNCTIONS } from '../../../core/rule-code/reference.ts';
 import { MAX_SOURCE_LENGTH } from '../../../runtime/sandbox/limits.ts';
@@ -117,7 +117,7 @@ export async function openCodeFile(file: File): Promise<OpenRunResult> {
 }
 
 async function readCodeFile(file: File): Promise<Result<string>> {
-  const name = verbatim(file.name);
+  const name = file.name;
   const tooLong = errorResult(`${name} is longer than the limit of ${formatInteger(MAX_SOURCE_LENGTH)} characters for code.`);
   if (file.size > MAX_SOURCE_LENGTH * MAX_BYTES_PER_CHARACTER) return tooLong;
   const { decodeSourceFile } = await import('../../../runtime/files/file-text.ts');
@@ -162,7 +162,7 @@ export async function openEditorLink(address: string): Promise<boolean> {
     const level = findLevel(address);
     await openLadder(level?.id);
     if (address !== '' && level === undefined)
-      showNotice({ id: 'address', title: `Build Paxos has no level “${verbatim(address)}”`, text: 'It continues where you left off.' });
+      showNotice({ id: 'address', title: `Build Paxos has no level “${address}”`, text: 'It continues where you left off.' });
   }
   return true;
 }

@@ -1,5 +1,4 @@
 // What the reported call did besides its result: its JavaScript slips and its console output.
-import { verbatim } from '../../../base/index.ts';
 import type { CallInspection } from '../../../consensus/rule-code.ts';
 import { listConsoleLines } from '../../../core/rule-code/format-inspection.ts';
 
@@ -10,7 +9,7 @@ interface InspectionProps {
 export const Slips = ({ inspection }: InspectionProps) =>
   inspection?.slips.map(({ message }) => (
     <p key={message}>
-      <b>{verbatim(message)}</b>
+      <b>{message}</b>
     </p>
   ));
 
@@ -20,7 +19,7 @@ export function ConsoleOutput({ inspection }: InspectionProps) {
     <figure className="check-call check-console">
       <figcaption>Console output of this call</figcaption>
       <pre translate="no" tabIndex={0} role="group" aria-label="Console output">
-        {verbatim(listConsoleLines(inspection).join('\n'))}
+        {listConsoleLines(inspection).join('\n')}
       </pre>
     </figure>
   );

@@ -1,6 +1,6 @@
 // The result of Check: the first problem with its call, or that nothing was found.
 import { useEffect, useRef, type PropsWithChildren } from 'react';
-import { formatInteger, formatWordList, verbatim } from '../../../base/index.ts';
+import { formatInteger, formatWordList, nodeName } from '../../../base/index.ts';
 import type { RuleFailure } from '../../../consensus/rule-code.ts';
 import { formatCall } from '../../../core/rule-code/format-call.ts';
 import { describeProperty } from '../../../core/rule-code/properties.ts';
@@ -48,7 +48,7 @@ export function CheckResult({ document, source }: { readonly document: EditorDoc
         <Verdict check={check} level={findLevel(document.levelId ?? '')} />
         {check.warnings.map(({ line, message }) => (
           <p key={`${line} ${message}`}>
-            Warning in line {line}: {verbatim(message)}
+            Warning in line {line}: {message}
           </p>
         ))}
       </Content>
@@ -120,11 +120,11 @@ function Failure({ failure: { line, message, input } }: { readonly failure: Rule
   return (
     <>
       <p>
-        <b>{line === null ? 'Error.' : `Error in line ${line}.`}</b> {verbatim(message)}
+        <b>{line === null ? 'Error.' : `Error in line ${line}.`}</b> {message}
       </p>
       {input !== null && (
         <p className="check-call">
-          The call was <code>{verbatim(formatCall(input))}</code>.
+          The call was <code>{formatCall(input)}</code>.
         </p>
       )}
     </>
@@ -156,7 +156,7 @@ function BrokenRule({ reported: { property, otherCall }, check }: { readonly rep
   const count = check.problems.filter((problem) => 'finding' in problem).length;
   const sentences = [describeProperty(property, !modeOf(check).hasLog)];
   if (otherCall?.name === 'isElected' || otherCall?.name === 'isChosen') {
-    const nodes = formatWordList(otherCall.args[1].map(({ from }) => `n${from}`));
+    const nodes = formatWordList(otherCall.args[1].map(({ from }) => nodeName(from)));
     sentences.push(`Here, \`${otherCall.name}\` returns true for a separate quorum: ${nodes}.`);
   }
   if (count > 1) sentences.push(`(Finding 1 of ${count}. Repair it to see the next.)`);

@@ -1,7 +1,6 @@
-import { verbatim } from '../../../base/index.ts';
 import { TranslatableText } from '../../../ui/kit/TranslatableText.tsx';
 
 /** Renders a text in which backticks mark code. Neither the notation nor a translator changes the code. */
 export function CodeText({ text }: { readonly text: string }) {
-  return text.split('`').map((part, i) => (i % 2 === 0 ? <TranslatableText key={i} text={part} /> : <code key={i}>{verbatim(part)}</code>));
+  return text.split('`').map((part, i) => (i % 2 === 0 ? <TranslatableText key={i} text={part} /> : <code key={i}>{part}</code>));
 }

@@ -1,7 +1,6 @@
 // The panel beside the board: the level's task, the editor, the result of Check, and the next action.
 import { useEffect, useMemo } from 'react';
 import { Download, RotateCcw, X } from 'lucide-react';
-import { verbatim } from '../../../base/index.ts';
 import { Button, ToolButton } from '../../../ui/kit/Button.tsx';
 import { Panel } from '../../../ui/kit/Panel.tsx';
 import { downloadUserText } from '../../../ui/state/sharing/download.ts';
@@ -39,7 +38,7 @@ export function RuleEditorPanel() {
   return (
     <Panel
       className="rule-editor"
-      title={verbatim(document.title)}
+      title={document.title}
       note={levelIds.length > 1 && <LevelList document={document} />}
       actions={<DraftTools document={document} source={source} />}
       flush

@@ -1,5 +1,5 @@
 // The call that the result of Check reports, as the code saw it and as the board shows it.
-import { verbatim } from '../../../base/index.ts';
+import { nodeName } from '../../../base/index.ts';
 import { formatCall, formatResult } from '../../../core/rule-code/format-call.ts';
 import { SYNC_PROPERTIES } from '../../../core/rule-code/properties.ts';
 import { describeCallLegend } from '../model/call-legend.ts';
@@ -12,8 +12,8 @@ export function WrongCall({ reported: { call, property, inRun } }: { readonly re
   const legend = inRun && describeCallLegend(call, inRun.entriesByValue);
   return (
     <p className="check-call">
-      {inRun === undefined ? 'For example, ' : `At n${inRun.node}, `}
-      <code>{verbatim(formatCall(call))}</code> <span translate="no">{verbatim(result)}.</span> {legend && <CodeText text={legend} />}
+      {inRun === undefined ? 'For example, ' : `At ${nodeName(inRun.node)}, `}
+      <code>{formatCall(call)}</code> <span translate="no">{result}.</span> {legend && <CodeText text={legend} />}
     </p>
   );
 }

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { removeGuards } from '../../../base/index.ts';
 import { answerDiagram } from './answer-diagram.ts';
 import type { ClusterChoices } from './cluster-choices.ts';
 import { readAnySequence } from './parse/read-any-sequence.ts';
@@ -9,8 +8,8 @@ function answer(text: string, choices?: ClusterChoices) {
   if (!read.ok) throw new Error(read.error);
   const [possible, chosen] = answerDiagram(read.value);
   const { verdict, reason, scenario } = possible!.findings[0]!;
-  const chosenReason = removeGuards(chosen?.findings.at(-1)?.reason ?? '');
-  return { verdict, reason: removeGuards(reason), scenario, chosen: removeGuards(chosen?.summary ?? ''), chosenReason };
+  const chosenReason = chosen?.findings.at(-1)?.reason ?? '';
+  return { verdict, reason: reason, scenario, chosen: chosen?.summary ?? '', chosenReason };
 }
 
 describe.each([

@@ -1,5 +1,5 @@
 // Answers a diagram with the solver for its kind, and withholds each answer that depends on a doubtful guess of the cluster.
-import { formatWordList, pluralize, verbatim } from '../../../base/index.ts';
+import { formatWordList, pluralize } from '../../../base/index.ts';
 import { undecided, type TableDecision } from '../../../core/table/table-solver.ts';
 import type { GuessedCluster } from './cluster-choices.ts';
 import type { DiagramReading } from './diagram-reading.ts';
@@ -40,14 +40,14 @@ const listDoubtfulRoles = ({ guessedCluster }: DiagramReading): GuessedCluster['
 
 /** Returns, for example, “Rome and Oslo are acceptors”. */
 function describeOtherReading(reading: DiagramReading): string {
-  const names = listDoubtfulRoles(reading).map(({ name }) => verbatim(name.replaceAll('\n', ' ')));
+  const names = listDoubtfulRoles(reading).map(({ name }) => name.replaceAll('\n', ' '));
   return `${formatWordList(names)} ${names.length === 1 ? 'is an acceptor' : 'are acceptors'}`;
 }
 
 function explainDoubt(reading: DiagramReading, withAllServers: DiagramReading, { outcome, reason }: MessageFinding): string {
   const countAcceptors = ({ guessedCluster }: DiagramReading): string => pluralize(guessedCluster!.acceptorCount, 'acceptor');
   const { lifelineId } = listDoubtfulRoles(reading)[0]!;
-  const declaration = verbatim(`participant ${lifelineId} as ${lifelineId} (acceptor)`);
+  const declaration = `participant ${lifelineId} as ${lifelineId} (acceptor)`;
   return [
     `The answer depends on whether ${describeOtherReading(reading)}.`,
     `State the number of acceptors in a note such as “${countAcceptors(withAllServers)}”, or name each one as in “${declaration}”.`,

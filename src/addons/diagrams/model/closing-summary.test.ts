@@ -1,6 +1,5 @@
 // The steps of a played diagram end with a summary that agrees with the answer.
 import { expect, it } from 'vitest';
-import { removeGuards } from '../../../base/index.ts';
 import { BlockScan } from '../../../core/steps/block-scan.ts';
 import { openSteppedScenario } from '../../../core/steps/testing.ts';
 import { judgeDiagram } from './multi-paxos/testing.ts';
@@ -19,5 +18,5 @@ it.each([
   const { source } = openSteppedScenario(judgeDiagram(lines.replaceAll('; ', '\n')).scenario!);
   const last = new BlockScan(source, 0).finish(undefined).steps.at(-1)!;
   expect(last.kind).toBe('summary');
-  expect(removeGuards(last.headline)).toMatch(caption);
+  expect(last.headline).toMatch(caption);
 });

@@ -1,5 +1,5 @@
 // Answers the five usual questions about a table of logs. Each answer lists the claims that a solver decided, with their reasons.
-import { capitalize, formatNodeList, verbatim, type NodeId, type Slot } from '../../../base/index.ts';
+import { capitalize, formatNodeList, nodeName, type NodeId, type Slot } from '../../../base/index.ts';
 import { termsOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import { compareBallots } from '../../../consensus/index.ts';
 import { hasTerms, listTableSlots, type LogTable, type TableEntry } from '../../../core/table/log-table.ts';
@@ -30,7 +30,7 @@ export function answerTable(given: LogTable, solver: TableSolver): readonly Tabl
 
 /** The solvers compare values and copy them into their reasons, so this keeps a notation from converting a value in any answer. */
 export function withVerbatimValues(table: LogTable): LogTable {
-  const protect = (entry: TableEntry | null): TableEntry | null => (entry?.value ? { ...entry, value: verbatim(entry.value) } : entry);
+  const protect = (entry: TableEntry | null): TableEntry | null => (entry?.value ? { ...entry, value: entry.value } : entry);
   return { ...table, rows: table.rows.map((row) => ({ ...row, entries: row.entries.map(protect) })) };
 }
 
@@ -43,7 +43,7 @@ function answerElection(table: LogTable, solver: TableSolver): TableAnswer {
   const findings = table.rows.map((_, i): TableFinding => {
     const claim = { kind: 'elected', node: i + 1 } as const;
     const decision = solver.decide(table, claim);
-    return { ...decision, claim, subject: `n${claim.node}`, outcome: describeVerdict(decision, 'Can be elected', 'Cannot be elected') };
+    return { ...decision, claim, subject: nodeName(claim.node), outcome: describeVerdict(decision, 'Can be elected', 'Cannot be elected') };
   });
   const summary = [...new Set(findings.toSorted(byVerdict).map((f) => f.outcome))]
     .map((outcome) => `${outcome}: ${formatNodeList(findings.flatMap((f, i) => (f.outcome === outcome ? [i + 1] : [])))}.`)

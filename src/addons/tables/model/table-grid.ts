@@ -1,5 +1,5 @@
 // A table of logs as the text of its cells. The editor and the text formats share this form, because it can hold invalid cells.
-import { capitalize, notate, parseNodeName, phrase, byVocabulary, type NodeId, type Notation } from '../../../base/index.ts';
+import { capitalize, nodeName, notate, parseNodeName, phrase, byVocabulary, type NodeId, type Notation } from '../../../base/index.ts';
 import { termsOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import { NO_BALLOT, type Ballot } from '../../../consensus/index.ts';
 import { firstSlotOf, hasTerms, type LogTable, type TableEntry, type TableRow } from '../../../core/table/log-table.ts';
@@ -45,7 +45,7 @@ export function columnHeading(table: GridColumns, column: number): string {
 }
 
 export const cellName = (table: GridColumns, row: number, column: number): string =>
-  `n${row + 1}, ${columnHeading(table, column).toLowerCase()}`;
+  `${nodeName(row + 1)}, ${columnHeading(table, column).toLowerCase()}`;
 
 const NOTHING = /^(|[-–—−·.∅⊥]|--+|-1|none|nil|<nil>|null|empty|\(empty\)|n\/a)$/i;
 const UNKNOWN = /^(|\?|unknown)$/i;
@@ -174,7 +174,7 @@ export function gridToTable(grid: TableGrid): ParsedGrid {
     const hasVote = terms && !UNKNOWN.test(texts[1]!);
     const votedFor =
       hasVote && !isBlankCell(texts[1]!)
-        ? (parseVoteCell(texts[1]!, row + 1, cells.length, notation) ?? reject(1, `a node from n1 to n${cells.length}, or none`))
+        ? (parseVoteCell(texts[1]!, row + 1, cells.length, notation) ?? reject(1, `a node from n1 to ${nodeName(cells.length)}, or none`))
         : null;
     const end = texts.findLastIndex((text) => !isBlankCell(text)) + 1;
     const entries = texts.slice(firstSlotColumn, end).map((text, i) => {
@@ -233,7 +233,7 @@ export function tableToGrid({ rows, ...settings }: LogTable): TableGrid {
   const slots = Math.max(firstSlotOf(settings), ...rows.map((row) => row.entries.length));
   const cells = rows.map(({ promised, votedFor, entries }) => [
     promised === null ? '' : promised.round === 0 && !terms ? 'none' : formatTableBallot(promised),
-    ...(terms ? [votedFor === undefined ? '' : votedFor === null ? 'none' : `n${votedFor}`] : []),
+    ...(terms ? [votedFor === undefined ? '' : votedFor === null ? 'none' : nodeName(votedFor)] : []),
     ...Array.from({ length: slots }, (_, i) => (entries[i] ? formatEntryCell(entries[i]) : '')).slice(settings.chosenPrefix),
   ]);
   return { ...settings, cells };

@@ -5,7 +5,6 @@ import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { MAX_WORKBOOK_BYTES } from '../../../runtime/files/workbook.ts';
 import { readTableFile } from './read-table-file.ts';
 import { setPastedText, showTableInput, showTableMessage, undoTableEdit, useTableEditor, reviewRefusedText } from './table-editor.ts';
-import { verbatim } from '../../../base/index.ts';
 
 export function openMessageEditor(): void {
   if (useTableEditor.getState().messageText === null) showTableInput({ messageText: '' });
@@ -27,7 +26,7 @@ export async function openTableFile(file: File): Promise<OpenRunResult | null> {
     .arrayBuffer()
     .catch(() => null);
   if (content === null) return null;
-  const read = await readTableFile(new Uint8Array(content), verbatim(file.name), useTableEditor.getState().grid.protocol);
+  const read = await readTableFile(new Uint8Array(content), file.name, useTableEditor.getState().grid.protocol);
   if (read === null) return null;
   if (read.ok) {
     showTableInput(read.value);

@@ -1,5 +1,5 @@
 // Reads a table of logs from a text file or a workbook, for the page and the CLI.
-import { verbatim, formatWordList, errorResult, ok, type Result } from '../../../base/index.ts';
+import { formatWordList, errorResult, ok, type Result } from '../../../base/index.ts';
 import { normalizeImportedText } from '../../../core/scenario/clean-text.ts';
 import { MAX_TABLE_CHARACTERS, TABLE_TOO_LONG_MESSAGE } from '../model/text/table-text.ts';
 import {
@@ -68,7 +68,7 @@ async function readFirstSheet(
   const sheets = await readWorkbook(bytes, name);
   if (!sheets.ok) return sheets;
   const [sheet, ...others] = sheets.value;
-  const place = `${name}, sheet “${verbatim(sheet!.name)}”`;
+  const place = `${name}, sheet “${sheet!.name}”`;
   const visible = readVisibleCells(sheet!, true);
   const text = sheetToCsv(visible, '\t');
   const read = readTableInput(text, protocol, readAs);

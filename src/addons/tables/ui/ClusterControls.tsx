@@ -1,5 +1,4 @@
 // Shows what Synod has guessed about the cluster of a sequence, and lets the user correct it.
-import { verbatim } from '../../../base/index.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
 import { NO_CLUSTER_CHOICES, type GuessedCluster } from '../../diagrams/model/index.ts';
@@ -29,7 +28,7 @@ export function ClusterControls({ cluster }: { readonly cluster: GuessedCluster 
       {cluster?.roles.map(({ lifelineId, name, isAcceptor }) => (
         <ToggleSwitch
           key={lifelineId}
-          label={`${verbatim(name)} is an acceptor`}
+          label={`${name} is an acceptor`}
           checked={isAcceptor}
           onChange={(checked) => chooseRole(lifelineId, checked)}
         />

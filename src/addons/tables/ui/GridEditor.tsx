@@ -1,6 +1,7 @@
 // The editable cells of a table. Arrow keys and Enter move between cells, as in a spreadsheet. A Raft log can also be typed as one line.
 import { useRef, type ClipboardEvent, type KeyboardEvent } from 'react';
 import { flushSync } from 'react-dom';
+import { nodeName } from '../../../base/index.ts';
 import {
   cellName,
   columnHeading,
@@ -87,7 +88,7 @@ export function GridEditor({ grid, errors, hintId }: GridEditorProps) {
         <tbody ref={body}>
           {grid.cells.map((cells, row) => (
             <tr key={row}>
-              <th scope="row">{displaySentence(`n${row + 1}`, notation)}</th>
+              <th scope="row">{displaySentence(nodeName(row + 1), notation)}</th>
               {cells.map((text, column) => (
                 <td key={column} data-first-slot={column === firstSlotColumn || undefined}>
                   <input

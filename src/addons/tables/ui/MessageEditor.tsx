@@ -1,6 +1,6 @@
 // Edits messages as text with line numbers, and shows how they are read.
 import { useEffect, useId, useRef, type ClipboardEvent } from 'react';
-import { nodeNameIn, phrase, verbatim } from '../../../base/index.ts';
+import { nodeNameIn, phrase } from '../../../base/index.ts';
 import { Chip } from '../../../ui/kit/Chip.tsx';
 import type { ParsedMessages } from '../model/message-text.ts';
 import { listLineReadings, type MessageRows, type LogSequence, type Sequence } from '../../diagrams/model/index.ts';
@@ -74,11 +74,11 @@ function ReceivedMessages({ messages }: { readonly messages: MessageRows }) {
       <tbody>
         {deliveriesByRow(messages).map((row, i) => (
           <tr key={i}>
-            <th scope="row">{verbatim(nodeNameIn(messages.notation, i + 1))}</th>
+            <th scope="row">{nodeNameIn(messages.notation, i + 1)}</th>
             <td>
               {row.map((delivery) => (
                 <Chip key={delivery.column} tone={delivery.outcome === 'rejected' ? 'bad' : delivery.outcome === 'voted' ? 'ok' : 'plain'}>
-                  {verbatim(describeDelivery(delivery))}
+                  {describeDelivery(delivery)}
                 </Chip>
               ))}
             </td>
@@ -96,7 +96,7 @@ function LineReadings({ sequence }: { readonly sequence: Sequence | LogSequence 
       <ol className="mono">
         {listLineReadings(sequence).map(({ line, text }, i) => (
           <li key={i} value={line}>
-            {verbatim(text)}
+            {text}
           </li>
         ))}
       </ol>

@@ -1,7 +1,7 @@
 // The answers about a table, and the summary of how its text was read.
 import { useState } from 'react';
 import { Play } from 'lucide-react';
-import { capitalize, notate, pluralize, verbatim, type Notation } from '../../../base/index.ts';
+import { capitalize, notate, pluralize, type Notation } from '../../../base/index.ts';
 import type { TableFinding } from '../../../core/table/table-solver.ts';
 import type { MessageAnswer } from '../../diagrams/model/index.ts';
 import { describeReading, type TableReading } from '../model/text/table-text.ts';
@@ -10,7 +10,7 @@ import { Chip } from '../../../ui/kit/Chip.tsx';
 import { TranslatableText } from '../../../ui/kit/TranslatableText.tsx';
 
 /** Converts a sentence to the table's notation, and keeps the page from converting it again. */
-export const displaySentence = (text: string, notation: Notation): string => verbatim(notate(text, notation));
+export const displaySentence = (text: string, notation: Notation): string => notate(text, notation);
 
 /** Lists how the table differs from the text that it was read from. */
 export function ReadingSummary({ reading, notation }: { readonly reading: TableReading; readonly notation: Notation }) {
@@ -22,11 +22,11 @@ export function ReadingSummary({ reading, notation }: { readonly reading: TableR
       {reading.ignoredLines.length > 0 && ` (${pluralize(reading.ignoredLines.length, 'ignored line')})`}
       <ul>
         {sentences.map((sentence, i) => (
-          <li key={i}>{verbatim(sentence)}</li>
+          <li key={i}>{sentence}</li>
         ))}
         {reading.ignoredLines.map(({ line, text }, i) => (
           <li key={`line ${i}`}>
-            Ignored line {line}: <code>{verbatim(text)}</code>
+            Ignored line {line}: <code>{text}</code>
           </li>
         ))}
       </ul>
@@ -99,9 +99,7 @@ export function TableAnswers({ notation, answers, isStale, onPlay }: TableAnswer
                 {finding.switchOffers?.map(({ ruleSwitch, description, scenario }, index) =>
                   // The dialog's main button plays the first offer.
                   index === 0 && finding.verdict === 'no' ? (
-                    <p key={ruleSwitch}>
-                      {display(`“Play with the rule turned off” uses the switch ${verbatim(ruleSwitch)}. ${description}`)}
-                    </p>
+                    <p key={ruleSwitch}>{display(`“Play with the rule turned off” uses the switch ${ruleSwitch}. ${description}`)}</p>
                   ) : (
                     renderOffer(finding, `Play with the switch ${ruleSwitch}`, scenario, description)
                   ),

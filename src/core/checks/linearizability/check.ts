@@ -1,6 +1,6 @@
 // Invariant I10: checks that the client history is linearizable. Keys are independent, so each is checked separately (locality, Herlihy and
 // Wing 1990).
-import { appendAt, formatAddress, formatTime, partitionPoint, USER_CLIENT_ID, verbatim } from '../../../base/index.ts';
+import { appendAt, formatAddress, formatTime, partitionPoint, USER_CLIENT_ID } from '../../../base/index.ts';
 import { formatOperation, type OperationResult } from '../../../consensus/index.ts';
 import type { ClientHistory, ClientOperation } from './client-history.ts';
 import { ABSENT_KEY_STATE, linearize, type KeyState } from './linearize.ts';
@@ -119,11 +119,8 @@ function explain(key: string, operations: readonly ClientOperation[], last: Clie
   const before =
     failedWrite ?? others.filter((o) => o.answered! < last.invoked).at(-1) ?? others.at(-1) ?? operations.find((o) => o !== last);
   return {
-    says: `The history of ${verbatim(key)} is not linearizable: no order of ${countText} explains ${last.client === USER_CLIENT_ID ? 'your last' : `${formatAddress(last.client)}’s`} result.`,
-    facts: [
-      before === undefined ? `Nothing had been written to ${verbatim(key)}.` : describeClientOperation(before),
-      describeClientOperation(last),
-    ],
+    says: `The history of ${key} is not linearizable: no order of ${countText} explains ${last.client === USER_CLIENT_ID ? 'your last' : `${formatAddress(last.client)}’s`} result.`,
+    facts: [before === undefined ? `Nothing had been written to ${key}.` : describeClientOperation(before), describeClientOperation(last)],
   };
 }
 
@@ -138,6 +135,6 @@ export function describeClientOperation(o: ClientOperation): string {
 
 export function formatClientResult(r: OperationResult): string {
   const state = r.version === 0 ? 'absent' : `version ${r.version}`;
-  const value = r.value === undefined ? state : `${verbatim(r.value)} (${state})`;
+  const value = r.value === undefined ? state : `${r.value} (${state})`;
   return r.ok === false ? `“failed”, ${value}` : value;
 }

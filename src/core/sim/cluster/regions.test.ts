@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { ms, formatAddress, USER_CLIENT_ID } from '../../../base/units.ts';
+import { formatAddress } from '../../../base/index.ts';
+import { ms, USER_CLIENT_ID } from '../../../base/units.ts';
 import { parseWorldConfig, DEFAULT_CONFIG, type WorldConfig } from '../config/config.ts';
 import { settingsForRegions, suggestLongerTimeouts } from '../config/deployments.ts';
 import { predictSteadyLoad } from '../../metrics/performance-model.ts';

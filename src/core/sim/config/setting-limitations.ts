@@ -1,4 +1,5 @@
 // Finds settings that have no effect, or only part of it, because of the protocol or of other settings.
+import { nodeName } from '../../../base/index.ts';
 import { protocolUsesSetting, protocolHelpOf, termsOf } from '../protocol/protocol-catalog.ts';
 import type { ConfigFieldName } from './config.ts';
 import {
@@ -18,7 +19,7 @@ const needsPlainDisk: LimitationRule = (c) => noEffectIf(c.battery, 'the battery
 
 /** Rules for the settings that the simulator reads, or that all protocols read alike. */
 const SHARED_RULES: ProtocolLimitations['settings'] = {
-  preferredLeader: (c) => noEffectIf(c.preferredLeader > c.nodeCount, `there is no n${c.preferredLeader}`),
+  preferredLeader: (c) => noEffectIf(c.preferredLeader > c.nodeCount, `there is no ${nodeName(c.preferredLeader)}`),
   checkpointMode: needsCheckpoints,
   serialiseMicrosPerKib: needsCheckpoints,
   clientRegions: needsRegions,

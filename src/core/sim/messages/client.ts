@@ -1,5 +1,5 @@
 // Display specs for client messages, which all protocols share.
-import { formatAddress, pluralize, verbatim } from '../../../base/index.ts';
+import { formatAddress, nodeName, pluralize } from '../../../base/index.ts';
 import {
   formatCommandId,
   formatOperation,
@@ -53,7 +53,7 @@ export const CLIENT_MESSAGES: MessageTable<ClientMessage> = {
     fields: (m) => [
       ['Session', formatSession(m.session)],
       ['Request', `number ${m.sequence}`],
-      ['Leader', m.leader === 0 ? 'unknown to the sender' : `n${m.leader}, according to the sender`],
+      ['Leader', m.leader === 0 ? 'unknown to the sender' : `${nodeName(m.leader)}, according to the sender`],
     ],
   },
 };
@@ -72,7 +72,7 @@ const modeSuffix = (mode: ReadMode): string => (mode === 'log' ? '' : ` (${mode}
 
 // Version 0 means that the key is absent. A successful delete also returns version 0.
 function replyText({ value, version, ok }: OperationResult): string {
-  if (value !== undefined) return `got ${verbatim(value)}`;
+  if (value !== undefined) return `got ${value}`;
   if (version === 0 && ok !== true) return 'absent';
   return ok === false ? 'refused' : 'done';
 }
@@ -80,13 +80,13 @@ function replyText({ value, version, ok }: OperationResult): string {
 /** Describes a result when the operation that produced it is not known. */
 export function describeOperationResult(r: OperationResult): string {
   if (r.ok === false) return r.version === 0 ? 'refused: the key is absent' : `refused: the key is at version ${r.version}`;
-  if (r.value !== undefined) return `${verbatim(r.value)}, version ${r.version}`;
+  if (r.value !== undefined) return `${r.value}, version ${r.version}`;
   return r.version === 0 ? 'the key is absent' : `done, version ${r.version}`;
 }
 
 /** Formats a result compactly: `v2`, `4 v2`, `no effect, v2`, `absent`. */
 export function printOperationResult(r: OperationResult): string {
   const version = r.version === 0 ? 'absent' : `v${r.version}`;
-  if (r.value !== undefined) return `${verbatim(r.value)} ${version}`;
+  if (r.value !== undefined) return `${r.value} ${version}`;
   return r.ok === false ? `no effect, ${version}` : version;
 }

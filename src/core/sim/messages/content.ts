@@ -1,5 +1,5 @@
 // A message's content, as typed fields. Every label is built from these, whether the message is in flight or part of a step.
-import { verbatim, type NodeId, type Slot } from '../../../base/index.ts';
+import type { NodeId, Slot } from '../../../base/index.ts';
 import {
   formatShortEntry,
   formatShortOperation,
@@ -44,7 +44,7 @@ const MAX_LISTED = 3;
 const MAX_CHECKPOINT_KEYS = 6;
 
 export const operationValue = (operation: Operation): string =>
-  operation.op === 'get' ? `read ${verbatim(operation.key)}` : formatShortOperation(operation);
+  operation.op === 'get' ? `read ${operation.key}` : formatShortOperation(operation);
 
 export function entryValue(entry: Entry): string {
   if (entry.type === 'noop') return 'no-op';

@@ -1,5 +1,5 @@
 // The text of a message's label, which the board and all diagrams share.
-import { nameRange, type Terms } from '../../../base/index.ts';
+import { nameRange, nodeName, type Terms } from '../../../base/index.ts';
 import { formatBallot, NO_BALLOT } from '../../../consensus/index.ts';
 import type { AnyMessage } from '../events.ts';
 import { termsOf } from '../protocol/protocol-catalog.ts';
@@ -52,7 +52,7 @@ export function listWordings(detail: MessageDetail | null, terms: Terms, hidden:
     case 'result':
       return [[hidden.outcomes === true ? '?' : detail.value]];
     case 'leader':
-      return [[detail.node === 0 ? 'no leader' : `to n${detail.node}`]];
+      return [[detail.node === 0 ? 'no leader' : `to ${nodeName(detail.node)}`]];
   }
 }
 

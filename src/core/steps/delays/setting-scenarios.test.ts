@@ -1,7 +1,7 @@
 // The built-in scenarios about one setting state their point soon after they open, and their suggestions have the promised effect.
 import '../../../protocols/register/all.ts';
 import { expect, it } from 'vitest';
-import { assert, removeGuards } from '../../../base/index.ts';
+import { assert } from '../../../base/index.ts';
 import { eachByTier } from '../../../base/tier-testing.ts';
 import { LISTED_SCENARIOS } from '../../scenario/built-in-scenarios.ts';
 import { loadAndSetUpScenario } from '../../scenario/open-scenario.ts';
@@ -12,7 +12,7 @@ const MAX_STEPS = 15;
 const EVENTS_AFTER_SCENARIO = 300;
 
 const textOf = (id: string): string => LISTED_SCENARIOS.find((scenario) => scenario.id === id)!.text;
-const joinSteps = (steps: readonly Step[]): string => removeGuards(steps.flatMap((step) => [step.headline, ...step.sentences]).join(' '));
+const joinSteps = (steps: readonly Step[]): string => steps.flatMap((step) => [step.headline, ...step.sentences]).join(' ');
 
 function stepsAfterOpening(text: string): Step[] {
   const opened = loadAndSetUpScenario(text);

@@ -1,5 +1,5 @@
 // Turns replayed events into rows of the space-time diagram.
-import { nameRange, type EventNumber, type Micros, type Slot } from '../../../base/index.ts';
+import { nameRange, nodeName, type EventNumber, type Micros, type Slot } from '../../../base/index.ts';
 import { ONE_VALUE_SLOT } from '../../../consensus/index.ts';
 import type { Moment } from '../../history/moment.ts';
 import { describeInput } from '../../narration/describe-input.ts';
@@ -84,7 +84,12 @@ export class RowCollector {
   private addCheckpoint({ number: event, actor: node }: AnyEventRecord, lastSlot: Slot): void {
     if (!this.filter.showsCheckpoint(this.moment, event)) return;
     const { checkpoint, slot } = termsOf(this.moment.world.config);
-    this.rows.push({ event, kind: 'checkpoint', node, text: `n${node} saves a ${checkpoint.singular} of ${nameRange(slot, 1, lastSlot)}` });
+    this.rows.push({
+      event,
+      kind: 'checkpoint',
+      node,
+      text: `${nodeName(node)} saves a ${checkpoint.singular} of ${nameRange(slot, 1, lastSlot)}`,
+    });
   }
 
   private addMessages({ number: event, happening, worldNotes }: AnyEventRecord): void {

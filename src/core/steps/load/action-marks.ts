@@ -1,5 +1,5 @@
 // Finds and labels the recent actions that the load charts mark.
-import { formatDuration, formatInteger, groupBy, partitionPoint, pluralize, type Micros } from '../../../base/index.ts';
+import { formatDuration, formatInteger, groupBy, nodeName, partitionPoint, pluralize, type Micros } from '../../../base/index.ts';
 import type { Moment } from '../../history/moment.ts';
 import { describeInput, lowercaseFirst } from '../../narration/describe-input.ts';
 import { changesLoad } from '../../sim/config/client-load.ts';
@@ -46,7 +46,8 @@ function wordInput(input: SimulationInput, { config }: AnyWorld): readonly strin
   const full = lowercaseFirst(describeInput(input, termsOf(config)));
   if (input.kind === 'partition') return ['partition'];
   if (input.kind === 'power-failure') return ['power failure'];
-  if (input.kind === 'set-node-sync' && input.micros !== null) return [`n${input.node} fsync ${formatDuration(input.micros)}`, 'fsync'];
+  if (input.kind === 'set-node-sync' && input.micros !== null)
+    return [`${nodeName(input.node)} fsync ${formatDuration(input.micros)}`, 'fsync'];
   if (input.kind !== 'set') return [full, input.kind.replaceAll('-', ' ')];
   if (input.field === 'syncPolicy') return [POLICY_NAMES[input.value as WorldConfig['syncPolicy']]];
   if (input.field === 'syncMicros') return [`fsync ${formatDuration(Number(input.value))}`, 'fsync'];

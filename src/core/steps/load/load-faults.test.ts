@@ -2,7 +2,6 @@
 // @module-tag slow
 import '../../../protocols/register/all.ts';
 import { expect, it } from 'vitest';
-import { removeGuards } from '../../../base/index.ts';
 import { eachByTier } from '../../../base/tier-testing.ts';
 import { openSteppedScenario } from '../testing.ts';
 
@@ -21,7 +20,7 @@ function listReports(options: string, lines: string, seconds: number) {
     if (kind !== 'load' || claim?.kind !== 'load') return [];
     expect(Math.max(sentences.length, sentencesBesideChart!.length)).toBeLessThanOrEqual(2);
     expect(sentencesBesideChart!.join(' ')).not.toMatch(/latency|complete/);
-    return [{ ...claim.report, text: removeGuards([headline, ...sentences].join(' ')) }];
+    return [{ ...claim.report, text: [headline, ...sentences].join(' ') }];
   });
 }
 
@@ -93,7 +92,7 @@ it('a cluster that keeps up names the slow disk that its quorum needs', () => {
     `${CLUSTER} rate=20 sync.n2=90ms\ntimeout n1\nrun until leader n1\ncrash n3\nset clients=3\nrun 2s`,
   );
   const step = [...index.between(source.journal.at(-1)!.event, 3_000)].find(({ kind }) => kind === 'load')!;
-  expect(removeGuards(step.sentencesBesideChart!.join(' '))).toMatch(/The fastest quorum includes n2, with an fsync of about \d\d\sms\.$/);
+  expect(step.sentencesBesideChart!.join(' ')).toMatch(/The fastest quorum includes n2, with an fsync of about \d\d\sms\.$/);
 });
 
 it('every step under a long blocking fsync mentions it, and none blames the window', () => {

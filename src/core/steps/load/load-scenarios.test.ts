@@ -1,7 +1,7 @@
 // The built-in scenarios under heavy load state their point soon after they open, and their suggestions have the promised effect.
 import '../../../protocols/register/all.ts';
 import { expect, it } from 'vitest';
-import { assert, removeGuards } from '../../../base/index.ts';
+import { assert } from '../../../base/index.ts';
 import { eachByTier } from '../../../base/tier-testing.ts';
 import { findBuiltInScenario } from '../../scenario/built-in-scenarios.ts';
 import { loadAndSetUpScenario } from '../../scenario/open-scenario.ts';
@@ -11,7 +11,7 @@ import { makeSteppedRun } from '../testing.ts';
 const MAX_STEPS = 15;
 
 const textOf = (id: string): string => findBuiltInScenario(id)!.text;
-const joinSteps = (steps: readonly Step[]): string => removeGuards(steps.flatMap((step) => [step.headline, ...step.sentences]).join(' '));
+const joinSteps = (steps: readonly Step[]): string => steps.flatMap((step) => [step.headline, ...step.sentences]).join(' ');
 
 /** Returns the steps from where the scenario opens to the end of `lines`, which continue it and are separated by semicolons. */
 function listSteps(text: string, lines = ''): Step[] {

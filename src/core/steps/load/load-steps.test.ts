@@ -1,7 +1,6 @@
 // @module-tag slow
 import '../../../protocols/register/all.ts';
 import { describe, expect, it } from 'vitest';
-import { removeGuards } from '../../../base/index.ts';
 import { eachByTier } from '../../../base/tier-testing.ts';
 import type { Step } from '../../view/board/step.ts';
 import { BlockScan } from '../block-scan.ts';
@@ -123,7 +122,7 @@ it('a few background clients get their figures once, and hide no step', () => {
 });
 
 describe('the caption', () => {
-  const readSentences = ({ headline, sentences }: Step): string => removeGuards([headline, ...sentences].join(' '));
+  const readSentences = ({ headline, sentences }: Step): string => [headline, ...sentences].join(' ');
 
   it('of a lossy network names the lost messages, and not the clients', () => {
     const captions = listSteps('lossy', 6)

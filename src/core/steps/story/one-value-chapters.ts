@@ -1,5 +1,5 @@
 // The story of Paxos for one value. A cluster decides only once, so each chapter is a built-in scenario with a cluster of its own.
-import { phrase } from '../../../base/index.ts';
+import { nodeName, phrase } from '../../../base/index.ts';
 import { nodesWithRole, ONE_VALUE_SLOT, valueOfEntry } from '../../../consensus/index.ts';
 import type { Claim } from '../../claims/claim.ts';
 import { nameEntry } from '../../claims/entry-names.ts';
@@ -79,7 +79,7 @@ function captionOnePhase({ kind, claims, sentences }: Step, earlier: readonly St
     case 'value-selected':
       return claim.reports.length > 0
         ? null
-        : { headline: `n${claim.node} proposes its own value, ${nameEntry(claim.entry)}, without asking first.` };
+        : { headline: `${nodeName(claim.node)} proposes its own value, ${nameEntry(claim.entry)}, without asking first.` };
     case 'votes-cast':
       return {
         sentences: [

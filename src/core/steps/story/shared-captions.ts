@@ -6,7 +6,7 @@ import type { AnyMessageType } from '../../sim/index.ts';
 import { commandsOf, isSameCommand } from '../step-context.ts';
 import { formatDuration } from '../../../base/format.ts';
 import type { WriteComparison } from './slow-write.ts';
-import { articleAOr, verbatim } from '../../../base/index.ts';
+import { articleAOr, nodeName } from '../../../base/index.ts';
 import { BARE_VALUE_KEY } from '../../../consensus/index.ts';
 
 export const START_CAPTION = defineCaption('start', ({ nodes }) => ({
@@ -18,7 +18,7 @@ export const ELECTION_END_CAPTION = defineCaption('summary', ({ leader }, contex
   leader === null || hasClaim(context, 'not-current') || findClaim(context.claims, 'agreed')?.nodes.length === 1
     ? null
     : {
-        headline: `n${leader.node} leads, and waits for commands.`,
+        headline: `${nodeName(leader.node)} leads, and waits for commands.`,
         text: `It will give each command ${context.terms.slot.withArticle}, a numbered place in the log.`,
         asserts: 'all-follow',
       },
@@ -35,7 +35,7 @@ export const captionFsync = (reply: AnyMessageType): Caption =>
 
 export const ACKNOWLEDGMENT_CAPTION = defineCaption(
   'acknowledgment-sent',
-  ({ message }) => `n${message.from} now has the command safely on disk.`,
+  ({ message }) => `${nodeName(message.from)} now has the command safely on disk.`,
 );
 
 export const FOLLOWER_LEARNS_CAPTION = defineCaption('follower-learned', ({ message }, { terms }) =>
@@ -46,10 +46,10 @@ export const FOLLOWER_LEARNS_CAPTION = defineCaption('follower-learned', ({ mess
 
 export const CLIENT_REPLY_CAPTION = defineCaption('answered', ({ message, operation }) => {
   if (operation.op !== 'put') return null;
-  const variable = operation.key === BARE_VALUE_KEY ? 'variable' : verbatim(operation.key);
+  const variable = operation.key === BARE_VALUE_KEY ? 'variable' : operation.key;
   return {
     asserts: 'command-applied',
-    text: `n${message.from} has applied the command: it has set its own ${variable} to ${verbatim(operation.value)}.`,
+    text: `${nodeName(message.from)} has applied the command: it has set its own ${variable} to ${operation.value}.`,
   };
 });
 
@@ -78,7 +78,7 @@ export const FAILOVER_END_CAPTION = defineCaption('summary', ({ leader }, { term
   leader === null
     ? null
     : {
-        headline: `n${leader.node} has taken over, and nothing ${terms.choose.participle} is lost.`,
+        headline: `${nodeName(leader.node)} has taken over, and nothing ${terms.choose.participle} is lost.`,
         text: 'The cluster keeps working as long as a majority of its nodes run and can reach each other.',
         asserts: 'nothing-lost',
       },
@@ -88,8 +88,8 @@ const SETUP_RESTART = defineCaption('restart', ({ node, isDamaged }) =>
   isDamaged
     ? null
     : {
-        headline: `First, n${node} restarts.`,
-        text: `To recover, it reads the log from its disk, which is called a replay. The next steps need n${node} to be running.`,
+        headline: `First, ${nodeName(node)} restarts.`,
+        text: `To recover, it reads the log from its disk, which is called a replay. The next steps need ${nodeName(node)} to be running.`,
         omitsSubsteps: true,
       },
 );
@@ -127,7 +127,10 @@ export const CHECKPOINT_CAPTIONS: readonly Caption[] = [
   ),
   defineCaption('learned', ({ entries }, { node, slot }) =>
     node !== 0 && entries.some((entry) => entry.slot === slot)
-      ? { text: `${articleAOr('Any')} majority is enough, so ${nameEntries(entries)} does not need n${node}.`, asserts: 'node-down' }
+      ? {
+          text: `${articleAOr('Any')} majority is enough, so ${nameEntries(entries)} does not need ${nodeName(node)}.`,
+          asserts: 'node-down',
+        }
       : null,
   ),
   defineCaption('input', ({ input }, { terms }) =>
@@ -137,15 +140,18 @@ export const CHECKPOINT_CAPTIONS: readonly Caption[] = [
   ),
   defineCaption('checkpoint', ({ node, slot, isTruncated }, { terms }) =>
     isTruncated
-      ? `The ${terms.checkpoint.singular} replaces the log up to ${terms.slot.singular} ${slot}, so n${node} deletes those entries.`
+      ? `The ${terms.checkpoint.singular} replaces the log up to ${terms.slot.singular} ${slot}, so ${nodeName(node)} deletes those entries.`
       : DEFAULT_STEP_CAPTION,
   ),
   defineCaption('restart', ({ node }, context) =>
     hasClaim(context, 'behind')
-      ? { headline: `n${node} has restarted, and is behind.`, text: 'Its disk lacks entries that the leader has applied.' }
+      ? { headline: `${nodeName(node)} has restarted, and is behind.`, text: 'Its disk lacks entries that the leader has applied.' }
       : null,
   ),
-  defineCaption('checkpoint-sent', ({ node, to }) => `n${to} needs entries that n${node} has deleted, so it gets their result instead.`),
+  defineCaption(
+    'checkpoint-sent',
+    ({ node, to }) => `${nodeName(to)} needs entries that ${nodeName(node)} has deleted, so it gets their result instead.`,
+  ),
   defineCaption('checkpoint-installed', IDEAS.install),
   defineCaption('summary', (_claim, { terms, endsStory }) =>
     endsStory === true

@@ -1,6 +1,6 @@
 // Exports a run of Paxos for one value as a Mermaid sequence diagram that Synod can read back (docs/reference/diagrams.md).
 // An arrow is drawn where its message arrives. A later crash or arrival can change an earlier line, so the lines are written at the end.
-import { formatAddress, notate, pluralize, verbatim, capitalize, type EventNumber, type Lsn, type NodeId } from '../../../base/index.ts';
+import { formatAddress, notate, pluralize, capitalize, type EventNumber, type Lsn, type NodeId } from '../../../base/index.ts';
 import {
   formatBallot,
   initialNodeCount,
@@ -57,7 +57,7 @@ interface HandledRequest {
 const RESERVED_CHARACTERS = 2_000;
 
 const isRequest = ({ type }: SentMessage): boolean => type === 'Prepare' || type === 'Accept';
-const quoteValue = (value: string): string => verbatim(value.includes('"') ? `'${value}'` : `"${value}"`);
+const quoteValue = (value: string): string => (value.includes('"') ? `'${value}'` : `"${value}"`);
 const quoteEntry = (entry: Entry): string => quoteValue(valueOfEntry(entry) ?? '');
 const voteKey = (ballot: Ballot, shortValue: string): string => `${formatBallot(ballot)} ${shortValue}`;
 

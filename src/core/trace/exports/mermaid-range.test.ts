@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { judgeDiagram } from '../../../addons/diagrams/model/multi-paxos/testing.ts';
 import { DEFAULT_FUZZ_OPTIONS, runFuzzSeed } from '../../../addons/verification/model/search/run-seed.ts';
-import { formatAddress, makeRandomStream, pickRandom, removeGuards } from '../../../base/index.ts';
+import { formatAddress, makeRandomStream, pickRandom } from '../../../base/index.ts';
 import { seedRangesByTier } from '../../../base/tier-testing.ts';
 import { drawRunFigure } from '../../print/run-figure.ts';
 import { overloadAndCure } from '../../view/load/load-testing.ts';
@@ -13,7 +13,7 @@ import { exportFlattenedRun } from './exports.ts';
 import { exportRange, flattenScenario } from './mermaid-range-testing.ts';
 import { escapeMermaid } from './mermaid-text.ts';
 
-const describeFigure = (frame: Frame): string => removeGuards(drawRunFigure(frame, { view: 'space-time', answers: 'all' }).description);
+const describeFigure = (frame: Frame): string => drawRunFigure(frame, { view: 'space-time', answers: 'all' }).description;
 
 /** Mermaid draws a request as lost if a crash erases it or its acceptor ignores it. The figure shows that it has arrived. */
 const RETRACTED = / \((?:lost in the crash|dropped by the acceptor)\)$/;
@@ -115,7 +115,7 @@ run 200ms`;
           const { verdict, reason, chosen } = judgeDiagram(mermaid);
           expect(verdict, `${reason}\n${mermaid}`).toBe('yes');
           const drawn = selectDiagramRows(frame).rows.flatMap((row) => (row.kind === 'chosen' ? `slot ${row.slot!} (${row.value})` : []));
-          expect(chosen, mermaid).toEqual(expect.arrayContaining(drawn.map(removeGuards)));
+          expect(chosen, mermaid).toEqual(expect.arrayContaining(drawn));
           expect(chosen).toEqual(judgeDiagram(mermaid.replaceAll(/.*\(event \d+ of the run\)\n/g, '')).chosen);
         }
       }

@@ -1,6 +1,6 @@
 // Gives the words of a caption the colors of the things that they name. The things come from the step's claims, and their names from the
 // functions that word those claims, so a caption is only searched for names that are already known.
-import { notate } from '../../../base/index.ts';
+import { nodeName, notate } from '../../../base/index.ts';
 import {
   compareBallots,
   formatEntry,
@@ -74,7 +74,7 @@ export function findNameColors(claims: readonly Claim[], frame: Frame, colors: T
   const names = new Map<string, string>([
     ['gap', colors.warn],
     [texts.checkpoint.singular, colors.ink2],
-    ...frame.nodes.filter(isNodeDown).map(({ id }) => [`n${id}`, colors.bad] as const),
+    ...frame.nodes.filter(isNodeDown).map(({ id }) => [nodeName(id), colors.bad] as const),
   ]);
   // The first claim is the headline, so its color wins if a name occurs under several ballots.
   const add = (name: string, ballot: BallotViewModel | null): void => {

@@ -1,5 +1,5 @@
 // Describes the board's log in sentences, for screen readers and as the alt text of images.
-import { capitalize, formatDuration, nameRange, sameJson, type NodeId, type Slot, type Terms } from '../../../base/index.ts';
+import { capitalize, formatDuration, nameRange, nodeName, sameJson, type NodeId, type Slot, type Terms } from '../../../base/index.ts';
 import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import type { DiskCell, DiskContents, StoredPromise } from '../disk-contents.ts';
 import type { CheckpointContents, Frame, LogCellViewModel, NodeViewModel } from '../frame.ts';
@@ -38,7 +38,7 @@ export function describeGridCell(frame: Frame, log: BoardLog, node: NodeId | nul
   const t = termsOf(frame.config);
   const cell = node === null ? chosenCellAt({ frame }, log, slot) : shownCellAt({ step: null }, log, node, slot);
   const content = describeCellContent(cell, t) || (cell.state === 'folded' ? `in a ${t.checkpoint.singular}` : 'empty');
-  return `${node === null ? 'Global view' : `n${node}`}, ${nameRange(t.slot, slot, lastSlotOfColumn(log, slot))}: ${content}`;
+  return `${node === null ? 'Global view' : nodeName(node)}, ${nameRange(t.slot, slot, lastSlotOfColumn(log, slot))}: ${content}`;
 }
 
 interface ColumnCell {
@@ -72,7 +72,7 @@ function describeCells(title: string, cells: readonly ColumnCell[], t: Terms): s
 
 export function describeCheckpoint(node: NodeId, checkpoint: CheckpointContents, t: Terms): string {
   const contents = checkpoint.keyCount === 0 ? '' : `: ${formatCheckpointValues(checkpoint)}`;
-  return `${capitalize(t.checkpoint.singular)} of n${node}, up to ${t.slot.singular} ${checkpoint.index}${checkpoint.isUnsynced ? ', before fsync' : ''}${contents}.`;
+  return `${capitalize(t.checkpoint.singular)} of ${nodeName(node)}, up to ${t.slot.singular} ${checkpoint.index}${checkpoint.isUnsynced ? ', before fsync' : ''}${contents}.`;
 }
 
 function describeDiskAndMemory(node: NodeViewModel, contents: DiskContents, t: Terms): string {
@@ -80,7 +80,7 @@ function describeDiskAndMemory(node: NodeViewModel, contents: DiskContents, t: T
   const namePromise = ({ ballot, votedFor }: StoredPromise): string =>
     votedFor === undefined
       ? `${t.promised.label} ${ballot.text}`
-      : `${t.nameBallot(ballot.text)}${votedFor === 0 ? '' : `, voted for n${votedFor}`}`;
+      : `${t.nameBallot(ballot.text)}${votedFor === 0 ? '' : `, voted for ${nodeName(votedFor)}`}`;
   const facts = [
     contents.syncedPromise && namePromise(contents.syncedPromise),
     contents.unsyncedPromise && `${namePromise(contents.unsyncedPromise)}, before fsync`,
@@ -93,7 +93,7 @@ function describeDiskAndMemory(node: NodeViewModel, contents: DiskContents, t: T
     disk.replay && 'being replayed',
   ].filter(Boolean);
   const state = isNodeDown(node) ? 'lost' : values && (listValueWordings(values.first, values.count)[0] ?? 'empty');
-  return `Disk of n${node.id}: ${facts.join('; ') || t.promised.none}.${state === undefined ? '' : ` State in memory: ${state}.`}`;
+  return `Disk of ${nodeName(node.id)}: ${facts.join('; ') || t.promised.none}.${state === undefined ? '' : ` State in memory: ${state}.`}`;
 }
 
 /** Leaves out the rows of a board that offers "Why?", because its grid names each cell. */
@@ -121,15 +121,15 @@ export function describeBoardLog(
       describeDiskAndMemory(withRestoredMemory(scene, node), contents, t),
       ...(contents.checkpoint === null ? [] : [describeCheckpoint(node.id, contents.checkpoint, t)]),
       ...(report === undefined
-        ? describeRow(`Log of n${node.id}`, (slot) => shownCellAt(scene, log, node.id, slot))
-        : [describeCells(`n${node.id} reported`, joinNoOps(report.votes), t)]),
+        ? describeRow(`Log of ${nodeName(node.id)}`, (slot) => shownCellAt(scene, log, node.id, slot))
+        : [describeCells(`${nodeName(node.id)} reported`, joinNoOps(report.votes), t)]),
     ];
   });
   return [
     ...rows,
     ...(takeover === undefined
       ? []
-      : joinNoOps(takeover.proposals).map((proposal) => describeCells(`n${takeover.leader} proposes`, [proposal], t))),
+      : joinNoOps(takeover.proposals).map((proposal) => describeCells(`${nodeName(takeover.leader)} proposes`, [proposal], t))),
     ...(hides(scene, 'chosen') ? [] : describeRow('Global view', (slot) => chosenCellAt(scene, log, slot))),
     ...findSlotMarks(scene, slots, log).map(({ text }) => text),
   ];

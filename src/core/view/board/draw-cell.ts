@@ -1,5 +1,5 @@
 // Draws what a disk stores: an entry, a promise or a checkpoint. Each starts at the origin. The legend uses the same functions.
-import { pluralize, verbatim } from '../../../base/index.ts';
+import { nodeName, pluralize } from '../../../base/index.ts';
 import type { DiskCell, StoredPromise } from '../disk-contents.ts';
 import { ballotColor, mixColors, type ThemeColors } from '../drawing/colors.ts';
 import { lineShape, makeGroupShape, pathShape, rectShape, textShape, type ImageShape, type ShapeStyle } from '../drawing/shapes.ts';
@@ -100,7 +100,7 @@ export const cellValueOf = (cell: LogCellViewModel): string => (isMembershipEntr
 function listShortValues(cell: LogCellViewModel): string[] {
   if (isMembershipEntry(cell)) return ['nodes'];
   if (cell.batchSize !== undefined) return [`batch of ${cell.batchSize}`, `×${cell.batchSize}`];
-  return cell.casKey === undefined ? [] : [`cas ${verbatim(cell.casKey)}`, 'cas'];
+  return cell.casKey === undefined ? [] : [`cas ${cell.casKey}`, 'cas'];
 }
 
 export const listCellWordings = (cell: LogCellViewModel): string[] => [cellValueOf(cell), ...listShortValues(cell)];
@@ -177,12 +177,12 @@ function addCheckMark(box: CellBox, labels: readonly ImageShape[], color: string
   const size = minFontSize * CHECK_WIDTH;
   const onCorner = [...labels, drawCheckMark(w - size * 0.1, size * 0.1, size, color, c.surface)];
   if (value?.kind !== 'text' || ballot?.kind !== 'text') return onCorner;
-  const width = estimateTextWidth(verbatim(ballot.text), ballot.size);
+  const width = estimateTextWidth(ballot.text, ballot.size);
   const right = w - size * 1.4;
   const mark = drawCheckMark(w - size * 0.8, ballot.y - ballot.size * 0.36, size, color);
   if (hasTwoLines(box)) return right < width ? onCorner : [value, { ...ballot, x: Math.min(ballot.x, right - width / 2) }, mark];
   // On one line, the value makes room for the ballot.
-  const valueWidth = boldWidth(verbatim(value.text), value.size);
+  const valueWidth = boldWidth(value.text, value.size);
   const valueX = Math.min(value.x, right - width - (minFontSize * WORD_SPACE) / 2 - valueWidth / 2);
   return valueX < valueWidth / 2 ? onCorner : [{ ...value, x: valueX }, { ...ballot, x: right }, mark];
 }
@@ -254,7 +254,7 @@ function drawUnusableEntry(box: CellBox, cell: LogCellViewModel, reason: 'lost' 
 }
 
 export const formatPromise = ({ ballot, votedFor = 0 }: StoredPromise): string =>
-  votedFor === 0 ? ballot.text : `${ballot.text}, n${votedFor}`;
+  votedFor === 0 ? ballot.text : `${ballot.text}, ${nodeName(votedFor)}`;
 
 /** An unsynced promise is dashed. The synced one stays below it if there is room. */
 export function drawPromise(box: CellBox, synced: StoredPromise | null, unsynced: StoredPromise | null, hasRing = false): ImageShape[] {

@@ -1,5 +1,5 @@
 // Draws the clients as one figure, with the status of their latest commands below it.
-import { formatAddress, formatDuration, pluralize, USER_CLIENT_ID, type ClientId } from '../../../base/index.ts';
+import { formatAddress, formatDuration, nodeName, pluralize, USER_CLIENT_ID, type ClientId } from '../../../base/index.ts';
 import { formatOperation } from '../../../consensus/index.ts';
 import { formatClientStatus } from '../describe-cluster.ts';
 import { makeGroupShape, pathShape, textShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
@@ -65,7 +65,7 @@ function listCommands(scene: BoardScene): CommandRow[] {
       client: c.id,
       operation: c.operation,
       since: c.since,
-      status: [c.state === 'waiting' ? `waits for n${c.to}` : formatClientStatus(c, timeMicros), short],
+      status: [c.state === 'waiting' ? `waits for ${nodeName(c.to)}` : formatClientStatus(c, timeMicros), short],
       isAwaited: isAwaited(scene, c),
       tone,
       sign,

@@ -1,5 +1,5 @@
 // Draws and names groups of nodes: the sides of a partition, and the two quorums that overlap at a takeover.
-import { formatNodeList, memoizeByObject, type NodeId } from '../../../base/index.ts';
+import { formatNodeList, memoizeByObject, nodeName, type NodeId } from '../../../base/index.ts';
 import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import { describeSideQuorums, describeStandingLosses } from '../describe-cluster.ts';
 import { ballotColor, mixColors, type ThemeColors } from '../drawing/colors.ts';
@@ -35,7 +35,7 @@ const ISLAND_TINT = 0.08;
 /** In multiples of a node's radius. */
 const ISLAND_RADIUS = 1.55;
 
-const listNodes = (nodes: readonly NodeId[]): string => nodes.map((id) => `n${id}`).join(' ');
+const listNodes = (nodes: readonly NodeId[]): string => nodes.map(nodeName).join(' ');
 
 interface QuorumOverlap {
   readonly quorums: readonly {
@@ -59,7 +59,7 @@ function findQuorumOverlap(scene: Pick<BoardScene, 'frame' | 'step' | 'hidden'>)
   if (voters.every((node) => earlier.nodes.includes(node))) return null;
   const quorums: QuorumOverlap['quorums'] = [
     { ...earlier, words: [listNodes(earlier.nodes), `stored ${termsOf(frame.config).slot.singular} ${earlier.slot}`] },
-    { nodes: voters, ballot: leader.ballot, words: [listNodes(voters), `elected n${leader.id}`] },
+    { nodes: voters, ballot: leader.ballot, words: [listNodes(voters), `elected ${nodeName(leader.id)}`] },
   ];
   return { quorums, sharedNodes: voters.filter((node) => earlier.nodes.includes(node)) };
 }

@@ -1,5 +1,5 @@
 // Draws the rows of the board's log: each node's disk, the global view, and a new leader's proposals. A row's top is at the origin.
-import { capitalize, nameRange, type Slot } from '../../../base/index.ts';
+import { capitalize, nameRange, nodeName, type Slot } from '../../../base/index.ts';
 import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import type { DiskCell } from '../disk-contents.ts';
 import { ballotColor, nodeColor } from '../drawing/colors.ts';
@@ -78,7 +78,7 @@ export function drawNameBadge(box: CellBox, node: NodeViewModel): ImageShape[] {
   const { colors: c } = box;
   const [middle, height] = [box.h / 2, Math.min(box.h, box.w, box.minFontSize * 3.3)];
   const name = (color: string): ImageShape[] =>
-    drawLabel(box, middle, box.fontSize * 0.875, { wordings: [`n${node.id}`], color, isBold: true });
+    drawLabel(box, middle, box.fontSize * 0.875, { wordings: [nodeName(node.id)], color, isBold: true });
   if (isNodeDown(node)) return [...name(c.bad), lineShape(box.w * 0.1, middle + 1, box.w * 0.9, middle + 1, { stroke: c.bad })];
   if (node.role !== 'leader') return name(c.ink);
   return [rectShape(0, middle - height / 2, box.w, height, height / 2, { fill: ballotColor(c, node.ballot) }), ...name(c.onNode)];
@@ -231,7 +231,7 @@ export function drawProposalRow(scene: BoardScene, layout: LogLayout, { leader, 
   const keyColumn = { left: columns.fsync.left, width: layout.width - columns.fsync.left };
   return [
     ...(hasFadedCells ? inColumn(scene, layout, keyColumn, drawFadedKey) : []),
-    drawLastRowTitle(scene, layout, [`n${leader} proposes`, 'Proposes'], nodeColor(c, leader)),
+    drawLastRowTitle(scene, layout, [`${nodeName(leader)} proposes`, 'Proposes'], nodeColor(c, leader)),
     ...cells,
     ...(main === undefined ? reasons : drawReason(main.slot, main.reason, slotWidth + 2 * layout.columns.fsync.width)),
   ];

@@ -1,6 +1,6 @@
 // Draws the board's log. A row is a node's disk, beside the state in its memory. At a takeover, the rows show what each promise reported,
 // and the last row shows what the new leader proposes.
-import { capitalize, currentNotation, nameRange } from '../../../base/index.ts';
+import { capitalize, currentNotation, nameRange, nodeName } from '../../../base/index.ts';
 import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import {
   lineShape,
@@ -104,11 +104,11 @@ function wordTitle({ frame, step }: BoardScene): string[] {
   const terms = termsOf(frame.config);
   const hasVotes = reports.some(({ votes }) => votes.length > 0);
   if (!hasVotes && frame.log.last === 0) return ['On disk'];
-  const reported = `${hasVotes ? capitalize(terms.vote.plural) : `No ${terms.vote.plural}`} reported to n${leader}`;
+  const reported = `${hasVotes ? capitalize(terms.vote.plural) : `No ${terms.vote.plural}`} reported to ${nodeName(leader)}`;
   const range = `from ${nameRange(terms.slot, firstSlot)}`;
   return firstSlot > 1
-    ? [`${reported}, ${range}`, `Reported to n${leader}, ${range}`, `Reported to n${leader}`]
-    : [reported, `Reported to n${leader}`];
+    ? [`${reported}, ${range}`, `Reported to ${nodeName(leader)}, ${range}`, `Reported to ${nodeName(leader)}`]
+    : [reported, `Reported to ${nodeName(leader)}`];
 }
 
 function drawHeader(scene: BoardScene, layout: LogLayout): ImageShape[] {

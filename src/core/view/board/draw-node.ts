@@ -1,4 +1,5 @@
 // Draws a node: a disc with its name, in the color of its ballot, and its election timer as the ring around it.
+import { nodeName } from '../../../base/index.ts';
 import { ballotColor, mixColors } from '../drawing/colors.ts';
 import { makeGroupShape, pathShape, roundCoordinate, textShape, type ImageShape, type ShapeStyle } from '../drawing/shapes.ts';
 import { estimateTextWidth } from '../drawing/text-width.ts';
@@ -48,7 +49,7 @@ export function drawNode(scene: BoardScene, layout: ClusterLayout, inFrame: Node
   const symbol = drawSymbol(node, radius, ink);
   // A long name reaches beyond the disc, and is never truncated.
   const nameBox = { x: 0, y: symbol.length === 0 ? 0 : radius * 0.15, w: radius * 1.6 };
-  const name = `n${node.id}`;
+  const name = nodeName(node.id);
   const { size } = fittedText({ minFontSize }, nameBox, name, Math.max(fontSize, radius * 0.54), ink, { weight: 700 });
   const style = discStyle(scene, node, fontSize);
   const overflows = estimateTextWidth(name, size) > nameBox.w;
@@ -109,4 +110,4 @@ export const hasTimedOut = ({ frame, step }: Pick<BoardScene, 'frame' | 'step'>,
   );
 
 export const describeTimeout = (scene: Pick<BoardScene, 'frame' | 'step'>): string[] =>
-  scene.frame.nodes.filter((node) => hasTimedOut(scene, node)).map(({ id }) => `The previous timer of n${id} has just run out.`);
+  scene.frame.nodes.filter((node) => hasTimedOut(scene, node)).map(({ id }) => `The previous timer of ${nodeName(id)} has just run out.`);

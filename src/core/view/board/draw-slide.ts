@@ -1,6 +1,6 @@
 // Draws a slide in large type: a headline with its reason, the board, a question and, once revealed, the answer. The page, the workers and
 // the CLI produce the same image.
-import { formatTime, notate, pluralize, verbatim, type Micros } from '../../../base/index.ts';
+import { formatTime, notate, pluralize, type Micros } from '../../../base/index.ts';
 import type { BoardView, Bookmark, BookmarkQuestion } from '../../history/run-annotations.ts';
 import { describeLeadership } from '../describe-cluster.ts';
 import { imageColorsOf, type ImageTheme, type ThemeColors } from '../drawing/colors.ts';
@@ -64,7 +64,7 @@ export function composeSlide(
   const sentence = captionOf(step, bookmark);
   const isRepeated = (text: string): boolean => text === bookmark?.title || notate(text) === notate(sentence);
   const reasons = step === null ? [] : [step.headline, ...step.sentences].filter((text) => !isRepeated(text));
-  const reason = bookmark?.explanation === undefined ? reasons.join(' ') : verbatim(bookmark.explanation);
+  const reason = bookmark?.explanation === undefined ? reasons.join(' ') : bookmark.explanation;
   const isReasonEdited = bookmark?.explanation !== undefined;
   const isSentenceGenerated = bookmark?.generatedTitle === true;
   return { sentence, isSentenceGenerated, reason, isReasonEdited, question: verbatimQuestion(bookmark?.question) ?? null, revealed };
@@ -83,9 +83,9 @@ export function explainAnswer({ question, reason = '', isReasonEdited = false }:
 export const verbatimQuestion = (question: BookmarkQuestion | undefined): BookmarkQuestion | undefined =>
   question && {
     ...question,
-    ask: verbatim(question.ask),
-    answers: question.answers.map(({ text, right }) => ({ text: verbatim(text), right })),
-    why: verbatim(question.why),
+    ask: question.ask,
+    answers: question.answers.map(({ text, right }) => ({ text: text, right })),
+    why: question.why,
   };
 
 const isQuestionSlide = ({ question, revealed }: LectureSlideContent): boolean => question !== null && !revealed;
@@ -209,13 +209,7 @@ export function hasGeneratedCaption(shown: LectureSlideContent, { board, sentenc
 }
 
 const drawFooter = ({ title, page }: NonNullable<LectureSlideOptions['footer']>, c: ThemeColors): ImageShape[] => [
-  textShape(
-    MARGIN,
-    height - SMALL_TEXT * 0.65,
-    truncateToWidth(verbatim(title), SMALL_TEXT, TEXT_WIDTH - SMALL_TEXT * 8),
-    SMALL_TEXT,
-    c.ink3,
-  ),
+  textShape(MARGIN, height - SMALL_TEXT * 0.65, truncateToWidth(title, SMALL_TEXT, TEXT_WIDTH - SMALL_TEXT * 8), SMALL_TEXT, c.ink3),
   textShape(width - MARGIN, height - SMALL_TEXT * 0.65, page, SMALL_TEXT, c.ink3, { anchor: 'end' }),
 ];
 

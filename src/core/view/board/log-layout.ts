@@ -1,6 +1,6 @@
 // Decides which slots the board's log shows, and where its rows and columns are. When room is short, words and the applied state give way
 // before a ballot, slot or value does. The layout depends neither on the time nor on what a question hides.
-import { notate, removeGuards, type NodeId, type Slot } from '../../../base/index.ts';
+import { nodeName, notate, type NodeId, type Slot } from '../../../base/index.ts';
 import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import type { DiskContents } from '../disk-contents.ts';
 import type { LogViewModel } from '../frame.ts';
@@ -140,8 +140,8 @@ export function measureNodeName(
   { cellHeight, minFontSize, cellGap }: Pick<RowLayout, 'cellHeight' | 'minFontSize' | 'cellGap'>,
   node: NodeId,
 ): number {
-  const name = `n${node}`;
-  return removeGuards(notate(name)).length <= SHORT_NAME_LENGTH ? 0 : minCellWidth({ h: cellHeight, minFontSize }, name, '') + cellGap;
+  const name = nodeName(node);
+  return notate(name).length <= SHORT_NAME_LENGTH ? 0 : minCellWidth({ h: cellHeight, minFontSize }, name, '') + cellGap;
 }
 
 export function layOutLog(scene: BoardScene, area: BoardArea): LogLayout {

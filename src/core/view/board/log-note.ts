@@ -1,5 +1,5 @@
 // The line below the log. It is a fixed key to the cells, unless the rows have no room for a fact of the step.
-import { capitalize, formatWordList } from '../../../base/index.ts';
+import { capitalize, formatWordList, nodeName } from '../../../base/index.ts';
 import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import { makeGroupShape, textShape, type ImageShape } from '../drawing/shapes.ts';
 import { estimateTextWidth } from '../drawing/text-width.ts';
@@ -11,7 +11,8 @@ import type { LogLayout } from './log-layout.ts';
 /** Returns the note's wordings from long to short, or null if there is no note. */
 export function wordLogNote(scene: BoardScene, layout: LogLayout): readonly string[] | null {
   const { step, hidden } = scene;
-  if (step?.takeover !== undefined && layout.log.last > 0) return [`Faded: not reported to n${step.takeover.leader} in a promise.`];
+  if (step?.takeover !== undefined && layout.log.last > 0)
+    return [`Faded: not reported to ${nodeName(step.takeover.leader)} in a promise.`];
   // These notes could answer a question.
   return hidden === undefined ? (wordLostRecords(scene) ?? wordCheckpoint(scene, layout)) : null;
 }
@@ -26,7 +27,10 @@ function wordLostRecords({ frame, step, hidesBallots }: BoardScene): string[] | 
   for (const { id, disk } of frame.nodes) {
     const lost = disk.records.lost.filter(({ kind }) => kind !== 'ballot' || !hidesBallots);
     if (lost.length > 0 && (step === null || step.nodes.includes(id)))
-      return [`Lost: n${id} had not synced ${formatWordList(lost.map(nameRecord))}.`, `Lost: records that n${id} had not synced.`];
+      return [
+        `Lost: ${nodeName(id)} had not synced ${formatWordList(lost.map(nameRecord))}.`,
+        `Lost: records that ${nodeName(id)} had not synced.`,
+      ];
   }
   return null;
 }

@@ -1,5 +1,5 @@
 // Fits a message's label to the board. When room is short, words go first, and ballots, slots and values last.
-import { formatAddress } from '../../../base/index.ts';
+import { formatAddress, nodeName } from '../../../base/index.ts';
 import { listWordings, type Wording } from '../../sim/messages/label.ts';
 import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth, truncateToWidth } from '../drawing/text-width.ts';
@@ -98,7 +98,7 @@ export function buildMessageLabel(
   const { fontSize } = layout;
   const { isDeferred, message } = members[0]!;
   const { lines: content, memberLines } = wordLabel(scene, layout, members, style);
-  const last = isDeferred === true && style === 'full' ? `waits for n${message.to}` : lastLine;
+  const last = isDeferred === true && style === 'full' ? `waits for ${nodeName(message.to)}` : lastLine;
   const lines = last === undefined ? content : [...content, last];
   const padding = style === 'name' ? NAME_PADDING : PADDING;
   return {

@@ -1,5 +1,5 @@
 // The sequence of a run: its steps, with a teacher's stops attached. The step bar, lectures, lessons and exports all move through it.
-import { sameJson, verbatim, type EventNumber } from '../../../base/index.ts';
+import { sameJson, type EventNumber } from '../../../base/index.ts';
 import type { BoardFrame, StepMarker } from './board-frame.ts';
 import { compareStepPositions, isSamePosition, isSteppedStep, positionOf, type StepPosition } from './step.ts';
 import { positionOfStop, type StopPosition } from '../../history/step-position.ts';
@@ -19,7 +19,7 @@ export const QUESTION_CAPTION = 'Question';
 
 /** Returns the teacher's caption, or else the step's headline. */
 export function captionOf(step: Pick<StepMarker, 'headline'> | null, stop: Pick<Stop, 'title' | 'generatedTitle'> | null): string {
-  return step !== null && (stop === null || stop.generatedTitle) ? step.headline : verbatim(stop?.title ?? '');
+  return step !== null && (stop === null || stop.generatedTitle) ? step.headline : (stop?.title ?? '');
 }
 
 /** A step, a stop, or both. A stop whose step does not exist is a position of its own, which shows the event's state. */

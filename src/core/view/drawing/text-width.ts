@@ -1,6 +1,6 @@
 // Fits text to a width, and keeps texts apart. Text cannot be measured before the image is rendered, so widths are conservative estimates.
 // Text is measured in the current notation, as `textShape` displays it.
-import { notate, verbatim } from '../../../base/index.ts';
+import { notate } from '../../../base/index.ts';
 
 const NARROW_CHARACTERS = /[iljtfrI.,:;'’|!()[\]/ ]/;
 const WIDE_CHARACTERS = /[mwMWQOGD@—…жфшщыюЖМФШЩЫЮ]/;
@@ -41,14 +41,14 @@ function splitToWidth(content: string, size: number, width: number): string[] {
     pieces[pieces.length - 1] += c;
     used += characterWidth(c);
   }
-  return pieces.map(verbatim);
+  return pieces;
 }
 
 /** Wraps text to `width`, inside a word if the word is too wide. Text that does not fit in `lines` lines is truncated with an ellipsis. */
 export function wrapToWidth(content: string, size: number, width: number, lines: number): string[] {
   const wrapped: string[] = [];
   let currentLine = '';
-  for (const word of verbatim(notate(content)).split(' ')) {
+  for (const word of notate(content).split(' ')) {
     const longer = currentLine === '' ? word : `${currentLine} ${word}`;
     if (estimateTextWidth(longer, size) <= width) currentLine = longer;
     else {

@@ -1,5 +1,5 @@
 // Describes the zoomed-out board in sentences, for screen readers and as the alt text of images.
-import { capitalize, formatDuration, formatInteger, formatNodeList, nameRange, pluralize } from '../../../base/index.ts';
+import { capitalize, formatDuration, formatInteger, formatNodeList, nameRange, nodeName, pluralize } from '../../../base/index.ts';
 import { nameLimits } from '../../claims/load-causes.ts';
 import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import type { BoardScene } from '../board/board-scene.ts';
@@ -34,11 +34,11 @@ function describeDisk({ frame }: BoardScene, load: LoadFrame, { id, disk, checkp
   const { syncedSlot, recentSync } = load.disks[id - 1]!;
   const sent = load.streams.reduce((sum, stream) => sum + (stream.from === id ? rateOf(stream) : 0), 0);
   return [
-    `Disk of n${id}: ${syncedSlot === 0 ? `no ${t.entry.plural}` : nameRange(t.slot, 1, syncedSlot)} synced`,
+    `Disk of ${nodeName(id)}: ${syncedSlot === 0 ? `no ${t.entry.plural}` : nameRange(t.slot, 1, syncedSlot)} synced`,
     (checkpoint?.index ?? 0) > 0 ? `, with ${t.checkpoint.withArticle} up to ${nameRange(t.slot, checkpoint!.index)}` : '',
     `, and ${pluralize(disk.written - disk.synced, 'record')} waiting for fsync.`,
     recentSync === null ? '' : ` An fsync takes ${wordSyncs(recentSync)[0]}.`,
-    sent === 0 ? '' : ` n${id} sends ${pluralize(sent, 'message')} per second.`,
+    sent === 0 ? '' : ` ${nodeName(id)} sends ${pluralize(sent, 'message')} per second.`,
   ].join('');
 }
 
@@ -46,11 +46,11 @@ function describeLeader({ frame }: BoardScene, { leader: { node, window, openSlo
   if (node === null) return ['There is no leader.'];
   const { slot } = termsOf(frame.config);
   return [
-    `n${node} uses ${openSlots} of the ${pluralize(window, slot.singular, slot.plural)} in its window.`,
+    `${nodeName(node)} uses ${openSlots} of the ${pluralize(window, slot.singular, slot.plural)} in its window.`,
     `Waiting for ${slot.withArticle}: ${pluralize(queued, 'command')}.`,
     ...resources.map(
       ({ resource, messages, busyShare }) =>
-        `n${node}’s ${RESOURCE_NAMES[resource]}: ${busyShare === null ? '' : `${Math.round(busyShare * 100)}% busy, with `}${pluralize(messages, 'message')} waiting.`,
+        `${nodeName(node)}’s ${RESOURCE_NAMES[resource]}: ${busyShare === null ? '' : `${Math.round(busyShare * 100)}% busy, with `}${pluralize(messages, 'message')} waiting.`,
     ),
   ];
 }

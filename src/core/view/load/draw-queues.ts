@@ -1,5 +1,5 @@
 // Draws the queues of the zoomed-out board: one row for each disk, and below them the leader's window and its other resources.
-import { capitalize, formatDuration, nameRange, type Slot } from '../../../base/index.ts';
+import { capitalize, formatDuration, nameRange, nodeName, type Slot } from '../../../base/index.ts';
 import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import { isNodeDown, type BoardScene } from '../board/board-scene.ts';
 import { hides } from '../board/conclusions.ts';
@@ -24,7 +24,7 @@ function wordRange(scene: BoardScene, first: Slot, last: Slot): string[] {
 }
 
 function drawNodeName(row: RowPainter, c: ThemeColors, { name }: RowColumns, node: NodeViewModel): ImageShape[] {
-  const label = (color: string): Label => ({ wordings: [`n${node.id}`], color, isBold: true });
+  const label = (color: string): Label => ({ wordings: [nodeName(node.id)], color, isBold: true });
   const column = { left: name.left, width: name.width * 0.97 };
   if (node.role === 'leader' && !isNodeDown(node)) return row.block(column, { fill: ballotColor(c, node.ballot) }, label(c.onNode));
   return row.label(column, label(isNodeDown(node) ? c.bad : c.ink));
@@ -146,7 +146,7 @@ function drawLeaderRows(row: RowPainter, scene: BoardScene, load: LoadFrame, lay
   const { limits } = load.diagnosis;
   const { slot } = termsOf(frame.config);
   const color = ballotColor(c, node === null ? null : frame.nodes[node - 1]!.ballot);
-  const owner = node === null ? 'Leader’s' : `n${node}’s`;
+  const owner = node === null ? 'Leader’s' : `${nodeName(node)}’s`;
   const titleColumn = { left: 0, width: columns.queue.left - fontSize * 0.15 };
   const title = (...wordings: string[]): ImageShape[] =>
     row.label({ ...titleColumn, left: fontSize * 0.2 }, { wordings, color: c.ink }, 'start');
@@ -161,7 +161,7 @@ function drawLeaderRows(row: RowPainter, scene: BoardScene, load: LoadFrame, lay
   return [
     [...drawQueue(isWindowLimit, openSlots, windowWordings, window), ...drawChosenSlots(row, scene, load, titleColumn, color)],
     [
-      ...drawQueue(isWindowLimit, queued, node === null ? [''] : [`commands at n${node}`, `at n${node}`]),
+      ...drawQueue(isWindowLimit, queued, node === null ? [''] : [`commands at ${nodeName(node)}`, `at ${nodeName(node)}`]),
       ...title(`Waiting for ${slot.withArticle}`, `No ${slot.singular} yet`),
     ],
     ...resources.map(({ resource, messages, busyShare }) => [

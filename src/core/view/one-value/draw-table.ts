@@ -1,5 +1,5 @@
 // Draws each acceptor's promise and vote as its disk stores them, and below them the chosen values.
-import { byVocabulary } from '../../../base/index.ts';
+import { byVocabulary, nodeName } from '../../../base/index.ts';
 import { isPlaceholderValue } from '../../../consensus/index.ts';
 import { isNodeDown, type BoardScene } from '../board/board-scene.ts';
 import { boxShape, fittedText } from '../board/cluster-layout.ts';
@@ -81,7 +81,7 @@ function drawRow(scene: BoardScene, table: TableLayout, node: NodeViewModel, row
       ? makeGroupShape(left, top, [drawRing(whole, c.ink2)])
       : lineShape(left, top, left + row.w, top, { stroke: c.lineSoft }),
     ...inColumn('name', (box) =>
-      drawLabels(box, { wordings: [`n${node.id}`], color: isNodeDown(node) ? c.bad : c.ink, isBold: true }, null),
+      drawLabels(box, { wordings: [nodeName(node.id)], color: isNodeDown(node) ? c.bad : c.ink, isBold: true }, null),
     ),
     ...inColumn('promise', (box) => (hidesBallots ? [] : drawPromise(box, syncedPromise, unsyncedPromise, hasPromised))),
     ...inColumn('vote', (box) => drawCell(box, shownVoteOf(scene, node), { hidesBallot: hidesBallots, hasRing: hasVoted })),

@@ -1,6 +1,6 @@
 // The layout of Paxos for one value. Separate proposers and the acceptors form two columns, and each acceptor's row of the table is beside
 // it. If the acceptors propose, or the columns have no room, the nodes form a ring and the table names them.
-import type { NodeId } from '../../../base/index.ts';
+import { nodeName, type NodeId } from '../../../base/index.ts';
 import { nodesWithRole, type OneValueCluster } from '../../../consensus/index.ts';
 import type { BoardArea } from '../board/board-scene.ts';
 import { listNormalizedRingPositions, meanPoint, OFFSCREEN_CLIENTS_BOX, type ClusterLayout } from '../board/cluster-layout.ts';
@@ -51,7 +51,7 @@ function chooseTextSizes(area: BoardArea, lines: number): TextSizes {
 const tableLines = (rows: number, rowHeight: number = ROW_HEIGHT.min): number => HEADING_HEIGHT + FOOTER_HEIGHT + rows * rowHeight;
 
 const widestName = (nodes: readonly NodeId[], size: number): number =>
-  Math.max(0, ...nodes.map((id) => estimateTextWidth(`n${id}`, size))) * BOLD_WIDTH_FACTOR;
+  Math.max(0, ...nodes.map((id) => estimateTextWidth(nodeName(id), size))) * BOLD_WIDTH_FACTOR;
 
 const boxAt = (left: number, top: number, w: number, h: number): CenteredBox => ({ x: left + w / 2, y: top + h / 2, w, h });
 

@@ -1,5 +1,5 @@
 // Describes the Records view for screen readers, and as the alt text of images.
-import { capitalize, formatInSlot, pluralize } from '../../../base/index.ts';
+import { capitalize, formatInSlot, nodeName, pluralize } from '../../../base/index.ts';
 import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import type { BoardScene } from '../board/board-scene.ts';
 import { replayOf } from '../board/replay-state.ts';
@@ -31,11 +31,11 @@ function describeContents({ frame, hidesBallots = false }: RecordScene, record: 
   const name = nameRecordKind(record, terms);
   switch (record.kind) {
     case 'identity':
-      return `identity of n${record.node}`;
+      return `identity of ${nodeName(record.node)}`;
     case 'promise':
     case 'ballot': {
       const { ballot, votedFor } = record.promise;
-      return `${name}${hidesBallots ? '' : ` ${ballot.text}`}${votedFor ? ` with a vote for n${votedFor}` : ''}`;
+      return `${name}${hidesBallots ? '' : ` ${ballot.text}`}${votedFor ? ` with a vote for ${nodeName(votedFor)}` : ''}`;
     }
     case 'checkpoint':
       return `${name} up to ${terms.slot.singular} ${record.checkpoint.index}: ${formatCheckpointValues(record.checkpoint)}`;
@@ -62,7 +62,7 @@ function describeDisk(scene: BoardScene, { node, records, earlier, later, anchor
   const others = total - listed.filter(isOnDisk).length;
   const memory = wordMemory(scene, scene.frame.nodes[node - 1]!).map(({ wordings }) => wordings[0]);
   return [
-    `The disk of n${node} has ${pluralize(total, 'record')}${others > 0 ? `, of which ${others} are not listed` : ''}.`,
+    `The disk of ${nodeName(node)} has ${pluralize(total, 'record')}${others > 0 ? `, of which ${others} are not listed` : ''}.`,
     ...listed.map((record) => `${describeRecord(scene, record)}${cursor.includes(record.lsn) ? ', at the cursor of the recovery' : ''}.`),
     `In memory: ${memory.join(', ')}.`,
   ].join(' ');

@@ -1,5 +1,5 @@
 // What a node has in memory, in words. During a recovery, it is what the node has restored so far.
-import { phrase } from '../../../base/index.ts';
+import { nodeName, phrase } from '../../../base/index.ts';
 import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import { isNodeDown, type BoardScene } from '../board/board-scene.ts';
 import { hides } from '../board/conclusions.ts';
@@ -37,7 +37,7 @@ function wordPromise(scene: BoardScene, node: NodeViewModel): Label[] {
   const terms = termsOf(scene.frame.config);
   const isProposer = (node.oneValue?.role ?? node.membership) === 'proposer';
   const full = votedFor
-    ? `${ballot.text}, voted n${votedFor}`
+    ? `${ballot.text}, voted ${nodeName(votedFor)}`
     : `${isProposer ? terms.ballot.singular : terms.promised.label} ${ballot.text}`;
   const isBold = replayOf(scene, node.id)?.cursor?.action === 'promise';
   return [{ wordings: [full, formatPromise(promise), ballot.text], color: isBold ? scene.colors.ink : scene.colors.ink2, isBold }];

@@ -1,5 +1,5 @@
 // What a record says on the board, and which records a question hides.
-import { pluralize, type Terms } from '../../../base/index.ts';
+import { nodeName, pluralize, type Terms } from '../../../base/index.ts';
 import { modeOf, termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import type { BoardScene } from '../board/board-scene.ts';
 import { hides } from '../board/conclusions.ts';
@@ -48,11 +48,11 @@ function wordContents(record: LogRecord, terms: Terms, { lines, isNarrow }: Reco
     terms.onlySlot !== undefined ? name : isNarrow || lines === 1 ? `${name} ${slot}` : `${name}, ${terms.slot.singular} ${slot}`;
   switch (record.kind) {
     case 'identity':
-      return { title: 'ID', values: lines === 1 ? [] : [`n${record.node}`], detail: '' };
+      return { title: 'ID', values: lines === 1 ? [] : [nodeName(record.node)], detail: '' };
     case 'promise':
     case 'ballot': {
       const { ballot, votedFor = 0 } = record.promise;
-      const vote = votedFor === 0 ? '' : lines === 3 && !isNarrow ? `voted n${votedFor}` : `for n${votedFor}`;
+      const vote = votedFor === 0 ? '' : lines === 3 && !isNarrow ? `voted ${nodeName(votedFor)}` : `for ${nodeName(votedFor)}`;
       return { title: isShortest && !hidesBallots ? '' : name, values: hidesBallots ? [] : [ballot.text], detail: vote };
     }
     case 'checkpoint': {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { removeGuards, withNotation, type Lsn } from '../../../base/index.ts';
+import { withNotation, type Lsn } from '../../../base/index.ts';
 import { COURSE_NOTATION } from '../../../base/notation/testing.ts';
 import { eachByTier } from '../../../base/tier-testing.ts';
 import { formatBallot, formatEntry } from '../../../consensus/index.ts';
@@ -147,7 +147,7 @@ it('moves a cursor through the records of a recovery, and fills the memory', () 
     const { records, subject } = rowsOf(scene)[2]!;
     const ringed = records.filter(({ record }) => subject.ringed.includes(record.lsn));
     const memory = wordMemory(scene, scene.frame.nodes[2]!).map(({ wordings }) => wordings[0]);
-    return removeGuards(`${ringed.map(({ record, text }) => `${text.title}, ${record.state}`).join(' + ')} → ${memory.join(', ')}`);
+    return `${ringed.map(({ record, text }) => `${text.title}, ${record.state}`).join(' + ')} → ${memory.join(', ')}`;
   });
   expect(pictures).toMatchInlineSnapshot(`
     [
@@ -195,7 +195,7 @@ describe('at an election', () => {
     run,
     run.index.after({ event: run.start, index: 0 }, 8).find(({ kind }) => kind === 'fill')!,
   );
-  const everythingOf = (shown: BoardScene): string => removeGuards([...textsOf(shown), ...describeBoardView(shown, 'records')].join('\n'));
+  const everythingOf = (shown: BoardScene): string => [...textsOf(shown), ...describeBoardView(shown, 'records')].join('\n');
 
   it('a question hides the new leader’s proposals and the state', () => {
     expect(everythingOf(scene)).toMatch(/no-op[^]*In memory: x=/);
@@ -225,7 +225,7 @@ it('hides the value that a proposer of one value has just selected', () => {
     run,
     stepsOf(run).find(({ kind }) => kind === 'value-selected')!,
   );
-  const valuesOf = (shown: BoardScene): string[] => rowsOf(shown)[0]!.records.map(({ text }) => removeGuards(text.value));
+  const valuesOf = (shown: BoardScene): string[] => rowsOf(shown)[0]!.records.map(({ text }) => text.value);
   expect(valuesOf(scene)).toEqual(['n1', '1.n1', 'v=tea']);
   expect(valuesOf(withoutAnswers(scene))).toEqual(['n1', '1.n1']);
 });

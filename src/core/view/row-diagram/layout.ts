@@ -1,5 +1,5 @@
 // Places the lanes of the space-time diagram, measures its rows, and selects those that fit a height.
-import { isClient, USER_CLIENT_ID, type Address } from '../../../base/index.ts';
+import { isClient, nodeName, USER_CLIENT_ID, type Address } from '../../../base/index.ts';
 import { nodesWithRole } from '../../../consensus/index.ts';
 import { modeOf } from '../../sim/protocol/protocol-catalog.ts';
 import type { BoardArea, BoardScene } from '../board/board-scene.ts';
@@ -31,7 +31,7 @@ export const requesterOf = ({ isReply, from, to }: StepMessage): Address => (isR
 
 /** Returns the name of each lane, from left to right. */
 function nameLanes({ frame: { config, nodes }, isPrinted }: BoardScene, rows: readonly DiagramRow[]): ReadonlyMap<Address, string> {
-  const nameNode = (id: Address): [Address, string] => [id, `n${id}`];
+  const nameNode = (id: Address): [Address, string] => [id, nodeName(id)];
   if (modeOf(config).board === 'roles') {
     // The proposers are on both sides of the acceptors, so that rivals' arrows come from opposite directions.
     const proposers = nodesWithRole(config, 'proposer');

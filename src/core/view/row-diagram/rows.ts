@@ -1,5 +1,5 @@
 // The rows that a scene shows in the space-time diagram, and their texts.
-import { formatAddress, formatInSlot, groupBy, isClient, USER_CLIENT_ID } from '../../../base/index.ts';
+import { formatAddress, formatInSlot, groupBy, isClient, nodeName, USER_CLIENT_ID } from '../../../base/index.ts';
 import { joinMessageLabel, listWordings } from '../../sim/messages/label.ts';
 import { modeOf, termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import { isViolationAhead } from '../board/board-frame.ts';
@@ -71,11 +71,11 @@ export function labelDiagramRow(scene: BoardScene, row: DiagramRow): string {
         row.answeredCommand === undefined ? row.message : { ...row.message, name: `Reply to ${row.answeredCommand}:` },
       );
     case 'crash':
-      return `n${row.node} crashes`;
+      return `${nodeName(row.node)} crashes`;
     case 'restart':
-      return `n${row.node} restarts`;
+      return `${nodeName(row.node)} restarts`;
     case 'elected':
-      return `n${row.node} is leader${row.ballot === null || scene.hidesBallots === true ? '' : ` (${row.ballot.text})`}`;
+      return `${nodeName(row.node)} is leader${row.ballot === null || scene.hidesBallots === true ? '' : ` (${row.ballot.text})`}`;
     case 'chosen':
       return `${row.value} is ${terms.choose.participle}${row.slot === null ? '' : ` ${formatInSlot(row.slot, terms)}`}`;
     case 'checkpoint':

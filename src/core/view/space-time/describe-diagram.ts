@@ -2,6 +2,7 @@
 import {
   formatDuration,
   formatWordList,
+  nodeName,
   pluralize,
   formatPossessive,
   USER_CLIENT_ID,
@@ -47,11 +48,11 @@ function describeOutcome(f: DiagramMessage): string {
 const describePastSync = (s: DiagramDiskSync): string => {
   const rows = pluralize(s.rows, 'record');
   const held = s.held === 0 ? '' : `; ${pluralize(s.held, 'message waited', 'messages waited')} for it`;
-  if (s.end === 'lost') return `n${s.node} lost ${rows} at ${formatTime(s.endsAt)} ms, before the fsync finished.`;
-  if (s.began === null) return `n${s.node} has written ${rows} but has not started to sync${held}.`;
+  if (s.end === 'lost') return `${nodeName(s.node)} lost ${rows} at ${formatTime(s.endsAt)} ms, before the fsync finished.`;
+  if (s.began === null) return `${nodeName(s.node)} has written ${rows} but has not started to sync${held}.`;
   if (s.end === 'under way')
-    return `n${s.node} has been syncing ${rows} since ${formatTime(s.began)} ms${held.replace('waited', s.held === 1 ? 'waits' : 'wait')}.`;
-  return `n${s.node} synced ${rows} from ${formatTime(s.began)} to ${formatTime(s.endsAt)} ms${held}.`;
+    return `${nodeName(s.node)} has been syncing ${rows} since ${formatTime(s.began)} ms${held.replace('waited', s.held === 1 ? 'waits' : 'wait')}.`;
+  return `${nodeName(s.node)} synced ${rows} from ${formatTime(s.began)} to ${formatTime(s.endsAt)} ms${held}.`;
 };
 
 /** Returns a short placeholder, such as `n2 at 412.611 ms`, shown until the event's full description loads. */
@@ -120,7 +121,7 @@ function describeNodeHistory(spans: readonly NodeStateSpan[], node: number, isLe
     if (phrases.at(-1)?.startsWith(stateText) !== true)
       phrases.push(phrases.length === 0 ? stateText : `${stateText} from ${formatTime(s.from)} ms`);
   }
-  return `n${node}: ${phrases.length === 0 ? 'no data' : phrases.join('; ')}.`;
+  return `${nodeName(node)}: ${phrases.length === 0 ? 'no data' : phrases.join('; ')}.`;
 }
 
 function describeNodeSpan({ status, role, leader, ballot, node }: NodeStateSpan, isLeaderless: boolean): string {
@@ -129,5 +130,5 @@ function describeNodeSpan({ status, role, leader, ballot, node }: NodeStateSpan,
   if (isLeaderless) return paused + (role === 'follower' ? 'no attempt' : `Phase ${role === 'candidate' ? 1 : 2} of ${ballot?.text ?? ''}`);
   if (role === 'leader') return `${paused}leads ${ballot?.text ?? ''}`;
   if (role === 'candidate') return `${paused}candidate in ${ballot?.text ?? ''}`;
-  return leader === 0 ? `${paused}knows no leader` : leader === node ? `${paused}follows itself` : `${paused}follows n${leader}`;
+  return leader === 0 ? `${paused}knows no leader` : leader === node ? `${paused}follows itself` : `${paused}follows ${nodeName(leader)}`;
 }

@@ -1,7 +1,7 @@
 // Navigates and edits bookmarks and run notes. Edits are saved as the user types, and a removal can be undone from its notification. Loaded
 // lazily.
 import { create } from 'zustand';
-import { formatInteger, notate, sameJson, verbatim } from '../../../base/index.ts';
+import { formatInteger, notate, sameJson } from '../../../base/index.ts';
 import {
   bookmarkKeyOf,
   pickBookmarkFields,
@@ -155,7 +155,7 @@ export async function removeBookmark({ branch, event, step, substep }: BookmarkL
   showNotice({
     id: `bookmark:${bookmarkKeyOf(removed)}`,
     title: 'The lecture step was removed',
-    text: `“${verbatim(removed.title)}”, at event ${formatInteger(event)}.`,
+    text: `“${removed.title}”, at event ${formatInteger(event)}.`,
     action: { label: 'Undo', run: () => void putBookmark(removed) },
   });
 }

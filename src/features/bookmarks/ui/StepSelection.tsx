@@ -1,7 +1,7 @@
 // Lists the run's steps. A checkbox adds a step to the lecture, and a click on its caption shows it on the board.
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { Lock, MessageCircleQuestionMark } from 'lucide-react';
-import { formatInteger, verbatim, type EventNumber } from '../../../base/index.ts';
+import { formatInteger, type EventNumber } from '../../../base/index.ts';
 import { bookmarkKeyOf } from '../../../core/history/run-annotations.ts';
 import type { StepMarker } from '../../../core/view/board/board-frame.ts';
 import {
@@ -142,7 +142,7 @@ function OtherBranchSteps({ run, bookmarks }: { readonly run: RunViewModel; read
               <p className="notes-group">On the branch “{run.branches.find(({ id }) => id === bookmark.branch)?.name}”</p>
             )}
             <button type="button" onClick={() => void goToBookmark(bookmark).then(closeDrawerOnPhone)}>
-              {verbatim(bookmark.title)}
+              {bookmark.title}
             </button>
           </li>
         ))}

@@ -1,7 +1,16 @@
 // Compares two branches: their common prefix, the action where they diverge, the first differing event, and their outcomes.
 import { ArrowLeft } from 'lucide-react';
 import { Fragment, useState } from 'react';
-import { pluralize, capitalize, formatEventNumber, formatInteger, formatTime, type Terms, formatInSlot } from '../../../base/index.ts';
+import {
+  nodeName,
+  pluralize,
+  capitalize,
+  formatEventNumber,
+  formatInteger,
+  formatTime,
+  type Terms,
+  formatInSlot,
+} from '../../../base/index.ts';
 import { showBranchEvent } from '../../../ui/state/controls/actions.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { stopBranchComparison, type BranchComparisonState } from '../state/branch-comparison.ts';
@@ -173,7 +182,9 @@ export function buildOutcomeRows(a: RunOutcomeSummary, b: RunOutcomeSummary, t: 
   const row = (label: string, format: (o: RunOutcomeSummary) => string): OutcomeRow => ({ label, sides: [format(a), format(b)] });
   const nodes = [...new Set([...a.nodes, ...b.nodes].map((n) => n.node))].sort((x, y) => x - y);
   const logRows = [
-    row('Leader', (o) => (o.leader === null ? 'none' : `n${o.leader.node} ${t.ballotPreposition} ${t.nameBallot(o.leader.ballot)}`)),
+    row('Leader', (o) =>
+      o.leader === null ? 'none' : `${nodeName(o.leader.node)} ${t.ballotPreposition} ${t.nameBallot(o.leader.ballot)}`,
+    ),
     row(`${capitalize(t.choose.participle)} up to`, (o) => (o.chosen === 0 ? 'nothing' : `${t.slot.singular} ${formatInteger(o.chosen)}`)),
     row('Client replies', (o) => formatInteger(o.acknowledged)),
     row('Elections', (o) => formatInteger(o.elections)),
@@ -182,7 +193,7 @@ export function buildOutcomeRows(a: RunOutcomeSummary, b: RunOutcomeSummary, t: 
     row('Last event', (o) => `${formatTime(o.at)} ms, after ${pluralize(o.event, 'event')}`),
     ...(a.chosenValue === undefined ? logRows : [row('Chosen value', (o) => o.chosenValue ?? 'none')]),
     row('Messages', (o) => formatInteger(o.messages)),
-    ...nodes.map((node) => row(`n${node}`, (o) => describeNode(o, node, t))),
+    ...nodes.map((node) => row(nodeName(node), (o) => describeNode(o, node, t))),
     row('Invariants', (o) => (o.violation === '' ? 'all hold' : o.violation)),
   ];
 }

@@ -1,7 +1,7 @@
 // Page state for exports: options, progress and result. Each export runs in its own worker and continues if the dialog is closed, in which
 // case a notice reports the result. Loaded with the dialog.
 import { create } from 'zustand';
-import { verbatim, type Micros } from '../../../base/index.ts';
+import type { Micros } from '../../../base/index.ts';
 import type { BoardView } from '../../../core/history/run-annotations.ts';
 import type { ExportId } from '../../../core/trace/exports/formats.ts';
 import { downloadFile } from '../../../ui/state/sharing/download.ts';
@@ -162,7 +162,7 @@ async function runExport(firstPhase: string, copy: SharedCopy, createFile: (sign
       signal.throwIfAborted();
       downloadFile(name, file);
       setStatus({ stage: 'done', name, bytes: file.size, note });
-      notifyIfDialogClosed('info', `Exported as ${verbatim(name)}`, note);
+      notifyIfDialogClosed('info', `Exported as ${name}`, note);
     },
     (error) => {
       setStatus({ stage: 'failed', error });

@@ -1,5 +1,5 @@
 // Moves the slide edits of version 0.2.0 into their run when it is next opened. The draft stays until the run has stored them.
-import { formatWordList, pluralize, truncateText, verbatim } from '../../../base/index.ts';
+import { formatWordList, pluralize, truncateText } from '../../../base/index.ts';
 import { ANNOTATION_LIMITS, bookmarkKeyOf, pickBookmarkFields, type Bookmark } from '../../../core/history/run-annotations.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { requestOrShowError } from '../../../ui/state/controls/actions.ts';
@@ -51,7 +51,7 @@ function announceSelection(bookmarks: readonly Bookmark[]): void {
   const omitted = bookmarks.filter(({ skipped }) => skipped === true).map(({ title }) => `“${title}”`);
   const sentences = [
     `The lecture and its student copy now show only the ${pluralize(bookmarks.length - omitted.length, 'step')} that you selected for slides.`,
-    omitted.length > 0 && `They leave out ${verbatim(truncateText(formatWordList(omitted), MAX_CAPTIONS_LENGTH))}.`,
+    omitted.length > 0 && `They leave out ${truncateText(formatWordList(omitted), MAX_CAPTIONS_LENGTH)}.`,
     'To include a step, select it again. Its text is kept.',
   ];
   showNotice({

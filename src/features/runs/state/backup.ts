@@ -1,6 +1,6 @@
 // "Back up everything" and restore: all runs, lessons, answers and preferences in one file.
 import { create } from 'zustand';
-import { verbatim, sameJson, formatWordList, pluralize } from '../../../base/index.ts';
+import { sameJson, formatWordList, pluralize } from '../../../base/index.ts';
 import { dismissNotice, showNotice } from '../../../ui/state/page/notices.ts';
 import { MAX_BACKUP_BYTES, readBackup, writeBackup, type BackupFileContents } from './backup-file.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
@@ -56,11 +56,7 @@ export const backUpEverything = (): Promise<void> =>
     const name = `synod-backup-${new Date().toLocaleDateString('sv')}.json`;
     downloadFile(name, file);
     const contents = describe(runs.length, items, drafts.length) || 'only your preferences';
-    report(
-      problems.length === 0 ? `Saved as ${verbatim(name)}` : `${verbatim(name)} may be incomplete`,
-      `The backup contains ${contents}.`,
-      problems,
-    );
+    report(problems.length === 0 ? `Saved as ${name}` : `${name} may be incomplete`, `The backup contains ${contents}.`, problems);
   });
 
 /** Merges a backup into this browser's data. Resolves to an error message if the file was rejected, otherwise to null. */
@@ -68,7 +64,7 @@ export const restoreBackup = (file: Blob, name: string): Promise<string | null> 
   whileBusy('Restoring the backup', async () => {
     const read = await readBackup(file);
     if (!read.ok) {
-      showNotice({ id: 'backup', tone: 'error', title: `${verbatim(name)} was not restored`, text: `${read.error} Nothing was changed.` });
+      showNotice({ id: 'backup', tone: 'error', title: `${name} was not restored`, text: `${read.error} Nothing was changed.` });
       return read.error;
     }
     const { runs, items, drafts, preferences, damaged } = read.value;
@@ -111,7 +107,7 @@ async function restoreRuns(records: readonly unknown[]): Promise<JobResult<'impo
     imported = { ...imported, extended: imported.extended + again.extended, inUse: again.inUse, problems };
   }
   const inUse = imported.inUse.map(
-    ({ title }) => `“${verbatim(title)}” lacks its later events, because another tab has it open. Close that tab, and restore again.`,
+    ({ title }) => `“${title}” lacks its later events, because another tab has it open. Close that tab, and restore again.`,
   );
   return { ...imported, problems: [...imported.problems, ...inUse] };
 }

@@ -6,7 +6,6 @@ import { showNotice } from '../../../ui/state/page/notices.ts';
 import { useRunState } from '../../../ui/state/engine/run-state.ts';
 import { describeStorageJobError } from './run-storage.ts';
 import { currentSite, getEngineStartOptions } from '../../../ui/state/runs/tab-state.ts';
-import { verbatim } from '../../../base/index.ts';
 
 export async function downloadStoredRun(): Promise<void> {
   const run = getEngineStartOptions(useRunState.getState().run).wanted ?? null;
@@ -14,7 +13,7 @@ export async function downloadStoredRun(): Promise<void> {
     const file = await runJob('rescueRun', { home: currentSite(), run });
     downloadText(file.name, file.text);
     const text = 'You can open this file in any browser to continue the run.';
-    showNotice({ id: 'saved', title: `Saved as ${verbatim(file.name)}`, text });
+    showNotice({ id: 'saved', title: `Saved as ${file.name}`, text });
   } catch (error) {
     showNotice({ id: 'saved', tone: 'error', title: 'The stored run was not saved', text: describeStorageJobError(error) });
   }

@@ -9,7 +9,6 @@ import { showNotice } from '../../../ui/state/page/notices.ts';
 import { openStoredRun } from '../../../ui/state/runs/open-run.ts';
 import { announceRunChange, queryOtherTabs } from '../../../ui/state/runs/other-tabs.ts';
 import { exportStoredRuns, importStoredRuns } from './run-storage.ts';
-import { verbatim } from '../../../base/index.ts';
 import { formatRunTitle } from '../../../core/history/run-annotations.ts';
 
 interface StoredRunsState {
@@ -70,7 +69,7 @@ async function deleteRun(run: StoredRunSummary, records: readonly unknown[]): Pr
   showNotice({
     id: `deleted:${run.id}`,
     title: 'The run was deleted',
-    text: `“${verbatim(formatRunTitle(run.title))}”.`,
+    text: `“${formatRunTitle(run.title)}”.`,
     action: records.length === 0 ? undefined : { label: 'Undo', run: () => void undoRemoval(run, records) },
   });
 }

@@ -23,7 +23,7 @@ import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
 import { RenameField } from '../../../ui/panels/timeline/RenameField.tsx';
-import { formatDuration, pluralize, verbatim } from '../../../base/index.ts';
+import { formatDuration, pluralize } from '../../../base/index.ts';
 import { formatRunTitle } from '../../../core/history/run-annotations.ts';
 import { formatBytes } from '../../../ui/kit/format.ts';
 import './runs.css';
@@ -40,7 +40,7 @@ function DeleteRunDialog({ run, onDone }: { readonly run: StoredRunSummary; read
   return (
     <Dialog
       onClose={onDone}
-      title={`Delete “${verbatim(formatRunTitle(run.title))}”?`}
+      title={`Delete “${formatRunTitle(run.title)}”?`}
       text={`${run.touched ? 'Your changes are deleted with the run. ' : ''}You can undo this right after deleting. To open the run again later, save it as a file.`}
       actions={
         <>
@@ -175,7 +175,7 @@ function RunCard({ run, open, onDelete }: RunCardProps) {
         onClick={() => void handleOpen()}
       >
         <span className="kit-list-card-title run-title">
-          <span className="run-name">{verbatim(title)}</span>
+          <span className="run-name">{title}</span>
           {(open || openInOtherTab) && <span className="kit-current-badge">{open ? 'open' : 'in another tab'}</span>}
         </span>
         <span className="kit-list-card-time run-when">{describeRunDates(run, open || openInOtherTab, now)}</span>
@@ -186,21 +186,21 @@ function RunCard({ run, open, onDelete }: RunCardProps) {
       <span className="run-acts">
         <ToolButton
           icon={Pencil}
-          label={`Rename “${verbatim(title)}”`}
+          label={`Rename “${title}”`}
           tooltip="Rename"
           disabled={busy || isReadOnly || isOwnedByOtherTab}
           onClick={() => setRenaming(true)}
         />
         <ToolButton
           icon={Download}
-          label={`Save “${verbatim(title)}” as a file`}
+          label={`Save “${title}” as a file`}
           tooltip="Save as a file"
           disabled={busy}
           onClick={() => void downloadRunFromList(run, { offersStudentCopy: true })}
         />
         <ToolButton
           icon={Trash2}
-          label={`Delete “${verbatim(title)}”`}
+          label={`Delete “${title}”`}
           tooltip={deleteBlockedReason ?? 'Delete'}
           disabled={busy}
           aria-disabled={deleteBlockedReason !== null || undefined}

@@ -1,6 +1,6 @@
 // The user guide: the selected page, next to a list of the pages or, on a phone, below a menu of them.
 import { createElement, Fragment, useEffect, useRef, type MouseEvent, type ReactNode } from 'react';
-import { truncateText, verbatim } from '../../../base/index.ts';
+import { truncateText } from '../../../base/index.ts';
 import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { useLayoutMode } from '../../../ui/kit/layout-mode.ts';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
@@ -24,7 +24,7 @@ export function UserGuideDialog(): ReactNode {
       <div className="user-guide" data-stacked={isStacked || undefined} onClick={followGuideLink}>
         {!isKnown && path !== '' && (
           <p className="user-guide-missing" role="alert">
-            {`“${verbatim(truncateText(path, MAX_QUOTED_PATH_LENGTH))}” was not found in the guide. This is the page “${page.title}”.`}
+            {`“${truncateText(path, MAX_QUOTED_PATH_LENGTH)}” was not found in the guide. This is the page “${page.title}”.`}
           </p>
         )}
         <nav aria-label="Pages of the user guide">

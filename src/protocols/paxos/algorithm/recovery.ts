@@ -1,5 +1,5 @@
 // Rebuilds a node by replaying its disk records (rule D7). A node whose disk is damaged or lost does not vote (rules D7, D8).
-import type { NodeId, Slot } from '../../../base/index.ts';
+import { spellNode, type NodeId, type Slot } from '../../../base/index.ts';
 import { NO_BALLOT, NO_TAKEOVER_BACKOFF, type Ballot } from '../../../consensus/index.ts';
 import { logFloorOf, restoreCheckpoint, type Checkpoint } from './checkpoint.ts';
 import { SlotLog } from './log.ts';
@@ -81,7 +81,7 @@ export function reportRecovery(node: PaxosNode, applied: Slot, out: PaxosNodeEff
 // Rule D8: a disk without an identity record is lost or wiped, and is never treated as a new node's disk.
 function identityDamage(id: NodeId, settings: PaxosSettings, identity: NodeId | null): string | null {
   if (identity === id || settings.broken.has('amnesia')) return null;
-  return identity === null ? 'its disk is empty: what it had promised is lost' : `its disk is n${identity}’s`;
+  return identity === null ? 'its disk is empty: what it had promised is lost' : `its disk is ${spellNode(identity)}’s`;
 }
 
 /** State accumulated while replaying disk records. Mutable; do not share. */

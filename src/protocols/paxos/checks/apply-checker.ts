@@ -1,7 +1,7 @@
 // Checks applied entries against the chosen entries: I6 (applied in order, without gaps, once each), I7 (equal digests at equal slots) and
 // the first half of I8 (a command takes effect once).
 import { ChunkedArray } from '../../../base/chunked-array.ts';
-import { formatDigest, type NodeId, type SessionId, type Slot } from '../../../base/index.ts';
+import { formatDigest, nodeName, type NodeId, type SessionId, type Slot } from '../../../base/index.ts';
 import { formatCommandId, sameEntry, type AppliedCommandOutcome, type OperationResult } from '../../../consensus/index.ts';
 import type { ChosenEntryTracker } from './choice-tracker.ts';
 import type { ReadChecker } from '../../../core/checks/read-checker.ts';
@@ -121,8 +121,8 @@ export class ApplyChecker {
       c === undefined
         ? ['is not chosen', `Slot ${slot} has no quorum`]
         : ['differs from the chosen entry', `A different entry is chosen in slot ${slot}`];
-    const summary = `n${node} applies an entry that ${problem}.`;
-    const applies = `n${node} applies ${formatEntryInFinding(entry)} in slot ${slot}.`;
+    const summary = `${nodeName(node)} applies an entry that ${problem}.`;
+    const applies = `${nodeName(node)} applies ${formatEntryInFinding(entry)} in slot ${slot}.`;
     return makeInvariantFinding('I6', [node], slot, summary, applies, `${cause}: ${choices.describeVotes(slot)}.`);
   }
 
@@ -171,8 +171,8 @@ export class ApplyChecker {
       first.by === 0 ? [node] : [first.by, node],
       slot,
       `${name} takes effect on one node and not on another.`,
-      `On the first node to apply slot ${slot}${first.by === 0 ? '' : ` (n${first.by})`}, ${first.effects} of the slot’s commands took effect.`,
-      `On n${node}, ${countEffects(results)} of them took effect.`,
+      `On the first node to apply slot ${slot}${first.by === 0 ? '' : ` (${nodeName(first.by)})`}, ${first.effects} of the slot’s commands took effect.`,
+      `On ${nodeName(node)}, ${countEffects(results)} of them took effect.`,
     );
   }
 }
@@ -184,13 +184,13 @@ function countEffects(results: readonly AppliedCommandOutcome[]): number {
 }
 
 function outOfOrderFinding(node: NodeId, slot: Slot, before: Slot): InvariantFinding {
-  const summary = slot <= before ? `n${node} applies slot ${slot} a second time.` : `n${node} applies a slot past a gap.`;
+  const summary = slot <= before ? `${nodeName(node)} applies slot ${slot} a second time.` : `${nodeName(node)} applies a slot past a gap.`;
   return makeInvariantFinding(
     'I6',
     [node],
     slot,
     summary,
-    `n${node}’s applied index is ${before}.`,
+    `${nodeName(node)}’s applied index is ${before}.`,
     `It applies slot ${slot} next, instead of slot ${before + 1}.`,
   );
 }
@@ -210,7 +210,7 @@ function wrongEffectFinding(
       slot,
       `${name} is wrongly treated as a duplicate.`,
       `No command of that session with sequence number ${r.sequence} or higher took effect before slot ${slot}.`,
-      `n${node} applies ${name} in slot ${slot} without effect.`,
+      `${nodeName(node)} applies ${name} in slot ${slot} without effect.`,
     );
   return makeInvariantFinding(
     'I8',
@@ -218,7 +218,7 @@ function wrongEffectFinding(
     slot,
     `${name} takes effect a second time.`,
     describeEarlierExecution(r, last, choices),
-    `n${node} executes ${name} in slot ${slot} (${formatOperationResult(r.result)}).`,
+    `${nodeName(node)} executes ${name} in slot ${slot} (${formatOperationResult(r.result)}).`,
   );
 }
 
@@ -240,13 +240,13 @@ function describeEarlierExecution(
 }
 
 function digestMismatchFinding(node: NodeId, slot: Slot, digest: number, first: FirstApplyReport): InvariantFinding {
-  const by = first.by === 0 ? 'the initial disks' : `n${first.by}`;
+  const by = first.by === 0 ? 'the initial disks' : nodeName(first.by);
   return makeInvariantFinding(
     'I7',
     first.by === 0 ? [node] : [first.by, node],
     slot,
     `Two nodes have different states after applying slot ${slot}.`,
     `After slot ${slot}, the state digest of ${by} is ${formatDigest(first.digest)}.`,
-    `After slot ${slot}, the state digest of n${node} is ${formatDigest(digest)}.`,
+    `After slot ${slot}, the state digest of ${nodeName(node)} is ${formatDigest(digest)}.`,
   );
 }

@@ -1,6 +1,6 @@
 // Checks I12 (a checkpoint contains only chosen slots, and the log is truncated only below a durable checkpoint) and I7 for checkpoints
 // (the digest matches the state at the checkpoint's index).
-import { formatDigest, type NodeId, type Slot } from '../../../base/index.ts';
+import { formatDigest, nodeName, type NodeId, type Slot } from '../../../base/index.ts';
 import type { SimNode } from '../../../core/sim/types.ts';
 import type { ChosenEntryTracker } from './choice-tracker.ts';
 import { makeInvariantFinding, type InvariantFinding, type InvariantCheckCounts } from '../../../core/checks/findings.ts';
@@ -38,8 +38,8 @@ export class CheckpointChecker {
         'I12',
         [node],
         open,
-        `n${node} has a checkpoint that includes a slot that is not chosen.`,
-        `n${node}’s checkpoint covers slots up to ${index}.`,
+        `${nodeName(node)} has a checkpoint that includes a slot that is not chosen.`,
+        `${nodeName(node)}’s checkpoint covers slots up to ${index}.`,
         `Slot ${open} has no quorum: ${choices.describeVotes(open)}.`,
       );
     if (expectedDigest === undefined) return null;
@@ -49,9 +49,9 @@ export class CheckpointChecker {
       'I7',
       [node],
       index,
-      `n${node}’s checkpoint differs from the state that the log produces.`,
+      `${nodeName(node)}’s checkpoint differs from the state that the log produces.`,
       `The first node to apply slot ${index} had state digest ${formatDigest(expectedDigest)}.`,
-      `n${node}’s checkpoint at slot ${index} has digest ${formatDigest(digest)}.`,
+      `${nodeName(node)}’s checkpoint at slot ${index} has digest ${formatDigest(digest)}.`,
     );
   }
 
@@ -68,8 +68,8 @@ export class CheckpointChecker {
       'I12',
       [n.id],
       index,
-      `n${n.id} truncates slots that no durable checkpoint covers.`,
-      `n${n.id} truncates its log up to slot ${index}.`,
+      `${nodeName(n.id)} truncates slots that no durable checkpoint covers.`,
+      `${nodeName(n.id)} truncates its log up to slot ${index}.`,
       durableFact,
     );
   }

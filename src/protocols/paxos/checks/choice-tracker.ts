@@ -1,7 +1,7 @@
 // Derives the chosen entries from votes, and checks I1 (agreement), I2 (one entry per ballot and slot) and I5 (a chosen entry stays
 // chosen). It observes proposals and votes, never a node's internal state.
 import { ChunkedArray } from '../../../base/chunked-array.ts';
-import { appendAt, phrase, byVocabulary, type EventNumber, type NodeId, type Slot } from '../../../base/index.ts';
+import { appendAt, nodeName, phrase, byVocabulary, type EventNumber, type NodeId, type Slot } from '../../../base/index.ts';
 import {
   formatEntryInFinding,
   formatEventPrefix,
@@ -236,10 +236,10 @@ function twoChosenFinding(words: SlotWords, c: ChosenEntry, t: Tally, event: Eve
 }
 
 const describeAlteredVote = (words: SlotWords, { by }: Proposal): string =>
-  `n${by} has stored ${phrase('a vote')}${words.inSlot} that differs from the Accept that it received.`;
+  `${nodeName(by)} has stored ${phrase('a vote')}${words.inSlot} that differs from the Accept that it received.`;
 
 const proposalFact = (words: SlotWords, { event, by, entry, ballot, isAltered }: Proposal): string =>
-  `${formatEventPrefix(event)} n${by} ${isAltered ? 'stored' : 'proposed or accepted'} ${formatEntryInFinding(entry)}${words.forSlot} ${phrase('in ballot')} ${formatBallot(ballot)}.`;
+  `${formatEventPrefix(event)} ${nodeName(by)} ${isAltered ? 'stored' : 'proposed or accepted'} ${formatEntryInFinding(entry)}${words.forSlot} ${phrase('in ballot')} ${formatBallot(ballot)}.`;
 
 function twoEntriesFinding(words: SlotWords, known: Proposal, second: Proposal): InvariantFinding {
   const { by, entry, event } = second;
@@ -259,7 +259,7 @@ function twoEntriesFinding(words: SlotWords, known: Proposal, second: Proposal):
     words.slot,
     `${phrase('Ballot:attempt')} ${formatBallot(known.ballot)} ${byVocabulary('proposes', 'has')} two different ${words.entries}${words.inSlot}.`,
     proposalFact(words, known),
-    `${formatEventPrefix(event)} n${by} proposes or accepts ${formatEntryInFinding(entry)}${words.forSameSlot} ${phrase('in:ballot')} the same ${phrase('ballot')}.`,
+    `${formatEventPrefix(event)} ${nodeName(by)} proposes or accepts ${formatEntryInFinding(entry)}${words.forSameSlot} ${phrase('in:ballot')} the same ${phrase('ballot')}.`,
   );
 }
 
@@ -281,7 +281,7 @@ function conflictingProposalFinding(words: SlotWords, c: ChosenEntry, proposal: 
     words.slot,
     `A higher ${byVocabulary('ballot proposes', 'proposal has')} ${words.otherThanChosen}.`,
     chosenFact(words, c),
-    `${formatEventPrefix(event)} n${by} proposes ${formatEntryInFinding(entry)}${words.inSlot} with the higher ${phrase('ballot')} ${formatBallot(ballot)}.`,
+    `${formatEventPrefix(event)} ${nodeName(by)} proposes ${formatEntryInFinding(entry)}${words.inSlot} with the higher ${phrase('ballot')} ${formatBallot(ballot)}.`,
   );
 }
 

@@ -1,6 +1,6 @@
 // Invariants I1–I14, independent of the protocol code. They observe sent messages, writes, crashes, applied entries,
 // replies and disks, never a node's internal state. Amortized O(1) per event. Cloned with each saved simulation state.
-import type { EventNumber, NodeId, Slot } from '../../../base/index.ts';
+import { nodeName, type EventNumber, type NodeId, type Slot } from '../../../base/index.ts';
 import type { PaxosDecision, PaxosDecisionOfKind } from '../algorithm/effects.ts';
 import type { Message } from '../algorithm/messages.ts';
 import type { EventRecord, Flight, Violation, SimNode, World, InvariantChecks } from '../../../core/sim/types.ts';
@@ -244,8 +244,8 @@ export class PaxosChecks implements InvariantChecks {
     this.counts.I6!++;
     const chosen = this.choices.get(slot);
     if (chosen !== undefined && sameEntry(chosen.entry, entry)) return;
-    const summary = `n${node} learns a value that ${chosen === undefined ? 'is not chosen' : 'differs from the first chosen value'}.`;
-    const belief = `n${node} treats ${formatEntry(entry)} as chosen.`;
+    const summary = `${nodeName(node)} learns a value that ${chosen === undefined ? 'is not chosen' : 'differs from the first chosen value'}.`;
+    const belief = `${nodeName(node)} treats ${formatEntry(entry)} as chosen.`;
     this.report(makeInvariantFinding('I6', [node], slot, summary, belief, `However, ${this.choices.describeVotes(slot)}.`));
   }
 
@@ -255,7 +255,7 @@ export class PaxosChecks implements InvariantChecks {
     if (!members.changed()) return;
     this.counts.I13!++;
     if (this.choices.isForgotten(slot) || this.choices.get(slot) !== undefined) return;
-    const summary = `n${node} treats slot ${slot} as chosen without a quorum of that slot’s members.`;
+    const summary = `${nodeName(node)} treats slot ${slot} as chosen without a quorum of that slot’s members.`;
     const governed = `The members for slot ${slot} are ${formatNodesOrNobody(members.membersForSlot(slot))}.`;
     this.report(makeInvariantFinding('I13', [node], slot, summary, governed, `In that slot, ${this.choices.describeVotes(slot)}.`));
   }

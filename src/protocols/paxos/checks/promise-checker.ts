@@ -1,7 +1,7 @@
 // Checks I3 (no vote or promise below a sent promise), I4 (sent promises and votes are durable) and the second half of I2 (a node never
 // reuses a ballot after a restart). Observes sent messages and disks, never node memory.
 import { ChunkedArray } from '../../../base/chunked-array.ts';
-import { phrase, byVocabulary, type EventNumber, type NodeId, type Slot } from '../../../base/index.ts';
+import { nodeName, phrase, byVocabulary, type EventNumber, type NodeId, type Slot } from '../../../base/index.ts';
 import { compareBallots, NO_BALLOT, formatBallot, sameBallot, type Ballot } from '../../../consensus/index.ts';
 import { intactRecords, type SimDisk } from '../../../core/sim/cluster/disk.ts';
 import {
@@ -193,7 +193,7 @@ export class AcceptorPromiseChecker {
     if (order < 0) {
       // The node may have voted earlier. This event only makes its vote count.
       const vote = `${ballot.node === node ? 'counts its own' : 'sends its'} ${phrase('vote:counted')}`;
-      const summary = `n${node} ${what === 'vote' ? vote : 'promises'} ${phrase('in:ballot')} a ${phrase('ballot')} lower than a promise that it has sent.`;
+      const summary = `${nodeName(node)} ${what === 'vote' ? vote : 'promises'} ${phrase('in:ballot')} a ${phrase('ballot')} lower than a promise that it has sent.`;
       const action = `${what === 'vote' ? `${vote}${slotWords(slot, this.isOneValue).forSlot} ${phrase('in:ballot')}` : 'promises'} ${phrase('ballot')} ${formatBallot(ballot)}`;
       const fact = `${formatEventPrefix(event)} it ${action}, which is lower than ${formatBallot(w.ballot)}.`;
       return makeInvariantFinding('I3', [node], what === 'vote' ? slot : null, summary, sentFact(node, w), fact);
@@ -231,8 +231,8 @@ export function summarizeDisk(disk: SimDisk<MultiPaxos>): DiskSummary {
 
 const sentFact = (node: NodeId, w: NodeCommitments): string =>
   w.what === 'promise'
-    ? `${formatEventPrefix(w.event)} n${node} sent its promise for ${phrase('ballot')} ${formatBallot(w.ballot)}.`
-    : `${formatEventPrefix(w.event)} n${node} sent its ${phrase('vote:counted')} ${phrase('in ballot')} ${formatBallot(w.ballot)}, which also counts as a promise.`;
+    ? `${formatEventPrefix(w.event)} ${nodeName(node)} sent its promise for ${phrase('ballot')} ${formatBallot(w.ballot)}.`
+    : `${formatEventPrefix(w.event)} ${nodeName(node)} sent its ${phrase('vote:counted')} ${phrase('in ballot')} ${formatBallot(w.ballot)}, which also counts as a promise.`;
 
 /** Rule code may send Accepted without voting. */
 function acceptedBelowPromiseFinding(
@@ -246,7 +246,7 @@ function acceptedBelowPromiseFinding(
     'I3',
     [node],
     words.slot,
-    `n${node} sends Accepted for a lower ${phrase('ballot')} than it has promised.`,
+    `${nodeName(node)} sends Accepted for a lower ${phrase('ballot')} than it has promised.`,
     sentFact(node, w),
     `${formatEventPrefix(event)} it sends Accepted${words.forSlot} ${phrase('in ballot')} ${formatBallot(ballot)}.`,
   );
@@ -257,8 +257,8 @@ function lowerVoteFinding(node: NodeId, words: SlotWords, last: number, ballot: 
     'I3',
     [node],
     words.slot,
-    `n${node} sends Accepted for a lower ${phrase('ballot')} than it has already accepted${words.inSlot}.`,
-    `n${node} has accepted ${phrase('ballot')} ${formatEncodedBallot(last)}${words.inSlot}.`,
+    `${nodeName(node)} sends Accepted for a lower ${phrase('ballot')} than it has already accepted${words.inSlot}.`,
+    `${nodeName(node)} has accepted ${phrase('ballot')} ${formatEncodedBallot(last)}${words.inSlot}.`,
     `${formatEventPrefix(event)} it sends Accepted${words.forSameSlot} ${phrase('in ballot')} ${formatBallot(ballot)}.`,
   );
 }
@@ -268,8 +268,8 @@ function lostDiskFinding(node: NodeId, ballot: Ballot, what: Commitment, event: 
     'I4',
     [node],
     null,
-    `n${node} participates under its old identity, although its disk has lost its promises.`,
-    `${formatEventPrefix(harmedAt)} n${node}’s disk was lost or corrupted.`,
+    `${nodeName(node)} participates under its old identity, although its disk has lost its promises.`,
+    `${formatEventPrefix(harmedAt)} ${nodeName(node)}’s disk was lost or corrupted.`,
     `${formatEventPrefix(event)} it sends ${what === 'vote' ? phrase('a vote:counted') : 'a promise'} for ${phrase('ballot')} ${formatBallot(ballot)}.`,
   );
 }
@@ -279,7 +279,7 @@ function lostPromiseFinding(node: NodeId, loss: string, w: NodeCommitments, prom
     'I4',
     [node],
     null,
-    `n${node} ${loss} a promise that it had already sent.`,
+    `${nodeName(node)} ${loss} a promise that it had already sent.`,
     sentFact(node, w),
     `${formatEventPrefix(event)} ${promised === 0 ? 'its disk has no promise' : `the highest ${phrase('ballot')} on its disk is ${formatEncodedBallot(promised)}`}.`,
   );
@@ -291,8 +291,8 @@ function lostVoteFinding(node: NodeId, loss: string, words: SlotWords, sent: num
     'I4',
     [node],
     words.slot,
-    `n${node} ${loss} ${phrase('a vote:counted')}${words.inSlot} that it had already ${isOwn ? 'counted' : 'sent'}.`,
-    `n${node} ${isOwn ? `counted its own ${phrase('vote:counted')}` : 'sent Accepted'}${words.forSlot} ${phrase('in ballot')} ${formatEncodedBallot(sent)}.`,
+    `${nodeName(node)} ${loss} ${phrase('a vote:counted')}${words.inSlot} that it had already ${isOwn ? 'counted' : 'sent'}.`,
+    `${nodeName(node)} ${isOwn ? `counted its own ${phrase('vote:counted')}` : 'sent Accepted'}${words.forSlot} ${phrase('in ballot')} ${formatEncodedBallot(sent)}.`,
     `${formatEventPrefix(event)} its disk has ${stored === 0 ? `no ${phrase('vote')}${words.inThatSlot}` : `only ${byVocabulary('a vote', 'a value accepted')} ${phrase('in ballot')} ${formatEncodedBallot(stored)}${words.there}`}.`,
   );
 }
@@ -302,9 +302,9 @@ function foreignBallotFinding(node: NodeId, ballot: Ballot, event: EventNumber):
     'I2',
     [node, ballot.node],
     null,
-    `n${node} uses a ${phrase('ballot')} that belongs to n${ballot.node}.`,
-    `${phrase('Ballot')} ${formatBallot(ballot)} belongs to n${ballot.node}.`,
-    `${formatEventPrefix(event)} n${node} sends a message with that ${phrase('ballot')} as its own.`,
+    `${nodeName(node)} uses a ${phrase('ballot')} that belongs to ${nodeName(ballot.node)}.`,
+    `${phrase('Ballot')} ${formatBallot(ballot)} belongs to ${nodeName(ballot.node)}.`,
+    `${formatEventPrefix(event)} ${nodeName(node)} sends a message with that ${phrase('ballot')} as its own.`,
   );
 }
 
@@ -313,8 +313,8 @@ function reusedBallotFinding(node: NodeId, ballot: Ballot, event: EventNumber, w
     'I2',
     [node],
     null,
-    `n${node} reuses ${phrase('ballot')} ${formatBallot(ballot)} after a crash.`,
-    `${formatEventPrefix(w.usedAt)} before the crash, n${node} used ${phrase('ballot')} ${formatBallot(w.used)}.`,
+    `${nodeName(node)} reuses ${phrase('ballot')} ${formatBallot(ballot)} after a crash.`,
+    `${formatEventPrefix(w.usedAt)} before the crash, ${nodeName(node)} used ${phrase('ballot')} ${formatBallot(w.used)}.`,
     `${formatEventPrefix(event)} after the restart, it uses ${phrase('ballot')} ${formatBallot(ballot)}, which is not higher.`,
   );
 }

@@ -1,6 +1,6 @@
 // Checks replies to clients: I9 (an answered command is chosen and survives every crash) and the second half of I8 (the reply matches the
 // result of the command's single execution).
-import { phrase, type EventNumber, type NodeId, type SessionId, type Slot } from '../../../base/index.ts';
+import { nodeName, phrase, type EventNumber, type NodeId, type SessionId, type Slot } from '../../../base/index.ts';
 import {
   formatBallot,
   formatCommandId,
@@ -55,7 +55,7 @@ export class ReplyChecker {
     tried.I9!++;
     const name = (): string => formatCommandId(m.session, m.sequence);
     const report = (invariant: string, slot: Slot | null, problem: string, fact: string): InvariantFinding => {
-      const reply = `${formatEventPrefix(event)} n${node} answers ${name()} with ${formatOperationResult(m.result)}.`;
+      const reply = `${formatEventPrefix(event)} ${nodeName(node)} answers ${name()} with ${formatOperationResult(m.result)}.`;
       return makeInvariantFinding(invariant, [node], slot, `${name()} is acknowledged${problem}.`, reply, fact);
     };
     const c = this.chosen.get(m.session);

@@ -1,5 +1,5 @@
 // Describes acceptor events: promises, votes and rejections (rules A1–A5, D2–D4).
-import { pluralize, formatPossessive, phrase, byVocabulary } from '../../../base/index.ts';
+import { nodeName, pluralize, formatPossessive, phrase, byVocabulary } from '../../../base/index.ts';
 import { formatBallot, sameBallot } from '../../../consensus/index.ts';
 import type { PromiseMessage } from '../algorithm/messages.ts';
 import {
@@ -69,7 +69,7 @@ export const ACCEPTOR_DESCRIBERS = {
   },
 
   follow([n]) {
-    const predicate = `now follows n${n.leader}, the leader ${phrase('of ballot')} ${formatBallot(n.ballot)}.`;
+    const predicate = `now follows ${nodeName(n.leader)}, the leader ${phrase('of ballot')} ${formatBallot(n.ballot)}.`;
     return actorSentence(predicate, { weight: 20, rules: ['A5'], topics: ['election'] });
   },
 

@@ -1,5 +1,5 @@
 // Describes a call of rule code with the ballots and values that the board shows. Steps and event descriptions share these phrases.
-import { byVocabulary, formatWordList, groupBy, phrase, pluralize, type Slot } from '../../../base/index.ts';
+import { byVocabulary, formatWordList, groupBy, nodeName, phrase, pluralize, type Slot } from '../../../base/index.ts';
 import { formatBallot, type Ballot, type Vote } from '../../../consensus/index.ts';
 import type { CodeBallot, CodeReply, CodeVote, RuleCall } from '../../../consensus/rule-code.ts';
 import { joinClauses, type SlotVote } from '../../../core/claims/parts.ts';
@@ -55,7 +55,8 @@ const nameCodeVote = (vote: CodeVote | null, c: CallContext): string =>
   nameVotes(vote === null ? [] : [{ ...decodeVote(vote, c), slot: null }], c);
 
 function describeReply({ name, args, result }: RuleCall<'onPrepare' | 'onAccept'>, { node, property }: CallContext): string {
-  const toOwn = fromCodeBallot(args[1].ballot).node === node ? ` to n${node}’s own ${name === 'onPrepare' ? 'Prepare' : 'Accept'}` : '';
+  const toOwn =
+    fromCodeBallot(args[1].ballot).node === node ? ` to ${nodeName(node)}’s own ${name === 'onPrepare' ? 'Prepare' : 'Accept'}` : '';
   if (result.reply === null) return `sends no reply${toOwn}`;
   if (result.reply === 'reject') return `replies Reject${toOwn}`;
   const reply = `replies ${result.reply === 'promise' ? 'Promise' : 'Accepted'}${toOwn}`;
@@ -78,9 +79,9 @@ function describePrepare(call: RuleCall<'onPrepare'>, c: CallContext): CallDescr
   const actions = [describeReply(call, c)];
   if (result.reply === 'promise' && (isAboutVotes || property === undefined)) actions.push(`reports ${nameAll(result.reported)}`);
   if (!isAboutVotes && property !== 'prepare-waits-for-fsync')
-    actions.push(`leaves n${c.node}’s memory with ${nameCodePromise(result.promised)}`);
+    actions.push(`leaves ${nodeName(c.node)}’s memory with ${nameCodePromise(result.promised)}`);
   return {
-    input: `a Prepare for ${nameCodeBallot(m.ballot)}, while n${c.node} has ${isAboutVotes ? nameAll(node.votes) : nameCodePromise(node.promised)}`,
+    input: `a Prepare for ${nameCodeBallot(m.ballot)}, while ${nodeName(c.node)} has ${isAboutVotes ? nameAll(node.votes) : nameCodePromise(node.promised)}`,
     action: formatWordList(actions),
   };
 }
@@ -104,8 +105,8 @@ function describeAccept(call: RuleCall<'onAccept'>, c: CallContext): CallDescrip
       : []),
   ];
   return {
-    input: `an Accept for ${nameProposal({ ...decodeVote(m, c), slot: c.slot }, c)}, while n${c.node} has ${formatWordList(before)}`,
-    action: describeReply(call, c) + (after.length === 0 ? '' : `, and leaves n${c.node}’s memory with ${formatWordList(after)}`),
+    input: `an Accept for ${nameProposal({ ...decodeVote(m, c), slot: c.slot }, c)}, while ${nodeName(c.node)} has ${formatWordList(before)}`,
+    action: describeReply(call, c) + (after.length === 0 ? '' : `, and leaves ${nodeName(c.node)}’s memory with ${formatWordList(after)}`),
   };
 }
 
@@ -114,7 +115,7 @@ function nameSenders(replies: readonly CodeReply[], current: CodeBallot): string
   const senders = [...groupBy(replies, ({ from, ballot }) => `${from} ${ballot}`).values()].map((copies) => {
     const { from, ballot } = copies[0]!;
     const remarks = [...(copies.length > 1 ? ['twice'] : []), ...(ballot === current ? [] : [`for the earlier ${nameCodeBallot(ballot)}`])];
-    return remarks.length === 0 ? `n${from}` : `n${from} ${remarks.join(' ')}`;
+    return remarks.length === 0 ? nodeName(from) : `${nodeName(from)} ${remarks.join(' ')}`;
   });
   const isPlain = senders.length === replies.length && replies.every(({ ballot }) => ballot === current);
   return isPlain ? formatWordList(senders) : joinClauses(senders.map((sender, i) => (i === 0 ? sender : `from ${sender}`)));
@@ -134,7 +135,7 @@ function describeQuorumCall(
 
 function describeSelection({ args: [votes], result }: RuleCall<'valueToPropose'>, c: CallContext): CallDescription {
   const reports = [...groupBy(votes, (vote) => nameProposal({ ...decodeVote(vote, c), slot: null }, c))].map(
-    ([proposal, equal]) => `${proposal} from ${formatWordList(equal.map(({ from }) => `n${from}`))}`,
+    ([proposal, equal]) => `${proposal} from ${formatWordList(equal.map(({ from }) => nodeName(from)))}`,
   );
   const entry = c.entriesByValue[result]!;
   const value = c.oneValue === true && entry.type === 'noop' ? 'NOOP, which stands for the proposer’s own value' : nameEntry(entry);
@@ -149,8 +150,8 @@ function describeRestore({ args: [node, record], result }: RuleCall<'restore'>, 
   const nameState = ({ promised, vote }: typeof node): string =>
     c.property === 'restores-vote' ? nameCodeVote(vote, c) + inSlot(c.slot, c) : nameCodePromise(promised);
   return {
-    input: `${record.type === 'checkpoint' ? 'a checkpoint with' : 'the record of'} ${content}, while n${c.node} has ${nameState(node)}`,
-    action: `leaves n${c.node}’s memory with ${nameState(result)}`,
+    input: `${record.type === 'checkpoint' ? 'a checkpoint with' : 'the record of'} ${content}, while ${nodeName(c.node)} has ${nameState(node)}`,
+    action: `leaves ${nodeName(c.node)}’s memory with ${nameState(result)}`,
   };
 }
 
@@ -174,11 +175,14 @@ export function describeCall(c: CallContext): CallDescription {
     case 'applyThrough': {
       const [applied, chosen] = call.args;
       const state = applied === 0 ? 'nothing' : `the log up to slot ${applied}`;
-      return { input: `${formatSlotRanges(chosen)} as chosen, while n${c.node} has applied ${state}`, action: `returns ${call.result}` };
+      return {
+        input: `${formatSlotRanges(chosen)} as chosen, while ${nodeName(c.node)} has applied ${state}`,
+        action: `returns ${call.result}`,
+      };
     }
     case 'isDuplicate':
       return {
-        input: `a client’s command number ${call.args[0]}, while the last one that n${c.node} executed has number ${call.args[1]}`,
+        input: `a client’s command number ${call.args[0]}, while the last one that ${nodeName(c.node)} executed has number ${call.args[1]}`,
         action: `returns ${call.result}`,
       };
     case 'restore':

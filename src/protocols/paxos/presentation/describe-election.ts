@@ -1,5 +1,5 @@
 // Describes elections, a new leader's first proposals, and leadership transfers (rules E1–E9, D1, L1–L7, H1–H3).
-import { formatWordList, pluralize, formatAddress, byVocabulary, phrase, type Slot } from '../../../base/index.ts';
+import { formatWordList, nodeName, pluralize, formatAddress, byVocabulary, phrase, type Slot } from '../../../base/index.ts';
 import {
   actorSentence,
   firstCommandName,
@@ -97,7 +97,10 @@ export const ELECTION_DESCRIBERS = {
     const ballot = formatBallot(n.ballot);
     const metadata = { weight: 50, topics: ['phase1'] } as const;
     if (n.by !== c.record.actor)
-      return actorSentence(`receives n${n.by}’s Promise for ${phrase('ballot')} ${ballot}. ${tally}.`, { ...metadata, rules: ['L1'] });
+      return actorSentence(`receives ${nodeName(n.by)}’s Promise for ${phrase('ballot')} ${ballot}. ${tally}.`, {
+        ...metadata,
+        rules: ['L1'],
+      });
     const { config } = c.world;
     const skipsSync =
       repliesBeforeSync(config) || config.switches.some((name) => name === 'promise-before-sync' || name === 'reuse-ballot');
@@ -139,7 +142,7 @@ export const ELECTION_DESCRIBERS = {
 
   'lose-leader'([n], c) {
     const then = c.world.config.election === 'lazy' ? ' In lazy mode, the next request starts an election.' : '';
-    const predicate = `has not heard from n${n.leader} within its election timeout, and no longer considers it the leader.${then}`;
+    const predicate = `has not heard from ${nodeName(n.leader)} within its election timeout, and no longer considers it the leader.${then}`;
     return actorSentence(predicate, {
       weight: 55,
       rules: [c.world.config.election === 'ble' ? 'E8' : 'E3'],

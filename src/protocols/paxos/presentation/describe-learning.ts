@@ -4,6 +4,7 @@ import { paxosAlgorithmOf } from '../simulation/multi-paxos.ts';
 import {
   formatExactDuration,
   formatWordList,
+  nodeName,
   pluralize,
   formatPossessive,
   formatAddress,
@@ -49,7 +50,7 @@ export const LEARNING_DESCRIBERS = {
       ...(entry && { command: firstCommandName(entry) }),
     } as const;
     if (n.by !== c.record.actor)
-      return actorSentence(`receives n${n.by}’s Accepted for slot ${n.slot}. ${tally}`, { ...metadata, rules: ['R1'] });
+      return actorSentence(`receives ${nodeName(n.by)}’s Accepted for slot ${n.slot}. ${tally}`, { ...metadata, rules: ['R1'] });
     const skipsSync = repliesBeforeSync(c.world.config) || c.world.config.switches.includes('vote-before-sync');
     const exception = isOwnVoteCounted(c, n.slot) ? '' : ', but does not count, because it is not a member for that slot';
     const rest = `own ${phrase('vote:counted')} in slot ${n.slot} is now ${skipsSync ? 'acknowledged' : describeDurability(c)}${exception}. ${tally}`;
@@ -123,7 +124,7 @@ export const LEARNING_DESCRIBERS = {
 
   ask([n], c) {
     const leads = hasDecision(c, 'lead');
-    const predicate = `is behind, so it asks n${n.from} for the chosen ${n.upTo > n.fromSlot ? 'entries' : 'entry'} in ${formatSlotSpan(n.fromSlot, n.upTo)}.`;
+    const predicate = `is behind, so it asks ${nodeName(n.from)} for the chosen ${n.upTo > n.fromSlot ? 'entries' : 'entry'} in ${formatSlotSpan(n.fromSlot, n.upTo)}.`;
     return actorSentence(predicate, {
       weight: leads ? 72 : 46,
       rules: [leads ? 'L2' : 'R2'],
@@ -181,7 +182,7 @@ function describeHowChosen(notes: DecisionsOfKind<'chosen'>, c: PaxosEventContex
       const vote =
         count === undefined
           ? ''
-          : `, because ${count.by === c.record.actor ? `its own ${phrase('vote:counted')}` : `n${count.by}’s ${phrase('vote:counted')}`} completes a quorum of ${count.count} ${phrase('in ballot')} ${formatBallot(n.ballot)}`;
+          : `, because ${count.by === c.record.actor ? `its own ${phrase('vote:counted')}` : `${nodeName(count.by)}’s ${phrase('vote:counted')}`} completes a quorum of ${count.count} ${phrase('in ballot')} ${formatBallot(n.ballot)}`;
       return `now knows that ${what}${vote}.`;
     }
     case 'commit-index':

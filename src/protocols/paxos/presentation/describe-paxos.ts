@@ -124,11 +124,11 @@ function describeDelivery({ from, to, message: m }: Flight<MultiPaxos>, c: Paxos
   }
 }
 
-function describeCatchUpReply(nodeName: string, peer: string, m: CatchUpRequest, { record }: PaxosEventContext): EventDescriptionPart {
+function describeCatchUpReply(self: string, peer: string, m: CatchUpRequest, { record }: PaxosEventContext): EventDescriptionPart {
   const reply = record.sent.find((f) => f.message.type === 'CatchUpReply')?.message;
   const slots = reply?.type === 'CatchUpReply' ? reply.entries.map((_, i) => m.fromSlot + i) : [];
   return makeRoutineDescription(
-    `${nodeName} sends ${peer} the chosen ${slots.length === 1 ? 'entry' : 'entries'} in ${formatSlotRanges(slots)}.`,
+    `${self} sends ${peer} the chosen ${slots.length === 1 ? 'entry' : 'entries'} in ${formatSlotRanges(slots)}.`,
     ['catch-up'],
     ['R2'],
     { slot: m.fromSlot },
@@ -188,7 +188,7 @@ function formatSlotSuffix(flights: readonly Flight<MultiPaxos>[]): string {
 }
 
 function describeTimer(h: Extract<EventTrigger<MultiPaxos>, { kind: 'timer' }>, c: PaxosEventContext): EventDescriptionPart {
-  const nodeName = formatAddress(h.node);
+  const self = formatAddress(h.node);
   const node = c.world.nodes[h.node - 1]?.node;
   if (c.world.config.oneValue) return nodeSentence(h.node, 'phase1', ['V4'], 'ignores its timer, because messages are delivered by hand');
   switch (h.timer) {
@@ -222,14 +222,14 @@ function describeTimer(h: Extract<EventTrigger<MultiPaxos>, { kind: 'timer' }>, 
     }
     case 'lease':
       return makeRoutineDescription(
-        `A follower lease that ${nodeName} granted has expired, so writes no longer wait for that follower’s ${phrase('vote:counted')}.`,
+        `A follower lease that ${self} granted has expired, so writes no longer wait for that follower’s ${phrase('vote:counted')}.`,
         ['read'],
         ['Q4'],
       );
     case 'election':
-      return makeRoutineDescription(`${nodeName} times out. ${describeNoElection(h.node, c.world)}`, ['election'], ['E1']);
+      return makeRoutineDescription(`${self} times out. ${describeNoElection(h.node, c.world)}`, ['election'], ['E1']);
     case 'candidacy':
-      return makeRoutineDescription(`${nodeName}’s candidate timeout expires without effect.`, ['election'], ['E1']);
+      return makeRoutineDescription(`${self}’s candidate timeout expires without effect.`, ['election'], ['E1']);
   }
 }
 

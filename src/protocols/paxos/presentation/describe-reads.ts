@@ -1,5 +1,5 @@
 // Describes reads that bypass the log, and the leases that support them (rules Q2–Q5).
-import { pluralize, formatPossessive, formatTime, formatAddress, phrase, verbatim } from '../../../base/index.ts';
+import { pluralize, formatPossessive, formatTime, formatAddress, phrase } from '../../../base/index.ts';
 import { clientOfSession, formatCommandId, nodeBit } from '../../../consensus/index.ts';
 import { localTime } from '../../../core/sim/cluster/clock.ts';
 import { type NoteDescribers, type PaxosEventContext, isActingNodeLeader } from './narration.ts';
@@ -62,7 +62,7 @@ function stageSentences(
 function readName(n: ReadNote, c: PaxosEventContext): string {
   const session = c.world.session(n.session);
   const key = session?.sequence === n.sequence ? session.operation?.key : undefined;
-  return `${formatPossessive(clientOfSession(n.session))} read${key === undefined ? '' : ` of ${verbatim(key)}`}`;
+  return `${formatPossessive(clientOfSession(n.session))} read${key === undefined ? '' : ` of ${key}`}`;
 }
 
 const describeReadRequested: ReadDescriber = (n, c, reads) =>

@@ -1,5 +1,5 @@
 // Describes the decisions of a run with rule code. The usual descriptions give the built-in rules as reasons, and cite them.
-import { formatPossessive, formatWordList, phrase, pluralize } from '../../../base/index.ts';
+import { formatPossessive, formatWordList, nodeName, phrase, pluralize } from '../../../base/index.ts';
 import type { SlotEntry } from '../../../core/claims/parts.ts';
 import { nameEntry } from '../../../core/claims/entry-names.ts';
 import type { EventFilterCategory } from '../../../core/narration/described-event.ts';
@@ -66,7 +66,7 @@ export const RULE_CODE_DESCRIBERS: Partial<NoteDescribers> = {
           slot,
           oneValue: world.config.oneValue,
         });
-        return fixedSentence(`At n${record.actor}, ${call.name} receives ${input}. The function ${action}.`, {
+        return fixedSentence(`At ${nodeName(record.actor)}, ${call.name} receives ${input}. The function ${action}.`, {
           weight: 35,
           topics: [TOPICS[call.name]],
           note,

@@ -12,7 +12,7 @@ import { isWitness } from '../../../consensus/index.ts';
 import { usesCoordinatedCheckpoints } from '../algorithm/settings.ts';
 import { paxosRuleSwitches, type PaxosRuleSwitch } from '../algorithm/switches.ts';
 import { paxosCheckTitles } from '../checks/titles.ts';
-import { phrase, perVocabulary, byVocabulary } from '../../../base/index.ts';
+import { nodeName, phrase, perVocabulary, byVocabulary } from '../../../base/index.ts';
 
 // Basic Paxos keeps no leader between commands (rule E4).
 const needsStableLeader: LimitationRule = (c) => noEffectIf(c.election === 'basic', 'election=basic has no stable leader');
@@ -37,7 +37,8 @@ const PAXOS_LIMITATIONS: ProtocolLimitations = {
     preVote: needsPreVoteMode,
     checkQuorum: needsStableLeader,
     heartbeatMicros: needsStableLeader,
-    preferredLeader: (c) => needsStableLeader(c) ?? noEffectIf(isWitness(c, c.preferredLeader), `n${c.preferredLeader} is a witness`),
+    preferredLeader: (c) =>
+      needsStableLeader(c) ?? noEffectIf(isWitness(c, c.preferredLeader), `${nodeName(c.preferredLeader)} is a witness`),
     thrifty: (c) => partialEffectIf(c.election === 'basic', 'election=basic sends every Accept to all members'),
     quorum1: cappedQuorum('quorum1'),
     quorum2: cappedQuorum('quorum2'),

@@ -19,23 +19,23 @@ import {
   TIMEOUT_CAPTION,
   WRITE_END_CAPTION,
 } from '../../../core/steps/story/shared-captions.ts';
-import { articleAOr, explainSingleNumberBallots } from '../../../base/index.ts';
+import { articleAOr, explainSingleNumberBallots, nodeName } from '../../../base/index.ts';
 
 const ELECTION: readonly Caption[] = [
   START_CAPTION,
   defineCaption('campaign', ({ node, ballot }, { terms }) => ({
-    headline: `n${node} starts ${terms.ballot.singular} ${formatBallot(ballot)}, an attempt to lead.`,
+    headline: `${nodeName(node)} starts ${terms.ballot.singular} ${formatBallot(ballot)}, an attempt to lead.`,
     text: 'fsync saves it on disk before Prepare asks for support.',
   })),
   defineCaption('election-request', ({ node }, { terms }) => ({
-    headline: `n${node} sends Prepare.`,
+    headline: `${nodeName(node)} sends Prepare.`,
     text: explainPrepare(terms),
   })),
   defineCaption('handled', ({ message: { to, ballot }, outcome }, { terms }) =>
     outcome === 'promised' && ballot !== null
       ? {
-          headline: `n${to} promises ${terms.ballot.singular} ${formatBallot(ballot)}.`,
-          text: `It saves the promise on disk, and then replies with Promise. ${explainSingleNumberBallots() ?? `${formatBallot(ballot)} is round ${ballot.round}, by n${ballot.node}.`}`,
+          headline: `${nodeName(to)} promises ${terms.ballot.singular} ${formatBallot(ballot)}.`,
+          text: `It saves the promise on disk, and then replies with Promise. ${explainSingleNumberBallots() ?? `${formatBallot(ballot)} is round ${ballot.round}, by ${nodeName(ballot.node)}.`}`,
         }
       : null,
   ),
@@ -70,7 +70,8 @@ const FAILOVER: readonly Caption[] = [
   ),
   defineCaption(
     'elected',
-    ({ leader }) => `Any two majorities share a node. So if a command was chosen and n${leader} does not know it, a Promise reports it.`,
+    ({ leader }) =>
+      `Any two majorities share a node. So if a command was chosen and ${nodeName(leader)} does not know it, a Promise reports it.`,
   ),
 ];
 
@@ -96,8 +97,8 @@ const GAP: readonly Caption[] = [
       : null,
   ),
   defineCaption('elected', ({ leader }, { terms }) => ({
-    headline: `n${leader} wins an election, and reads the promises.`,
-    text: `Where they report ${terms.vote.withArticle}, that command may already be chosen, so n${leader} proposes it again.`,
+    headline: `${nodeName(leader)} wins an election, and reads the promises.`,
+    text: `Where they report ${terms.vote.withArticle}, that command may already be chosen, so ${nodeName(leader)} proposes it again.`,
   })),
   defineCaption('adopt', ({ entries }, { slot }) => (entries.some((entry) => entry.slot === slot) ? DEFAULT_STEP_CAPTION : null)),
   defineCaption('fill', IDEAS['empty-slot']),

@@ -1,5 +1,5 @@
 // Decides the claims about the next leader: who can be elected, what it can propose, and which votes it can overwrite.
-import { phrase, byVocabulary, type NodeId } from '../../../base/index.ts';
+import { nodeName, phrase, byVocabulary, type NodeId } from '../../../base/index.ts';
 import {
   dependsOnHistory,
   dependsOnVariant,
@@ -40,12 +40,12 @@ export const lastReportedSlot = ({ slots }: TableModel, quorum: NodeSet): number
 export const reportedValue = (votes: SlotVotes, quorum: NodeSet): string | null => valueAt(votes, highestRankAmong(votes, quorum));
 
 export function decideElected(model: TableModel, node: NodeId, round: number | undefined, searchesTable: boolean): TableDecision {
-  if (!hasNode(model.replicas, node)) return no(`n${node} is a witness, and a witness never starts an election.`);
+  if (!hasNode(model.replicas, node)) return no(`${nodeName(node)} is a witness, and a witness never starts an election.`);
   if (round !== undefined) return decideElectedInRound(model, node, round, searchesTable);
   const quorum = model.quorums.find((q) => hasNode(q, node))!;
   const ballot = formatTableBallot({ round: nextRound(model), node: model.hasOwners ? node : 0 });
   return yes(
-    `A Paxos election does not compare logs, so n${node} wins with any ${phrase('ballot')} above the promises of a ${describeQuorum(model, 1)}. ` +
+    `A Paxos election does not compare logs, so ${nodeName(node)} wins with any ${phrase('ballot')} above the promises of a ${describeQuorum(model, 1)}. ` +
       `For example, ${formatNodeSet(quorum)} can promise ${phrase('ballot')} ${ballot}.`,
     listNodes(quorum),
   );
@@ -62,7 +62,7 @@ function decideElectedInRound(model: TableModel, node: NodeId, round: number, se
   const willing = nodesWhere(promises, isLower);
   const refusing = nodesWhere(promises, () => true) & ~willing;
   const unknown = willing & nodesWhere(model.promises, (promise) => promise === null);
-  const ownPromise = `n${node} has already promised ${phrase('ballot')} ${formatTableBallot(promises[node - 1]!)}`;
+  const ownPromise = `${nodeName(node)} has already promised ${phrase('ballot')} ${formatTableBallot(promises[node - 1]!)}`;
   if (!hasNode(willing, node)) return no(`${ownPromise}, so its next ${phrase('ballot')} must be higher.`, [node]);
   if (countNodes(willing) < model.quorum1)
     return no(
@@ -178,7 +178,7 @@ export function decideLost(model: TableModel, votes: SlotVotes, value: string, s
   if (delayed === null)
     return undecided(`${notChosen} The solver could not decide whether an Accept for another value can still arrive.`, listNodes(holders));
   return dependsOnHistory(
-    `${notChosen} A delayed Accept for another value in ${describeBallot(model, delayed.rank)} could still reach n${delayed.receiver} and change ` +
+    `${notChosen} A delayed Accept for another value in ${describeBallot(model, delayed.rank)} could still reach ${nodeName(delayed.receiver)} and change ` +
       `the ${byVocabulary('highest vote', 'highest-numbered proposal')} of a quorum.`,
     listNodes(holders),
   );

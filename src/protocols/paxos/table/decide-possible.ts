@@ -1,6 +1,6 @@
 // Decides whether some run reaches a table. The rules are those of textbook Paxos, which allows more than Synod's engine does: a textbook
 // proposer need not be an acceptor, need not vote for its own proposals, and may propose in any slots.
-import { formatWordList, phrase, byVocabulary } from '../../../base/index.ts';
+import { formatWordList, nodeName, phrase, byVocabulary } from '../../../base/index.ts';
 import {
   dependsOnVariant,
   formatNodesWithVerb,
@@ -172,7 +172,7 @@ function checkPromises(model: TableModel): TableDecision | null {
     if (promise === null || promise >= vote) continue;
     const promised = promise === NO_RANK ? 'nothing' : `only ${describeBallot(model, promise)}`;
     return no(
-      `n${i + 1} ${byVocabulary('voted in', 'accepted a value with')} ${describeBallot(model, vote)} but has promised ${promised}. A node that ${byVocabulary('votes', 'accepts a value')} ${phrase('in:ballot')} a ${phrase('ballot')} also promises that ${phrase('ballot')}.`,
+      `${nodeName(i + 1)} ${byVocabulary('voted in', 'accepted a value with')} ${describeBallot(model, vote)} but has promised ${promised}. A node that ${byVocabulary('votes', 'accepts a value')} ${phrase('in:ballot')} a ${phrase('ballot')} also promises that ${phrase('ballot')}.`,
       [i + 1],
     );
   }
@@ -186,7 +186,7 @@ function checkOneValuePerBallot(model: TableModel, votes: SlotVotes): TableDecis
   const rank = votes.ranks[second]!;
   const first = votes.ranks.indexOf(rank);
   return no(
-    `In slot ${votes.slot}, n${first + 1} ${phrase('voted for')} ${votes.values[first]!} and n${second + 1} ${byVocabulary('for', 'accepted')} ${votes.values[second]!}, ${byVocabulary('both in', 'both with')} ` +
+    `In slot ${votes.slot}, ${nodeName(first + 1)} ${phrase('voted for')} ${votes.values[first]!} and ${nodeName(second + 1)} ${byVocabulary('for', 'accepted')} ${votes.values[second]!}, ${byVocabulary('both in', 'both with')} ` +
       `${describeBallot(model, rank)}. A ${phrase('ballot')} has one leader, which proposes only one value in each slot.`,
     [first + 1, second + 1],
   );
@@ -250,11 +250,11 @@ export function describeSeparateProposer(model: TableModel): string | null {
     const owner = ballot.node;
     if (!isListed || owner === 0) continue;
     if (owner > model.nodes)
-      return `${phrase('Ballot')} ${formatTableBallot(ballot)} belongs to n${owner}, but the table has no row for n${owner}.`;
+      return `${phrase('Ballot')} ${formatTableBallot(ballot)} belongs to ${nodeName(owner)}, but the table has no row for ${nodeName(owner)}.`;
     if (!voted.has(rank) || hasNode(eligible, owner)) continue;
     const voters = model.slots.reduce((all, votes) => all | votersAt(votes, rank), 0);
     return (
-      `${formatNodeSet(voters)} ${byVocabulary('voted in', 'accepted a value with')} ${describeBallot(model, rank)}, but n${owner} has not promised its own ${phrase('ballot')}. ` +
+      `${formatNodeSet(voters)} ${byVocabulary('voted in', 'accepted a value with')} ${describeBallot(model, rank)}, but ${nodeName(owner)} has not promised its own ${phrase('ballot')}. ` +
       `In Synod, a candidate promises its own ${phrase('ballot')} first.`
     );
   }

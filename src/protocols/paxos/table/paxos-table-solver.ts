@@ -1,5 +1,5 @@
 // The table solver of Multi-Paxos.
-import { memoizeByObject, phrase, type NodeId } from '../../../base/index.ts';
+import { memoizeByObject, nodeName, phrase, type NodeId } from '../../../base/index.ts';
 import { MAX_TABLE_NODES, tableToScenario, type LogTable } from '../../../core/table/log-table.ts';
 import { formatTableBallot } from '../../../core/table/table-value.ts';
 import { no, undecided, type TableClaim, type TableDecision, type TableSolver } from '../../../core/table/table-solver.ts';
@@ -40,7 +40,7 @@ function decide(table: LogTable, claim: TableClaim, isQuick = false): TableDecis
   if (claim.kind === 'noOp') return decideNoOp(model, votes, claim.election);
   if (claim.node === null) return decideProposed(model, votes, null, null);
   const value = votes.values[claim.node - 1] ?? null;
-  if (value === null) return no(`n${claim.node} has no ${phrase('vote')} in slot ${claim.slot}.`);
+  if (value === null) return no(`${nodeName(claim.node)} has no ${phrase('vote')} in slot ${claim.slot}.`);
   if (claim.kind === 'proposed') return decideProposed(model, votes, value, claim.node);
   return (claim.kind === 'chosen' ? decideChosen : decideLost)(model, votes, value, searchesTable);
 }
@@ -82,7 +82,8 @@ function demonstrationLines(model: TableModel, completed: LogTable, claim: Table
     );
   const quorum = setOfNodes(decision.quorum);
   if (claim.kind === 'noOp') return [start, ...proposalLines(model, quorum, claim.slot, null, claim.election?.leader)];
-  if (claim.kind === 'elected') return [start, ...electionLines(model, claim.node, quorum, claim.round), `expect leader n${claim.node}`];
+  if (claim.kind === 'elected')
+    return [start, ...electionLines(model, claim.node, quorum, claim.round), `expect leader ${nodeName(claim.node)}`];
   const votes = votesInSlot(model, claim.slot);
   const value = claim.node === null ? null : votes.values[claim.node - 1]!;
   if (claim.kind !== 'chosen') return [start, ...proposalLines(model, quorum, claim.slot, value)];

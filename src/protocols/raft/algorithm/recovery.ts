@@ -1,6 +1,6 @@
 // Rebuilds a server's term, vote, snapshot and log by replaying its disk records (rule RP1). A server whose disk is damaged or lost does
 // not participate (rule RP2).
-import type { NodeId, Slot } from '../../../base/index.ts';
+import { spellNode, type NodeId, type Slot } from '../../../base/index.ts';
 import { StateMachine } from '../../../consensus/state-machine.ts';
 import { RaftLog, type RaftLogEntry } from './log.ts';
 import type { RaftRecord } from './records.ts';
@@ -71,7 +71,7 @@ export function recoverServer(id: NodeId, settings: RaftSettings, records: Itera
 
 function identityDamage(id: NodeId, identity: NodeId | null): string | null {
   if (identity === id) return null;
-  return identity === null ? 'its disk is empty: its vote and its log are lost' : `its disk is n${identity}’s`;
+  return identity === null ? 'its disk is empty: its vote and its log are lost' : `its disk is ${spellNode(identity)}’s`;
 }
 
 export function replayRaftRecord(recovered: RaftReplayState, r: RaftRecord): void {

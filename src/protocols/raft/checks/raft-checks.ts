@@ -2,7 +2,7 @@
 // decisions, never a server's internal state. Data that grows with the run is shared between clones and discarded once every server has it
 // in a snapshot.
 import { ChunkedArray } from '../../../base/chunked-array.ts';
-import type { EventNumber, NodeId, Slot } from '../../../base/index.ts';
+import { nodeName, type EventNumber, type NodeId, type Slot } from '../../../base/index.ts';
 import { sameEntry, type Entry } from '../../../consensus/index.ts';
 import type { RaftDecision } from '../algorithm/effects.ts';
 import type { RaftLogEntry } from '../algorithm/log.ts';
@@ -266,8 +266,8 @@ export class RaftChecks implements InvariantChecks {
           'R1',
           [other.node, node],
           null,
-          `n${other.node} is the leader of term ${term}.`,
-          `n${node} is also the leader of term ${term}.`,
+          `${nodeName(other.node)} is the leader of term ${term}.`,
+          `${nodeName(node)} is also the leader of term ${term}.`,
         );
       return;
     }
@@ -281,7 +281,7 @@ export class RaftChecks implements InvariantChecks {
     const log = this.commits.logOf(node);
     if (index > lastLogIndex(log)) return;
     const old = logEntryAt(log, index);
-    const leaderFact = `n${node} is the leader of term ${leads} and has ${old === undefined ? 'a snapshot' : describeEntry(old)} at index ${index}.`;
+    const leaderFact = `${nodeName(node)} is the leader of term ${leads} and has ${old === undefined ? 'a snapshot' : describeEntry(old)} at index ${index}.`;
     this.report('R2', [node], index, leaderFact, `It overwrites that index with ${describeEntry(written)}.`);
   }
 
@@ -303,8 +303,8 @@ export class RaftChecks implements InvariantChecks {
         index,
         `One log has ${describeEntry(known)} at index ${index}, after an entry of term ${known.before}.`,
         before < 0
-          ? `n${node} has no entry at the preceding index.`
-          : `n${node} has ${describeEntry({ term, entry })} there, after an entry of term ${before}.`,
+          ? `${nodeName(node)} has no entry at the preceding index.`
+          : `${nodeName(node)} has ${describeEntry({ term, entry })} there, after an entry of term ${before}.`,
       );
   }
 
@@ -321,7 +321,7 @@ export class RaftChecks implements InvariantChecks {
     const action = isCommitted ? `committed ${describeEntry(c)}` : `treated ${describeEntry(c)} as committed`;
     const commit =
       'by' in c
-        ? `n${c.by}, the leader of term ${c.inTerm}, ${action}`
+        ? `${nodeName(c.by)}, the leader of term ${c.inTerm}, ${action}`
         : `In term ${c.inTerm}, a majority stored and thereby committed ${describeEntry(c)}`;
     const own = logEntryAt(log, missing);
     this.report(
@@ -329,7 +329,7 @@ export class RaftChecks implements InvariantChecks {
       'by' in c ? [c.by, node] : [node],
       missing,
       `${commit} at index ${missing}.`,
-      `n${node}, the leader of term ${leads}, has ${own === undefined ? 'no entry' : describeEntry(own)} there.`,
+      `${nodeName(node)}, the leader of term ${leads}, has ${own === undefined ? 'no entry' : describeEntry(own)} there.`,
       isCommitted ? VIOLATION_SUMMARIES.R4 : 'A leader lacks an entry that an earlier leader treated as committed.',
     );
   }
@@ -346,8 +346,8 @@ export class RaftChecks implements InvariantChecks {
       'R5',
       [first.by, node],
       index,
-      `n${first.by} has applied ${formatEntryInFinding(first.entry)} at index ${index}.`,
-      `n${node} ${entry === null ? 'installs a snapshot' : `applies ${formatEntryInFinding(entry)}`} there${same ? ', but reaches a different state' : ''}.`,
+      `${nodeName(first.by)} has applied ${formatEntryInFinding(first.entry)} at index ${index}.`,
+      `${nodeName(node)} ${entry === null ? 'installs a snapshot' : `applies ${formatEntryInFinding(entry)}`} there${same ? ', but reaches a different state' : ''}.`,
     );
   }
 }

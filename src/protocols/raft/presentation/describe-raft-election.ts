@@ -1,5 +1,5 @@
 // Describes Raft elections, leadership transfers and membership changes.
-import { formatMembers } from '../../../base/index.ts';
+import { formatMembers, nodeName } from '../../../base/index.ts';
 import {
   actorSentence,
   formatNodeNames,
@@ -69,39 +69,39 @@ export const ELECTION_DESCRIBERS = {
         65,
         'routine',
         ['RE4', 'RP1'],
-        `repeats its vote for n${candidate} in term ${term}, and writes the same record again`,
+        `repeats its vote for ${nodeName(candidate)} in term ${term}, and writes the same record again`,
       );
     const comparison = logComparisonOf(world.config);
     const grantedReason = {
-      'up-to-date': `n${candidate}’s log is at least as up to date as its own`,
-      length: `n${candidate}’s log is at least as long as its own`,
+      'up-to-date': `${nodeName(candidate)}’s log is at least as up to date as its own`,
+      length: `${nodeName(candidate)}’s log is at least as long as its own`,
       none: 'the log comparison is disabled',
     }[comparison];
     const behindReason =
       comparison === 'length'
-        ? `n${candidate}’s log is shorter than its own, which ends at index ${log.last()}`
-        : `n${candidate}’s log is behind its own, which ends at index ${log.last()} with term ${log.lastTerm()}`;
+        ? `${nodeName(candidate)}’s log is shorter than its own, which ends at index ${log.last()}`
+        : `${nodeName(candidate)}’s log is behind its own, which ends at index ${log.last()} with term ${log.lastTerm()}`;
     const [rule, because] = (
       {
         granted: ['RE4', grantedReason],
         'old-term': ['RE3', `it is already in term ${own}`],
-        voted: ['RE3', `it has already voted for n${votedFor} in this term`],
+        voted: ['RE3', `it has already voted for ${nodeName(votedFor)} in this term`],
         'log-behind': ['RE4', behindReason],
         'hears-leader': [pre ? 'RE6' : 'RE8', 'the current leader may still be alive'],
-        'not-member': ['RM8', `n${candidate} is not a member`],
+        'not-member': ['RM8', `${nodeName(candidate)} is not a member`],
       } as const
     )[why];
     const phrase =
       why === 'granted'
         ? pre
-          ? `grants n${candidate} a pre-vote`
-          : `votes for n${candidate}`
-        : `denies n${candidate} a ${pre ? 'pre-vote' : 'vote'}`;
+          ? `grants ${nodeName(candidate)} a pre-vote`
+          : `votes for ${nodeName(candidate)}`
+        : `denies ${nodeName(candidate)} a ${pre ? 'pre-vote' : 'vote'}`;
     const sentences = [`${phrase} ${pre ? 'for' : 'in'} term ${term}, because ${because}`];
     const outdated = why === 'granted' && comparison === 'length' ? findOutdatedVoteRequest(record, world) : null;
     if (outdated !== null)
       sentences.push(
-        `It ignores the terms of the last entries: ${outdated.lastTerm} on n${candidate}, and ${log.lastTerm()} in its own log`,
+        `It ignores the terms of the last entries: ${outdated.lastTerm} on ${nodeName(candidate)}, and ${log.lastTerm()} in its own log`,
       );
     const isVolatile = why === 'granted' && !pre && world.config.switches.includes('forget-vote');
     if (isVolatile) sentences.push('The vote is not written to disk');
@@ -110,7 +110,7 @@ export const ELECTION_DESCRIBERS = {
 
   voted({ term, pre, by, count, needed }, { record }) {
     if (record.notes.some((n) => n.kind === 'lead')) return null;
-    const [whose, vote] = [by === record.actor ? 'its own' : `n${by}’s`, pre ? 'pre-vote' : 'vote'];
+    const [whose, vote] = [by === record.actor ? 'its own' : `${nodeName(by)}’s`, pre ? 'pre-vote' : 'vote'];
     const phrase = `counts ${whose} ${vote} for term ${term}. It has ${count} of the ${needed} ${vote}s that it needs`;
     return electionSentence(55, 'routine', [pre ? 'RE6' : 'RE5'], phrase);
   },
@@ -128,14 +128,14 @@ export const ELECTION_DESCRIBERS = {
     return electionSentence(88, 'landmark', [rule], `steps down as the leader of term ${term}, because ${because}`);
   },
 
-  hear: ({ leader, term }) => electionSentence(45, 'routine', ['RE1'], `now follows n${leader}, the leader of term ${term}`),
+  hear: ({ leader, term }) => electionSentence(45, 'routine', ['RE1'], `now follows ${nodeName(leader)}, the leader of term ${term}`),
 
   'hand-over'({ stage, to, why, refusal }) {
     const phrase = {
-      begun: `starts to transfer leadership to n${to}${why === 'preferred' ? ', the preferred leader' : ''}. New commands are queued`,
-      sent: `sends n${to} TimeoutNow, because n${to} has the whole log and can start an election`,
-      'timed-out': `aborts the transfer to n${to}, because the transfer timed out`,
-      refused: `refuses to transfer leadership to n${to}${refusalSuffix(refusal)}`,
+      begun: `starts to transfer leadership to ${nodeName(to)}${why === 'preferred' ? ', the preferred leader' : ''}. New commands are queued`,
+      sent: `sends ${nodeName(to)} TimeoutNow, because ${nodeName(to)} has the whole log and can start an election`,
+      'timed-out': `aborts the transfer to ${nodeName(to)}, because the transfer timed out`,
+      refused: `refuses to transfer leadership to ${nodeName(to)}${refusalSuffix(refusal)}`,
     }[stage];
     return electionSentence(80, 'notable', [why === 'preferred' ? 'RT4' : 'RT1'], phrase);
   },

@@ -1,5 +1,5 @@
 // Describes Raft events in English: log changes, snapshots, reads, and events in which a server reports no state change.
-import { formatWordList, pluralize, type NodeId } from '../../../base/index.ts';
+import { formatWordList, nodeName, pluralize, type NodeId } from '../../../base/index.ts';
 import { formatCommandId, type CommandId } from '../../../consensus/index.ts';
 import type { AnyWorld, Flight } from '../../../core/sim/types.ts';
 import type { Raft } from '../simulation/raft.ts';
@@ -51,7 +51,7 @@ const SINGLE_NOTE_DESCRIBERS = {
     return serverSentence(70, 'catch-up', ['RL3', 'RL4'], phrase, { ...NOTABLE, slot: prevIndex });
   },
   'back-up': ({ to, next }) => {
-    const phrase = `lowers the next index for n${to} to ${next} and retries from there`;
+    const phrase = `lowers the next index for ${nodeName(to)} to ${next} and retries from there`;
     return serverSentence(70, 'catch-up', ['RL4'], phrase, { ...NOTABLE, slot: next });
   },
   commit: describeCommit,
@@ -61,11 +61,11 @@ const SINGLE_NOTE_DESCRIBERS = {
   },
   truncate: (n) => serverSentence(41, 'checkpoint', ['RS1'], `truncates its log up to index ${n.index}`),
   offer: (n) => {
-    const phrase = `sends n${n.to} InstallSnapshot (index ${n.index}), because it has truncated the entries that n${n.to} needs`;
+    const phrase = `sends ${nodeName(n.to)} InstallSnapshot (index ${n.index}), because it has truncated the entries that ${nodeName(n.to)} needs`;
     return serverSentence(72, 'checkpoint', ['RS2'], phrase, NOTABLE);
   },
   install: (n) =>
-    serverSentence(80, 'checkpoint', ['RS2'], `replaces its state with n${n.from}’s snapshot up to index ${n.index}`, LANDMARK),
+    serverSentence(80, 'checkpoint', ['RS2'], `replaces its state with ${nodeName(n.from)}’s snapshot up to index ${n.index}`, LANDMARK),
   queue: (n, { world, record }) => {
     const reason = world.node(record.actor).node.leadership?.transfer
       ? 'a leadership transfer is in progress'
@@ -211,8 +211,9 @@ function describeDelivery({ from, to, message: m }: Flight<Raft>, { world }: Raf
       : toSentence('RL3', `already has the entries in ${name}`);
   if (m.type === 'Appended')
     return stored(acknowledgesOnlyDurableEntries(world, to) ? 'now has its own log on disk' : 'now treats its own log as durable', m.index);
-  if (m.type === 'AppendReply' && m.match > 0) return stored(`receives n${from}’s AppendReply. n${from} has the log`, m.match);
-  if (m.type === 'AppendReply' && m.refused === null) return toSentence('RE7', `receives n${from}’s AppendReply to its heartbeat`);
+  if (m.type === 'AppendReply' && m.match > 0)
+    return stored(`receives ${nodeName(from)}’s AppendReply. ${nodeName(from)} has the log`, m.match);
+  if (m.type === 'AppendReply' && m.refused === null) return toSentence('RE7', `receives ${nodeName(from)}’s AppendReply to its heartbeat`);
   return serverSentence(20, eventFilterForMessage(m), [], `receives ${name}`);
 }
 
@@ -243,7 +244,11 @@ export const RAFT_NARRATOR: ProtocolNarrator<Raft> = {
     const types = formatWordList([...new Set(leaving.map((f) => f.message.type))]);
     const releasedText =
       leaving.length === 0 ? '' : ` It now sends ${types} to ${formatNodeNames([...new Set(leaving.map((f) => f.to))])}.`;
-    return makeRoutineDescription(`n${node} completes an fsync of ${pluralize(rows, 'record')}.${releasedText}`, ['disk'], ['RP1']);
+    return makeRoutineDescription(
+      `${nodeName(node)} completes an fsync of ${pluralize(rows, 'record')}.${releasedText}`,
+      ['disk'],
+      ['RP1'],
+    );
   },
   timer({ node, timer }, { world, record }) {
     const { term, commitIndex, role } = world.node(node).node;
@@ -254,7 +259,7 @@ export const RAFT_NARRATOR: ProtocolNarrator<Raft> = {
     if (timer === 'election') return makeRoutineDescription(describeNoElection(node, world), ['election'], ['RE1']);
     return timer === 'resend'
       ? serverSentence(20, 'phase2', ['RL2'], 'has nothing to resend')
-      : makeRoutineDescription(`A timer of n${node} expires without effect.`, []);
+      : makeRoutineDescription(`A timer of ${nodeName(node)} expires without effect.`, []);
   },
   rulesFor: (code) => [SHARED_RULES[code] ?? code],
 };

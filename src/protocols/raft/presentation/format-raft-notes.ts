@@ -1,5 +1,5 @@
 // Formats the decisions of Raft servers compactly for the golden files of scenario tests.
-import { formatMembers, pluralize } from '../../../base/index.ts';
+import { formatMembers, nodeName, pluralize } from '../../../base/index.ts';
 import { formatCommandId, formatEntry } from '../../../consensus/index.ts';
 import type { RaftDecision } from '../algorithm/effects.ts';
 import { formatCommonDecision } from '../../../core/scenario/format-common-note.ts';
@@ -15,7 +15,7 @@ export function formatRaftDecision(n: RaftDecision): string {
     case 'start-election':
       return `asks for ${vote(n)}s in t${n.term} (${n.why})`;
     case 'ballot':
-      return `${n.granted ? 'gives' : 'refuses'} n${n.candidate} its ${vote(n)} in t${n.term}${n.granted ? '' : ` (${n.why})`}`;
+      return `${n.granted ? 'gives' : 'refuses'} ${nodeName(n.candidate)} its ${vote(n)} in t${n.term}${n.granted ? '' : ` (${n.why})`}`;
     case 'voted':
       return `has ${n.count} of ${n.needed} ${vote(n)}s`;
     case 'lead':
@@ -23,25 +23,25 @@ export function formatRaftDecision(n: RaftDecision): string {
     case 'resign':
       return `steps down from t${n.term} (${n.why})`;
     case 'hear':
-      return `follows n${n.leader} in t${n.term}`;
+      return `follows ${nodeName(n.leader)} in t${n.term}`;
     case 'append':
       return `${n.removed === 0 ? '' : `removes ${n.removed}, `}appends ${n.index} t${n.term} ${formatEntry(n.entry)}`;
     case 'mismatch':
       return `no match at ${n.prevIndex}`;
     case 'back-up':
-      return `goes back to ${n.next} for n${n.to}`;
+      return `goes back to ${n.next} for ${nodeName(n.to)}`;
     case 'resend':
-      return `sends again from ${n.from} to n${n.to}`;
+      return `sends again from ${n.from} to ${nodeName(n.to)}`;
     case 'commit':
       return `commit ${n.index} (${n.how})`;
     case 'install':
-      return `installs snapshot ${n.index} of n${n.from}`;
+      return `installs snapshot ${n.index} of ${nodeName(n.from)}`;
     case 'use-configuration':
       return `${n.reverted ? 'goes back to' : 'uses'} ${n.old === null ? '' : `${formatMembers(n.old)}+`}${formatMembers(n.members)}`;
     case 'change':
       return `change to ${formatMembers(n.members)}: ${n.stage}`;
     case 'hand-over':
-      return `transfer to n${n.to}: ${n.stage}`;
+      return `transfer to ${nodeName(n.to)}: ${n.stage}`;
     case 'read':
       return `read ${formatCommandId(n.session, n.sequence)} ${n.stage}${n.by === undefined ? '' : ` by ${n.by}`} at ${n.index}`;
     case 'ignore':
@@ -49,7 +49,7 @@ export function formatRaftDecision(n: RaftDecision): string {
     case 'checkpoint':
       return `snapshot ${n.index} ${n.stage}`;
     case 'offer':
-      return `sends snapshot ${n.index} to n${n.to}`;
+      return `sends snapshot ${n.index} to ${nodeName(n.to)}`;
     default:
       return formatCommonDecision(n);
   }

@@ -1,5 +1,5 @@
 // Builds Raft view data (`ProtocolFrameBuilder`): server cards and each server's log. Colors identify terms.
-import { majorityOf, type Slot } from '../../../base/index.ts';
+import { majorityOf, nodeName, type Slot } from '../../../base/index.ts';
 import { termsOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import { raftTermToBallot, type Configuration } from '../../../consensus/index.ts';
 import { countVotes, votersOf } from '../algorithm/configuration.ts';
@@ -136,7 +136,11 @@ export const RAFT_FRAME_BUILDER: ProtocolFrameBuilder<Raft> = {
     if (r.type === 'identity') return { kind: 'identity', label: 'identity', ballot: null };
     if (r.type === 'snapshot') return { kind: 'checkpoint', label: 'snapshot', ballot: null };
     if (r.type === 'append') return toEntryRecord(r.entry, termFrame(r.term));
-    return { kind: 'ballot', label: r.votedFor === 0 ? `term ${r.term}` : `t${r.term}, vote n${r.votedFor}`, ballot: termFrame(r.term) };
+    return {
+      kind: 'ballot',
+      label: r.votedFor === 0 ? `term ${r.term}` : `t${r.term}, vote ${nodeName(r.votedFor)}`,
+      ballot: termFrame(r.term),
+    };
   },
   recordContents(r) {
     if (r.type === 'identity') return {};

@@ -20,23 +20,23 @@ import {
   TIMEOUT_CAPTION,
   WRITE_END_CAPTION,
 } from '../../../core/steps/story/shared-captions.ts';
-import { articleAOr } from '../../../base/index.ts';
+import { articleAOr, nodeName } from '../../../base/index.ts';
 import { formatBallot } from '../../../consensus/index.ts';
 
 const ELECTION: readonly Caption[] = [
   START_CAPTION,
   defineCaption('campaign', ({ node, ballot }) => ({
-    headline: `n${node} starts term ${ballot.round} (${formatBallot(ballot)}), an attempt to lead.`,
+    headline: `${nodeName(node)} starts term ${ballot.round} (${formatBallot(ballot)}), an attempt to lead.`,
     text: 'fsync saves it on disk before RequestVote seeks votes.',
   })),
   defineCaption('election-request', ({ node }) => ({
-    headline: `n${node} sends RequestVote.`,
+    headline: `${nodeName(node)} sends RequestVote.`,
     text: `It asks for each node’s vote. ${articleAOr('Each')} term is a period with at most one leader.`,
   })),
   defineCaption('handled', ({ message: { from, to }, outcome }) =>
     outcome === 'promised'
       ? {
-          headline: `n${to} votes for n${from}.`,
+          headline: `${nodeName(to)} votes for ${nodeName(from)}.`,
           text: `${articleAOr('Each')} node has one vote per term. It saves the vote on its disk, and then replies.`,
         }
       : null,
@@ -52,7 +52,7 @@ const WRITE: readonly Caption[] = [
   defineCaption('learned', ({ leader, entries }, { terms }) =>
     entries.some(({ entry }) => entry.type === 'commands')
       ? {
-          headline: `n${leader} learns that ${nameEntries(entries)} ${inSlots(slotsOf(entries), terms)} ${agree(entries, 'is', 'are')} committed.`,
+          headline: `${nodeName(leader)} learns that ${nameEntries(entries)} ${inSlots(slotsOf(entries), terms)} ${agree(entries, 'is', 'are')} committed.`,
           text: 'An entry of the leader’s term is committed, which means final, once a majority has stored it.',
         }
       : null,
@@ -80,13 +80,13 @@ const OVERWRITE: readonly Caption[] = [
       : null,
   ),
   defineCaption('elected', ({ leader }) => ({
-    headline: `n${leader} wins an election, and appends its no-op.`,
+    headline: `${nodeName(leader)} wins an election, and appends its no-op.`,
     text: `${articleAOr('The')} new leader does not ask for the entries of other nodes. Its own log is the one that counts.`,
   })),
   defineCaption('restart', ({ node, lastSlot }, context) =>
     node === context.node && lastSlot >= context.slot
       ? {
-          headline: `n${node} has restarted with its old entry at index ${context.slot}.`,
+          headline: `${nodeName(node)} has restarted with its old entry at index ${context.slot}.`,
           text: 'The new leader has committed a different entry there.',
           asserts: 'other-entry-committed',
         }

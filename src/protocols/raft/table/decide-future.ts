@@ -1,5 +1,5 @@
 // Decides the claims about a table's future: who can be elected, which entries the next leader has, and which entries can be lost.
-import { formatNodeList, majorityOf, type NodeId, type Slot } from '../../../base/index.ts';
+import { formatNodeList, majorityOf, nodeName, type NodeId, type Slot } from '../../../base/index.ts';
 import { formatNodesWithVerb, no, undecided, yes, type TableDecision } from '../../../core/table/table-solver.ts';
 import {
   commonPrefix,
@@ -21,7 +21,7 @@ export function decideElected(logs: readonly TermLog[], node: NodeId): TableDeci
   const log = logs[node - 1]!;
   const voters = votersFor(logs, node);
   const refusing = otherServers(logs, voters);
-  const ending = log.length === 0 ? `n${node}’s log is empty.` : `n${node}’s log ends at ${formatLogEnd(log)}.`;
+  const ending = log.length === 0 ? `${nodeName(node)}’s log is empty.` : `${nodeName(node)}’s log ends at ${formatLogEnd(log)}.`;
   const laterTerm = refusing.filter((id) => lastTerm(logs[id - 1]!) > lastTerm(log));
   const longer = refusing.filter((id) => !laterTerm.includes(id));
   const comparisons = [
@@ -33,8 +33,8 @@ export function decideElected(logs: readonly TermLog[], node: NodeId): TableDeci
   const refusals =
     refusing.length === 0
       ? 'No log has a later last term, or is longer with the same last term.'
-      : `${comparisons.join(', and ')}. ${consequence} to vote for n${node}.`;
-  const count = `${formatNodeList(voters)} can vote for n${node}: ${voters.length} of ${logs.length}`;
+      : `${comparisons.join(', and ')}. ${consequence} to vote for ${nodeName(node)}.`;
+  const count = `${formatNodeList(voters)} can vote for ${nodeName(node)}: ${voters.length} of ${logs.length}`;
   const majority = majorityOf(logs.length);
   return voters.length >= majority
     ? yes(`${ending} ${refusals} ${count}, a majority.`, voters)
@@ -47,7 +47,7 @@ export function decideKept(logs: readonly TermLog[], entry: TermLog | null, inde
   const leaders = electableServersWith(logs, entry, index);
   const leader = leaders[0];
   if (leader === undefined) {
-    const subject = electable.length === 1 ? `n${electable[0]!}` : 'each of them';
+    const subject = electable.length === 1 ? nodeName(electable[0]!) : 'each of them';
     const fact = entry === null ? `already has an entry at index ${index}` : `lacks ${formatEntry(entry)}`;
     const rule = entry === null ? 'A leader never overwrites its own entries' : 'A leader never takes entries from its followers';
     return no(
@@ -56,8 +56,9 @@ export function decideKept(logs: readonly TermLog[], entry: TermLog | null, inde
     );
   }
   const voters = votersFor(logs, leader);
-  const elected = `n${leader} can be elected by ${formatNodeList(voters)}`;
-  if (entry === null) return yes(`${elected}, and has no entry at index ${index}. n${leader} can append a new entry there.`, voters);
+  const elected = `${nodeName(leader)} can be elected by ${formatNodeList(voters)}`;
+  if (entry === null)
+    return yes(`${elected}, and has no entry at index ${index}. ${nodeName(leader)} can append a new entry there.`, voters);
   const lacking = electable.filter((id) => !leaders.includes(id));
   const others =
     lacking.length === 0
@@ -78,7 +79,7 @@ export function decideLost(logs: readonly TermLog[], entry: TermLog): TableDecis
     );
   if (plan !== 'safe') return yes(explainLoss(logs, entry, plan), plan.voters);
   if (lacking.length === 0) return no(`Every server has ${formatEntry(entry)}, so every future leader has it too.`, holders);
-  const cannot = lacking.length === 1 ? `n${lacking[0]!} cannot` : lacking.length === 2 ? 'neither can' : 'none of them can';
+  const cannot = lacking.length === 1 ? `${nodeName(lacking[0]!)} cannot` : lacking.length === 2 ? 'neither can' : 'none of them can';
   return no(
     `Only ${formatNodesWithVerb(lacking, 'lacks', 'lack')} ${formatEntry(entry)}, and ${cannot} get a majority of the votes without it. ` +
       `${VOTING_RULE_MESSAGE} Every future leader therefore has this entry.`,
@@ -88,15 +89,15 @@ export function decideLost(logs: readonly TermLog[], entry: TermLog): TableDecis
 
 export function explainLoss(logs: readonly TermLog[], entry: TermLog, { overwrites, leader, voters }: LossPlan): string {
   const otherTerm = termAt(logs[leader - 1]!, entry.length);
-  const election = `n${leader} can be elected by ${formatNodeList(voters)}, because none of them has a more up-to-date log.`;
+  const election = `${nodeName(leader)} can be elected by ${formatNodeList(voters)}, because none of them has a more up-to-date log.`;
   const result =
     otherTerm === 0
-      ? `n${leader} has no entry at index ${entry.length}, so it can commit a new entry there in place of the entry of term ${lastTerm(entry)}.`
-      : `n${leader} then overwrites ${formatEntry(entry)} with its own entry of term ${otherTerm}.`;
+      ? `${nodeName(leader)} has no entry at index ${entry.length}, so it can commit a new entry there in place of the entry of term ${lastTerm(entry)}.`
+      : `${nodeName(leader)} then overwrites ${formatEntry(entry)} with its own entry of term ${otherTerm}.`;
   if (overwrites.length === 0) return `${election} ${result}`;
   const steps = overwrites.map(
     ({ leader: earlier, copies }) =>
-      `n${earlier} is elected, replaces the newest entries of ${formatNodeList(idsOf(copies))} with an entry from its own log, and crashes`,
+      `${nodeName(earlier)} is elected, replaces the newest entries of ${formatNodeList(idsOf(copies))} with an entry from its own log, and crashes`,
   );
   return `First ${steps.join('; then ')}. Now ${election} ${result}`;
 }

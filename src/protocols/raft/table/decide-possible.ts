@@ -1,5 +1,5 @@
 // Decides whether a run of Raft reaches a table, and explains the verdict.
-import { formatNodeList, formatWordList, majorityOf } from '../../../base/index.ts';
+import { formatNodeList, formatWordList, majorityOf, nodeName } from '../../../base/index.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
 import { dependsOnVariant, no, undecided, yes, type TableDecision } from '../../../core/table/table-solver.ts';
 import { findHistory, findHistoryWithVotes, MAX_ENTRY_TERMS } from './history-search.ts';
@@ -57,21 +57,21 @@ function describeCrash({ leaderships }: History): string {
   const crashed = leaderships.find(({ logAfterCrash }) => logAfterCrash !== undefined);
   return crashed === undefined
     ? 'a candidate reveals its new term, and then loses its term and its vote in a crash'
-    : `n${crashed.leader} leads term ${crashed.term}, sends new entries, and then loses them in a crash`;
+    : `${nodeName(crashed.leader)} leads term ${crashed.term}, sends new entries, and then loses them in a crash`;
 }
 
 function explainHistory({ leaderships }: History): TableDecision {
   const last = leaderships.at(-1);
   if (last === undefined) return yes('All logs are empty, as they are before the first leader appends an entry.');
-  const leaders = leaderships.map(({ leader, term }, i) => `n${leader} ${i === 0 ? 'leads ' : ''}term ${term}`);
+  const leaders = leaderships.map(({ leader, term }, i) => `${nodeName(leader)} ${i === 0 ? 'leads ' : ''}term ${term}`);
   const sentences = [
     `In one run that produces these logs, ${formatWordList(leaders, MAX_LISTED_LEADERS)}.`,
-    `In term ${last.term}, n${last.leader} is elected by ${formatNodeList(last.voters)}.`,
+    `In term ${last.term}, ${nodeName(last.leader)} is elected by ${formatNodeList(last.voters)}.`,
   ];
   const copier = leaderships.find(({ log, term, copies }) => lastTerm(log) < term && copies.length > 0);
   if (copier !== undefined)
     sentences.push(
-      `Term ${copier.term} leaves no entry of its own: n${copier.leader} only copies older entries to ${formatNodeList(idsOf(copier.copies))}.`,
+      `Term ${copier.term} leaves no entry of its own: ${nodeName(copier.leader)} only copies older entries to ${formatNodeList(idsOf(copier.copies))}.`,
     );
   return yes(sentences.join(' '), last.voters);
 }
@@ -121,17 +121,17 @@ function checkLog(table: LogTable, { id, log, term }: TableServer): TableDecisio
   for (let index = 1; index <= log.length; index++) {
     const [previous, current] = [termAt(log, index - 1), termAt(log, index)];
     if (table.rows[id - 1]!.entries[index - 1] === null)
-      return reject(`n${id} has no entry at index ${index}, but its log continues. A Raft log has no gaps.`);
-    if (current < 1) return reject(`n${id} has an entry of term ${current} at index ${index}, but the first term is 1.`);
+      return reject(`${nodeName(id)} has no entry at index ${index}, but its log continues. A Raft log has no gaps.`);
+    if (current < 1) return reject(`${nodeName(id)} has an entry of term ${current} at index ${index}, but the first term is 1.`);
     if (current < previous)
       return reject(
-        `In n${id}’s log, term ${previous} at index ${index - 1} is followed by term ${current} at index ${index}. ` +
+        `In ${nodeName(id)}’s log, term ${previous} at index ${index - 1} is followed by term ${current} at index ${index}. ` +
           'Terms never decrease along a log, because a leader’s term is at least the term of every entry that it has.',
       );
   }
   if (term === null || term >= lastTerm(log)) return null;
   return reject(
-    `n${id} is in term ${term}, but has an entry of term ${lastTerm(log)} at index ${log.length}. ` +
+    `${nodeName(id)} is in term ${term}, but has an entry of term ${lastTerm(log)} at index ${log.length}. ` +
       'A server adopts the leader’s term before it stores the leader’s entries.',
   );
 }
@@ -145,7 +145,7 @@ function checkLogMatching(table: LogTable, a: TableServer, b: TableServer): Tabl
       difference = index;
       continue;
     }
-    const shared = `n${a.id} and n${b.id} both have an entry of term ${term} at index ${index}`;
+    const shared = `${nodeName(a.id)} and ${nodeName(b.id)} both have an entry of term ${term} at index ${index}`;
     if (difference > 0)
       return reject(
         `${shared}, but at index ${difference} they have terms ${termAt(a.log, difference)} and ${termAt(b.log, difference)}. ` +
@@ -165,7 +165,7 @@ function checkTermStarts(a: TableServer, b: TableServer): TableDecision | null {
     const other = startsInB.get(term) ?? index;
     if (other !== index)
       return no(
-        `The entries of term ${term} begin at index ${index} on n${a.id}, but at index ${other} on n${b.id}. ` +
+        `The entries of term ${term} begin at index ${index} on ${nodeName(a.id)}, but at index ${other} on ${nodeName(b.id)}. ` +
           `Term ${term} had only one leader, and both logs must match that leader’s log up to these entries.`,
         [a.id, b.id],
       );

@@ -1,5 +1,5 @@
 // The table solver of Raft.
-import { memoizeByObject } from '../../../base/index.ts';
+import { memoizeByObject, nodeName } from '../../../base/index.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
 import { no, type TableClaim, type TableDecision, type TableSolver } from '../../../core/table/table-solver.ts';
 import { raftTermToBallot } from '../../../consensus/index.ts';
@@ -20,11 +20,11 @@ function decide(table: LogTable, claim: TableClaim, isQuick = false): TableDecis
   if (claim.kind === 'noOp') return no('A Raft log has no gaps to fill.');
   const servers = serversOf(table);
   const logs = servers.map((s) => s.log);
-  if (claim.node !== null && logs[claim.node - 1] === undefined) return no(`The table has no server n${claim.node}.`);
+  if (claim.node !== null && logs[claim.node - 1] === undefined) return no(`The table has no server ${nodeName(claim.node)}.`);
   if (claim.kind === 'elected') return decideElected(logs, claim.node);
   if (claim.node === null) return decideKept(logs, null, claim.slot);
   const log = logs[claim.node - 1]!;
-  if (claim.slot < 1 || claim.slot > log.length) return no(`n${claim.node} has no entry at index ${claim.slot}.`);
+  if (claim.slot < 1 || claim.slot > log.length) return no(`${nodeName(claim.node)} has no entry at index ${claim.slot}.`);
   const entry = prefixOf(log, claim.slot);
   if (claim.kind === 'chosen') return decideCommitted(servers, entry, () => possibilityOf(table).history, isQuick);
   return claim.kind === 'lost' ? decideLost(logs, entry) : decideKept(logs, entry, claim.slot);

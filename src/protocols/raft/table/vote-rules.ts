@@ -1,5 +1,5 @@
 // Rules that the known votes of a Raft table satisfy. Each check returns a "no", or null if the table passes.
-import { formatNodeList, pluralize, majorityOf } from '../../../base/index.ts';
+import { formatNodeList, nodeName, pluralize, majorityOf } from '../../../base/index.ts';
 import { no, type TableDecision } from '../../../core/table/table-solver.ts';
 import {
   compareLogs,
@@ -40,22 +40,25 @@ export function checkVote(servers: readonly TableServer[], voter: TableServer): 
   if (votedFor === undefined || votedFor === null) return null;
   const candidate = servers[votedFor - 1];
   if (candidate === undefined)
-    return no(`n${id} voted for n${votedFor}, but the cluster has only ${pluralize(servers.length, 'server')}.`, [id]);
-  if (term === 0) return no(`n${id} has voted in term 0, but the first election is in term 1.`, [id]);
+    return no(`${nodeName(id)} voted for ${nodeName(votedFor)}, but the cluster has only ${pluralize(servers.length, 'server')}.`, [id]);
+  if (term === 0) return no(`${nodeName(id)} has voted in term 0, but the first election is in term 1.`, [id]);
   if (term === null || candidate === voter) return null;
-  const reject = (reason: string): TableDecision => no(`n${id} voted for n${votedFor} in term ${term}, but ${reason}`, [id, votedFor]);
+  const reject = (reason: string): TableDecision =>
+    no(`${nodeName(id)} voted for ${nodeName(votedFor)} in term ${term}, but ${reason}`, [id, votedFor]);
   if (!mayHaveReached(candidate, term))
-    return reject(`n${votedFor} is still in term ${candidate.term!}. A candidate stores its term before it requests votes.`);
+    return reject(`${nodeName(votedFor)} is still in term ${candidate.term!}. A candidate stores its term before it requests votes.`);
   const ownVote = voteInTerm(candidate, term);
   if (ownVote !== undefined && ownVote !== votedFor)
     return reject(
-      `n${votedFor} ${ownVote === null ? 'has not voted' : `voted for n${ownVote}`} in that term. A candidate votes for itself.`,
+      `${nodeName(votedFor)} ${ownVote === null ? 'has not voted' : `voted for ${nodeName(ownVote)}`} in that term. A candidate votes for itself.`,
     );
   // Another leader may have changed either log after the vote.
   if (possibleLeaders(servers, term).some((leader) => leader !== candidate) || mayHaveFollowed(servers, candidate, term)) return null;
   const [voterLog, candidateLog] = [prefixBeforeTerm(voter.log, term), prefixBeforeTerm(candidate.log, term)];
   if (compareLogs(voterLog, candidateLog) <= 0) return null;
-  return reject(`n${id} had ${describeLogEnd(voterLog)}, and n${votedFor} had ${describeLogEnd(candidateLog)}. ${VOTING_RULE_MESSAGE}`);
+  return reject(
+    `${nodeName(id)} had ${describeLogEnd(voterLog)}, and ${nodeName(votedFor)} had ${describeLogEnd(candidateLog)}. ${VOTING_RULE_MESSAGE}`,
+  );
 }
 
 /** Rule RL1: the leader of a term still has the log that it was elected with, unless a later leader has overwritten that log. */
@@ -85,7 +88,7 @@ function checkLeaderLogs(
     if (mismatches.includes(null)) continue;
     return no(
       `${needed}, and only ${formatNodeList(idsOf(leaders))} can have had such a majority. ` +
-        `But ${leaders.map((s, i) => `n${s.id} ${mismatches[i]!}`).join('; ')}. A leader only appends to its log, and no later leader can have overwritten it.`,
+        `But ${leaders.map((s, i) => `${nodeName(s.id)} ${mismatches[i]!}`).join('; ')}. A leader only appends to its log, and no later leader can have overwritten it.`,
       idsOf(leaders),
     );
   }
@@ -98,7 +101,7 @@ export function checkTermsHaveCandidates(servers: readonly TableServer[]): Table
   const server = servers.find(({ term }) => term !== null && term > 0 && !hasCandidate(term));
   if (server === undefined) return null;
   return no(
-    `n${server.id} is in term ${server.term!}, but no server has voted in that term or reached a later term. ` +
+    `${nodeName(server.id)} is in term ${server.term!}, but no server has voted in that term or reached a later term. ` +
       'A term begins with a candidate’s vote for itself.',
     [server.id],
   );

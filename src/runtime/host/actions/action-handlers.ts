@@ -13,7 +13,7 @@ import { UserFacingError, unwrapOrReject } from '../rejected-error.ts';
 import type { RunAnnotations } from '../../../core/history/run-annotations.ts';
 import { applyInputs, resumeScript, advanceToChapterProposal } from './apply-action.ts';
 import { beginBranchComparison } from '../queries/compare-branches.ts';
-import { verbatim, type Micros } from '../../../base/index.ts';
+import type { Micros } from '../../../base/index.ts';
 import { settleInput } from './settle-input.ts';
 import { spliceInput } from './splice-input.ts';
 import { retryStuckProposers } from './stuck-proposers.ts';
@@ -137,7 +137,7 @@ export const actionHandlers = {
     const work = await queueQuery(context, ({ timeline }) => {
       const [a, b] = [timeline.branches.get(first), timeline.branches.get(second)];
       if (a === undefined || b === undefined) throw new UserFacingError(`There is no branch ${a === undefined ? first : second}.`);
-      if (a === b) throw new UserFacingError(`“${verbatim(a.name)}” cannot be compared with itself. Choose two different branches.`);
+      if (a === b) throw new UserFacingError(`“${a.name}” cannot be compared with itself. Choose two different branches.`);
       return beginBranchComparison(timeline, a, b);
     });
     let lastReportAt = context.deps.now();

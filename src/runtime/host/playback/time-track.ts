@@ -5,7 +5,6 @@ import {
   byVocabulary,
   currentNotation,
   withNotation,
-  removeGuards,
   type EventNumber,
   type Micros,
   type NodeId,
@@ -144,7 +143,7 @@ function makeStoredMarkers(event: AnyEventRecord, { world }: Moment): StoredMark
 function toDisplayedMarker({ proposalText, ...mark }: StoredMarker, violation: Violation | null): TimelineMarker {
   if (mark.kind === 'violation' && violation !== null) return { ...mark, text: describeViolation(violation) };
   const text = byVocabulary(mark.text, proposalText ?? mark.text);
-  return { ...mark, text: isDefaultNotation(currentNotation()) ? removeGuards(text) : text };
+  return { ...mark, text: isDefaultNotation(currentNotation()) ? text : text };
 }
 
 const describeViolation = ({ invariant, says }: Violation): string => `${invariantNameOf(invariant)} is violated: ${says}`;

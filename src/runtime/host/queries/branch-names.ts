@@ -1,5 +1,5 @@
 // Prepares the names of branches for display. A run stores only their text, in which a node cannot be told from a user's key or words.
-import { currentNotation, isDefaultNotation, verbatim, withNotation } from '../../../base/index.ts';
+import { currentNotation, isDefaultNotation, withNotation } from '../../../base/index.ts';
 import { findDivergingInput, suggestBranchName, type Branch, type DivergingInput } from '../../../core/history/branch.ts';
 import { describeInput } from '../../../core/narration/describe-input.ts';
 import { termsOf } from '../../../core/sim/protocol/protocol-catalog.ts';
@@ -30,5 +30,5 @@ export function formatBranchName(branch: Branch, config: HasProtocolName): strin
   if (isDefaultNotation(currentNotation())) return name;
   const suffix = COPY_NUMBER.exec(name)?.[0] ?? '';
   const source = withNotation({}, () => listNamingInputs(branch).find((input) => suggestName(input, config) + suffix === name));
-  return source === undefined ? verbatim(name) : suggestName(source, config) + suffix;
+  return source === undefined ? name : suggestName(source, config) + suffix;
 }

@@ -1,5 +1,5 @@
 // Opens a file that contains a trace, a scenario or a challenge. A challenge opens as an assignment.
-import { notationOf, printNotation, verbatim } from '../../../base/index.ts';
+import { notationOf, printNotation } from '../../../base/index.ts';
 import { ANNOTATION_LIMITS } from '../../../core/history/run-annotations.ts';
 import { printAssignment } from '../../../core/scenario/assignment.ts';
 import { isChallengeFileText, parseChallenge, withChallengeLineNumbers, type ParsedChallenge } from '../../../core/scenario/challenge.ts';
@@ -83,13 +83,12 @@ async function timelineFromChallenge(context: HandlerContext, name: string, chal
 async function loadChallengeStart(name: string, { from, engine }: ParsedChallenge): Promise<string> {
   if (from.kind === 'file')
     throw new UserFacingError(
-      `${verbatim(name)} starts from another file, ${verbatim(from.name)}. Include its text after “from below”, or use a built-in scenario.`,
+      `${name} starts from another file, ${from.name}. Include its text after “from below”, or use a built-in scenario.`,
     );
-  const start =
-    from.kind === 'below' ? from.text : unwrapOrReject((await importBuiltIns()).builtInScenarioText(from.id), `${verbatim(name)}: `);
+  const start = from.kind === 'below' ? from.text : unwrapOrReject((await importBuiltIns()).builtInScenarioText(from.id), `${name}: `);
   if (engine === null || !isScenarioFile(start)) return start;
   const named = declaredEngineVersion(start) ?? engine;
   if (named !== engine)
-    throw new UserFacingError(`${verbatim(name)}: the scenario names engine ${named}; expected the assignment’s engine ${engine}.`);
+    throw new UserFacingError(`${name}: the scenario names engine ${named}; expected the assignment’s engine ${engine}.`);
   return appendEngineDirective(start, engine);
 }

@@ -2,7 +2,7 @@
 // persisted keyframe to its commit point, and verified against the stored rows.
 import { isOldEngine } from '../../../core/sim/engines.ts';
 import { loadOldRuns } from '../../engines/load-old-runs.ts';
-import { ok, printNotation, verbatim, type Result } from '../../../base/index.ts';
+import { ok, printNotation, type Result } from '../../../base/index.ts';
 import { restoreTimeline } from '../../../core/history/restore.ts';
 import { makeRunAnnotations, type RunAnnotations } from '../../../core/history/run-annotations.ts';
 import type { Run } from '../../../core/history/run.ts';
@@ -210,13 +210,12 @@ async function openFallback(context: HandlerContext, { title, scenario, trace }:
   const { timelineFromTrace } = await loadSecondStage();
   const opened = await timelineFromTrace(context, name, text);
   if (!opened.ok) {
-    const error = `${opened.error} “${verbatim(title)}” was opened instead.`;
-    context.sender.sendNotice({ id: 'open', tone: 'error', title: `${verbatim(name)} was not opened`, text: error });
+    const error = `${opened.error} “${title}” was opened instead.`;
+    context.sender.sendNotice({ id: 'open', tone: 'error', title: `${name} was not opened`, text: error });
     return timelineFromScenario(context, title, scenario);
   }
   const { timeline, note } = opened.value;
-  if (note !== null)
-    context.sender.sendNotice({ id: 'opened', tone: 'warning', title: `${verbatim(name)} was only partly opened`, text: note });
+  if (note !== null) context.sender.sendNotice({ id: 'opened', tone: 'warning', title: `${name} was only partly opened`, text: note });
   if (event !== null) timeline.seek(event);
   return { ...opened.value, at: timeline.shown.at };
 }

@@ -12,7 +12,6 @@ import { MAX_EVENTS_BETWEEN_DIGESTS, type TraceFile } from '../../../core/trace/
 import { loadCodeForRun } from '../../engines/load-protocols.ts';
 import { makeTimelineOptions, RunObserver, type TimelineWithObserver } from '../live-run.ts';
 import type { HandlerContext } from '../handler-context.ts';
-import { verbatim } from '../../../base/index.ts';
 import { withBranches } from './export-trace.ts';
 import type { TimelineToOpen } from './open-run.ts';
 
@@ -34,9 +33,7 @@ export async function timelineFromTrace(
   await loadCodeForRun(run.header);
   const replayed = await replayTraceFile(context, { run: ignoresStory ? { ...run, header: withoutStory(run.header) } : run, digests });
   context.sender.reportOpened();
-  return replayed.ok
-    ? ok({ ...replayed.value, at: replayed.value.timeline.shown.at })
-    : errorResult(`${verbatim(name)}: ${replayed.error}`);
+  return replayed.ok ? ok({ ...replayed.value, at: replayed.value.timeline.shown.at }) : errorResult(`${name}: ${replayed.error}`);
 }
 
 /** Replays a trace file. Fails if its first digest differs, or if the user cancels. */
@@ -106,8 +103,8 @@ function describeNoMatch(file: TraceFile, root: RunBranch): string {
   const first = file.digests.get(root.id)?.[0];
   const found =
     first === undefined
-      ? `no digest of “${verbatim(root.name)}”`
-      : `a digest of “${verbatim(root.name)}” after event ${first.event} that differs from the replay`;
+      ? `no digest of “${root.name}”`
+      : `a digest of “${root.name}” after event ${first.event} that differs from the replay`;
   return `found ${found}; expected a digest that matches the replay.`;
 }
 
@@ -120,7 +117,7 @@ function describeTruncation(file: TraceFile, run: Run, t: Timeline, reached: Rea
     orphaned === 0
       ? ''
       : ` ${orphaned === 1 ? 'One later lecture step was' : `${orphaned} later lecture steps were`} moved to the private notes.`;
-  return `The replay of “${verbatim(first.name)}” matches the file only up to event ${reached.get(first.id)!}, so the run ends there.${branches}${bookmarks}`;
+  return `The replay of “${first.name}” matches the file only up to event ${reached.get(first.id)!}, so the run ends there.${branches}${bookmarks}`;
 }
 
 function describeMissingDigests({ run, digests }: TraceFile): string | null {
@@ -128,7 +125,7 @@ function describeMissingDigests({ run, digests }: TraceFile): string | null {
     const last = digests.get(b.id)?.at(-1)?.event ?? b.forkEvent;
     if (b.tip - last <= MAX_EVENTS_BETWEEN_DIGESTS) continue;
     const from = last === 0 ? '' : ` after event ${last}`;
-    return `The file has no digests of “${verbatim(b.name)}”${from}, so this part was replayed from its inputs but could not be verified.`;
+    return `The file has no digests of “${b.name}”${from}, so this part was replayed from its inputs but could not be verified.`;
   }
   return null;
 }
@@ -138,5 +135,5 @@ function describeEarlyEnd(file: TraceFile, t: Timeline): string | null {
   if (short === undefined) return null;
   const branch = t.branches.get(short.id);
   if (branch !== undefined && (branch.halt !== null || branch.violated)) return null; // Ending early is expected if the trace records a violation or an engine halt.
-  return `“${verbatim(short.name)}” ends at event ${branch?.tipEvent ?? short.forkEvent}; the file says ${short.tip}.`;
+  return `“${short.name}” ends at event ${branch?.tipEvent ?? short.forkEvent}; the file says ${short.tip}.`;
 }

@@ -2,7 +2,7 @@
 // linearized.
 import { Check, CircleDashed, OctagonAlert, ScanSearch, ZoomIn } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import { formatTime, verbatim } from '../../../base/index.ts';
+import { formatTime } from '../../../base/index.ts';
 import type { LinearizabilityReport, NonlinearizableWindow } from '../../../runtime/host/protocol.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useElementMetrics } from '../../kit/observe-size.ts';
@@ -93,7 +93,7 @@ function ViolationWindow({ window }: { readonly window: NonlinearizableWindow })
           Show on the timeline
         </Button>
       </div>
-      <ol className="checks-window" aria-label={`Operations on ${verbatim(window.key)}, in order of request`}>
+      <ol className="checks-window" aria-label={`Operations on ${window.key}, in order of request`}>
         {window.operations.map((o) => (
           <li key={o.command} data-wrong={o.wrong || undefined}>
             <span className="kit-row checks-operation">
@@ -171,7 +171,7 @@ function HistoryWindowDiagram({ window }: { readonly window: NonlinearizableWind
 function OperationLanes({ window, span }: { readonly window: NonlinearizableWindow; readonly span: OperationTimeRange }) {
   const bars = layoutOperationBars(window, span);
   return (
-    <div className="window-lanes" role="img" aria-label={`Timeline of the operations on ${verbatim(window.key)}`}>
+    <div className="window-lanes" role="img" aria-label={`Timeline of the operations on ${window.key}`}>
       {window.operations.map((o, i) => {
         const { left, width, isPending } = bars[i]!;
         const labelPosition = left > 50 ? { right: `${Math.max(0, 100 - left - width)}%` } : { left: `${left}%` };

@@ -1,5 +1,5 @@
 // Formats the client history check result and lays out its operations as bars.
-import { maxOf, minOf, pluralize, formatInteger, formatAddress, verbatim, type Micros, type Terms } from '../../../base/index.ts';
+import { maxOf, minOf, pluralize, formatInteger, formatAddress, type Micros, type Terms } from '../../../base/index.ts';
 import type { HistoryOperation, LinearizabilityReport, NonlinearizableWindow } from '../../../runtime/host/protocol.ts';
 
 export function classifyHistoryReport({ window, undecided, operations }: LinearizabilityReport): keyof typeof VERDICTS {
@@ -36,7 +36,7 @@ export function describeCheckedOperations(
     parts.push(
       `${pluralize(forgotten, 'older operation is', 'older operations are')} no longer stored, so only later operations were checked.`,
     );
-  if (undecided.length > 0) parts.push(`There are too many concurrent operations on ${verbatim(undecided.join(', '))} to check.`);
+  if (undecided.length > 0) parts.push(`There are too many concurrent operations on ${undecided.join(', ')} to check.`);
   return parts.join(' ');
 }
 

@@ -3,7 +3,7 @@ import { useState, useEffect, useRef, type ChangeEvent } from 'react';
 import { Send, Check, CircleDashed, Hourglass } from 'lucide-react';
 import { numberedWrite } from '../../../core/scripts/numbered-write.ts';
 import { useNotation } from '../../state/page/notation.ts';
-import { ok, errorResult, USER_CLIENT_ID, notationOf, type Result, type Micros, sameJson } from '../../../base/index.ts';
+import { nodeName, ok, errorResult, USER_CLIENT_ID, notationOf, type Result, type Micros, sameJson } from '../../../base/index.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/config/fields.ts';
 import type { ReadMode, Operation } from '../../../consensus/index.ts';
 import { Button } from '../../kit/Button.tsx';
@@ -126,8 +126,8 @@ function Form() {
           value={String(target)}
           needs="commands"
           options={[
-            { value: '0', label: leader === 0 ? 'to any node' : `to the leader, n${leader}` },
-            ...Array.from({ length: nodes }, (_, i) => ({ value: String(i + 1), label: `to n${i + 1}` })),
+            { value: '0', label: leader === 0 ? 'to any node' : `to the leader, ${nodeName(leader)}` },
+            ...Array.from({ length: nodes }, (_, i) => ({ value: String(i + 1), label: `to ${nodeName(i + 1)}` })),
           ]}
           onChange={(v) => setTo(Number(v))}
         />
@@ -245,8 +245,8 @@ function useRepliesFromEvents(recent: readonly RecentCommand[]): Readonly<Record
 
 export function describeCommandStatus({ state, to, attempt, reply }: RecentCommand): string {
   if (state === 'answered') return reply === undefined ? 'answered' : describeClientReply(reply, currentTerms());
-  if (state === 'waiting') return attempt > 1 ? `waiting for n${to}` : `waiting for n${to}’s reply`;
-  return `outcome unknown: timed out, retrying at n${to} (attempt ${attempt})`;
+  if (state === 'waiting') return attempt > 1 ? `waiting for ${nodeName(to)}` : `waiting for ${nodeName(to)}’s reply`;
+  return `outcome unknown: timed out, retrying at ${nodeName(to)} (attempt ${attempt})`;
 }
 
 /**

@@ -24,7 +24,7 @@ import { getCommand, resolveAppCommandText } from '../../state/controls/commands
 import { termsOf, modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import { hasNetworkFault } from '../../../core/view/describe-cluster.ts';
 import { formatStandingLoss, type StandingLoss } from '../../../core/sim/cluster/standing-loss.ts';
-import { capitalize, formatDuration, formatNodeList, type NodeId } from '../../../base/index.ts';
+import { capitalize, formatDuration, formatNodeList, nodeName, type NodeId } from '../../../base/index.ts';
 import { DISK_FIELDS } from '../../../core/sim/config/disk-fields.ts';
 import { findPartitionSides } from '../controls/cuts.ts';
 import { sendToNode } from '../../state/controls/scripts.ts';
@@ -113,12 +113,12 @@ const getCommandActions = ({ id: to }: NodeViewModel): MenuAction[] => [
 
 function propose({ id, status }: NodeViewModel): MenuAction {
   const action = clusterActionForCommand('propose', id);
-  return status === 'up' ? action : disableAction(action, `n${id} is ${STATUS_LABELS[status]}.`);
+  return status === 'up' ? action : disableAction(action, `${nodeName(id)} is ${STATUS_LABELS[status]}.`);
 }
 
 function checkpoint(node: NodeViewModel, { config }: Frame): MenuAction {
   const action = { ...clusterActionForCommand('checkpoint', node.id), label: `Take ${termsOf(config).checkpoint.withArticle}` };
-  if (node.status !== 'up') return disableAction(action, `n${node.id} is ${STATUS_LABELS[node.status]}.`);
+  if (node.status !== 'up') return disableAction(action, `${nodeName(node.id)} is ${STATUS_LABELS[node.status]}.`);
   const reason = node.checkpointRefusal && `${capitalize(node.checkpointRefusal)}.`;
   return reason === undefined ? action : disableAction(action, reason);
 }
@@ -165,9 +165,11 @@ function election(node: NodeViewModel): MenuAction {
     run: () => requestElection(node.id),
   };
   const { id, status, role } = node;
-  if (status !== 'up') return disableAction(action, `n${id} is ${STATUS_LABELS[status]}.`);
-  if (role === 'leader') return disableAction(action, `n${id} is already the leader.`);
-  return canStartElection(node) ? action : disableAction(action, `n${id} is ${node.witness === true ? 'a witness' : 'not a member'}.`);
+  if (status !== 'up') return disableAction(action, `${nodeName(id)} is ${STATUS_LABELS[status]}.`);
+  if (role === 'leader') return disableAction(action, `${nodeName(id)} is already the leader.`);
+  return canStartElection(node)
+    ? action
+    : disableAction(action, `${nodeName(id)} is ${node.witness === true ? 'a witness' : 'not a member'}.`);
 }
 
 export const getDiskActions = (node: NodeViewModel): readonly MenuAction[] => [
@@ -175,7 +177,7 @@ export const getDiskActions = (node: NodeViewModel): readonly MenuAction[] => [
     label: 'Stall fsync by 100 ms',
     icon: Snail,
     disabled: node.status === 'crashed',
-    sentence: node.status === 'crashed' ? `n${node.id} is down.` : 'The current or next fsync takes 100 ms longer.',
+    sentence: node.status === 'crashed' ? `${nodeName(node.id)} is down.` : 'The current or next fsync takes 100 ms longer.',
     needs: 'disks',
     run: () => sendSimInput({ kind: 'stall', node: node.id, micros: STALL_MICROS }),
   },
@@ -266,4 +268,5 @@ export function loseDisk(node: NodeViewModel): MenuAction {
   return node.status === 'crashed' ? action : disableAction(action, 'Crash the node first to erase its disk.');
 }
 
-export const describeDeferredMessage = (receiver: NodeId): string => `This message waits in the network until n${receiver} resumes.`;
+export const describeDeferredMessage = (receiver: NodeId): string =>
+  `This message waits in the network until ${nodeName(receiver)} resumes.`;

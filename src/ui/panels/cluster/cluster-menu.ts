@@ -1,5 +1,6 @@
 // Builds the cluster diagram's context menu for the item under the pointer or with focus.
 import { HardDrive, Plus, Unlink, Waypoints } from 'lucide-react';
+import { nodeName } from '../../../base/index.ts';
 import { addNode, sendSimInput, sendSimInputs } from '../../state/controls/actions.ts';
 import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import { hasNetworkFault, describeInFlightMessage, describeNodeStatus } from '../../../core/view/describe-cluster.ts';
@@ -69,10 +70,10 @@ function linkItems(a: number, b: number, frame: Frame): readonly MenuItem[] {
   const cut = (from: number, to: number): boolean => frame.cuts.some(([x, y]) => x === from && y === to);
   const oneWay = (from: number, to: number): MenuItem =>
     cut(from, to)
-      ? { label: `Heal n${from} to n${to}`, icon: Waypoints, needs, run: () => sendSimInput({ kind: 'mend', from, to }) }
+      ? { label: `Heal ${nodeName(from)} to ${nodeName(to)}`, icon: Waypoints, needs, run: () => sendSimInput({ kind: 'mend', from, to }) }
       : {
-          label: `Cut n${from} to n${to} ${cut(to, from) ? 'too' : 'only'}`,
-          sentence: `Messages from n${from} to n${to} are dropped.`,
+          label: `Cut ${nodeName(from)} to ${nodeName(to)} ${cut(to, from) ? 'too' : 'only'}`,
+          sentence: `Messages from ${nodeName(from)} to ${nodeName(to)} are dropped.`,
           icon: Unlink,
           needs,
           run: () => sendSimInput({ kind: 'cut', from, to }),
@@ -84,7 +85,7 @@ function linkItems(a: number, b: number, frame: Frame): readonly MenuItem[] {
       { kind, from: b, to: a },
     ]);
   return [
-    { heading: `Link between n${a} and n${b}` },
+    { heading: `Link between ${nodeName(a)} and ${nodeName(b)}` },
     fullyCut
       ? { label: 'Heal the link', icon: Waypoints, needs, run: () => both('mend') }
       : { label: 'Cut both directions', icon: Unlink, look: 'danger', needs, run: () => both('cut') },
@@ -99,7 +100,7 @@ function nodeItems(node: NodeViewModel, frame: Frame): readonly MenuItem[] {
   const { common, other } = getNodeActions(node, frame);
   const records = { label: 'Show the records', sentence: 'Shows the write-ahead log on each disk.', icon: HardDrive, run: showRecords };
   return [
-    { heading: `n${node.id}, ${describeNodeStatus(node)}` },
+    { heading: `${nodeName(node.id)}, ${describeNodeStatus(node)}` },
     ...common,
     { more: [records, ...other, { heading: 'Disk faults' }, ...getDiskActions(node)] },
   ];
@@ -109,7 +110,7 @@ function crashLeaderItem({ leader }: Frame): MenuItem {
   const action = clusterActionForCommand('crashLeader');
   return leader === null
     ? disableAction(action, 'There is no leader.')
-    : { ...action, label: `${action.label}, n${leader.node}`, look: 'danger' };
+    : { ...action, label: `${action.label}, ${nodeName(leader.node)}`, look: 'danger' };
 }
 
 const healItem = (frame: Frame): MenuItem =>

@@ -1,6 +1,7 @@
 // Disk controls: sync latency (shared or per node), device presets, sync policy and faults.
 import { Hammer } from 'lucide-react';
 import { useRef, useState } from 'react';
+import { nodeName } from '../../../base/index.ts';
 import { DEFAULT_CONFIG, repliesBeforeSync, type ConfigFieldName, type WorldConfig } from '../../../core/sim/config/config.ts';
 import { DISK_PRESET_FIELDS, DISK_PRESETS, findDiskPresetId, type DiskPreset } from '../../../core/sim/config/disk-presets.ts';
 import { termsOf } from '../../../core/sim/protocol/protocol-catalog.ts';
@@ -114,7 +115,7 @@ function NodeSync({ node, micros, isOverride, common }: NodeSyncLatency & { read
   return (
     <Slider
       {...sliderRangeFor('syncMicros')}
-      label={`n${node}`}
+      label={nodeName(node)}
       node={node}
       value={shown}
       note={isOverride ? undefined : 'cluster default'}

@@ -2,7 +2,7 @@
 // change.
 import { useState } from 'react';
 import { CirclePlus, Replace, UserCheck } from 'lucide-react';
-import { formatAddress, type NodeId } from '../../../base/index.ts';
+import { formatAddress, nodeName, type NodeId } from '../../../base/index.ts';
 import { MAX_TOTAL_NODES } from '../../../core/sim/config/node-limits.ts';
 import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import { protocolHelpOf, termsOf } from '../../../core/sim/protocol/protocol-catalog.ts';
@@ -128,7 +128,7 @@ function LostMembers({ frame, policy }: { readonly frame: Frame; readonly policy
         {formatAddress(id)} {protocolHelpOf(frame.config).lostDisk}, so it cannot participate (rule {t.rules.lostDisk}).{' '}
         {changing
           ? 'A membership change is in progress.'
-          : `It can rejoin as n${frame.nodes.length + 1} and copy the log from the other nodes.`}
+          : `It can rejoin as ${nodeName(frame.nodes.length + 1)} and copy the log from the other nodes.`}
       </p>
       <Button size="sm" icon={Replace} needs="membership" disabled={stuck} onClick={() => void replaceDamagedNode(id, policy)}>
         Rejoin {formatAddress(id)} under a new identity

@@ -1,7 +1,7 @@
 // Network controls: delays and losses, partitions, single links and regions.
 import { useState } from 'react';
 import { ArrowRight, Link2, Scissors } from 'lucide-react';
-import { formatAddress, type NodeId } from '../../../base/index.ts';
+import { formatAddress, nodeName, type NodeId } from '../../../base/index.ts';
 import {
   formatStandingLoss,
   hasRegions,
@@ -96,9 +96,9 @@ interface LinkFault {
 }
 
 const linkCut = (from: NodeId, to: NodeId): LinkFault => ({
-  description: `Messages from n${from} to n${to} are dropped. The opposite direction is not affected.`,
-  status: `n${from} → n${to} is cut`,
-  endLabel: `Heal n${from} to n${to}`,
+  description: `Messages from ${nodeName(from)} to ${nodeName(to)} are dropped. The opposite direction is not affected.`,
+  status: `${nodeName(from)} → ${nodeName(to)} is cut`,
+  endLabel: `Heal ${nodeName(from)} to ${nodeName(to)}`,
   needs: 'partitions',
   start: { kind: 'cut', from, to },
   end: { kind: 'mend', from, to },

@@ -1,6 +1,6 @@
 // Display units, scales and steps of config fields. The fields and their ranges are defined in core/sim/config/config.ts, and values keep that
 // table's units.
-import { capitalize, formatDuration, formatInteger, groupBy } from '../../../base/index.ts';
+import { capitalize, formatDuration, formatInteger, groupBy, nodeName } from '../../../base/index.ts';
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/types.ts';
 import type { ConfigFieldSpec } from '../../../core/sim/config/field-spec.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/config/fields.ts';
@@ -45,7 +45,7 @@ export function formatFieldNumber(name: ConfigFieldName, value: number): string 
   const spec = CONFIG_FIELDS[name];
   if (spec.type !== 'number') return String(value);
   if (value === 0 && spec.zero !== undefined) return spec.zero;
-  if (name === 'preferredLeader') return `n${value}`;
+  if (name === 'preferredLeader') return nodeName(value);
   if (spec.unit === 'µs') return formatDuration(value);
   if (spec.unit === 'ppm') return `${Number((value / PPM_PER_PERCENT).toPrecision(3))} %`;
   return spec.unit === '%' ? `${value} %` : formatInteger(value);

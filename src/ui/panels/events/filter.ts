@@ -1,6 +1,6 @@
 import type { EventFilterCategory } from '../../../core/narration/described-event.ts';
 import type { EventFilter } from '../../../runtime/host/protocol.ts';
-import { formatEventNumber, formatInteger, formatAddress, capitalize, verbatim, type Terms } from '../../../base/index.ts';
+import { formatEventNumber, formatInteger, formatAddress, capitalize, type Terms } from '../../../base/index.ts';
 import type { LoadedEventRange } from './feed.ts';
 import type { Capability } from '../../../core/sim/protocol/mode.ts';
 
@@ -53,7 +53,7 @@ export function describeMatchCount({ items, low, high }: Pick<LoadedEventRange, 
 /** Describes the filter as a noun phrase, such as `notable events of n3`. */
 export function describeEventFilter(f: EventFilter, t: Terms): string {
   const parts: string[] = [];
-  if (f.text.trim() !== '') parts.push(`with “${verbatim(f.text.trim())}”`);
+  if (f.text.trim() !== '') parts.push(`with “${f.text.trim()}”`);
   if (f.topics.length > 0) parts.push(`about ${f.topics.map((topic) => labelOf(topic, t).toLowerCase()).join(' or ')}`);
   if (f.actor !== 0) parts.push(`at ${formatAddress(f.actor)}`);
   return `${f.notableOnly ? 'notable events' : 'events'}${parts.length === 0 ? '' : ` ${parts.join(', ')}`}`;

@@ -1,6 +1,6 @@
 // Invisible buttons over the drawn nodes, repairs, clients, messages and links. They are rendered on every animation frame during playback.
 import { memo, type ComponentProps, type CSSProperties, type MouseEvent } from 'react';
-import { formatAddress, isClient, phrase } from '../../../base/index.ts';
+import { formatAddress, isClient, nodeName, phrase } from '../../../base/index.ts';
 import { ONE_VALUE_SLOT } from '../../../consensus/index.ts';
 import { distanceBetween, toPath } from '../../../core/view/board/cluster-layout.ts';
 import type { BoardCluster } from '../../../core/view/board/draw-cluster.ts';
@@ -95,7 +95,7 @@ export const BoardTargets = memo(function BoardTargets({ frame, cluster, canAsk 
           key={`${command} ${node}`}
           type="button"
           className="board-target board-repair"
-          aria-label={node === undefined ? 'Heal' : `Restart n${node}`}
+          aria-label={node === undefined ? 'Heal' : `Restart ${nodeName(node)}`}
           style={{ left: box.x, top: box.y, width: box.w, height: box.h }}
           onClick={({ currentTarget, detail }) => {
             // The button disappears with the fault, and the keyboard would lose its place.
@@ -145,7 +145,7 @@ function MessageTarget({ frame, cluster, token, isSelected, isPlaying, ...mode }
       isMoving={isPlaying}
       data-flight={id}
       listCompanions={() => listCompanions(cluster.tokens, token)}
-      aria-label={isDeferred ? `${label}, waiting for n${to} to resume` : label}
+      aria-label={isDeferred ? `${label}, waiting for ${nodeName(to)} to resume` : label}
       // Messages that come and go would flood a screen reader with events.
       aria-hidden={isPlaying && !isSelected}
       // A shortcut moves between the messages if they are many, or if they would vanish while they have the focus.
@@ -182,7 +182,7 @@ function VoteTargets({ votes = [] }: { readonly votes: BoardCluster['votes'] }) 
       key={node ?? 'chosen'}
       type="button"
       className="board-target board-why"
-      aria-label={node === null ? 'Why? The chosen value' : `Why? The ${phrase('vote')} of n${node}`}
+      aria-label={node === null ? 'Why? The chosen value' : `Why? The ${phrase('vote')} of ${nodeName(node)}`}
       style={positionOf(box)}
       onClick={(event) => void askWhy({ kind: 'slot', slot: ONE_VALUE_SLOT, node }, event.detail === 0 ? event.currentTarget : null)}
     />

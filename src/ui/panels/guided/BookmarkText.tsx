@@ -1,6 +1,5 @@
 // A bookmark's caption, text and question, in place of the step's caption. Choosing an answer reveals the right one.
 import { Eye, Lock, Pencil } from 'lucide-react';
-import { verbatim } from '../../../base/index.ts';
 import { composeSlide, slideTexts, verbatimQuestion } from '../../../core/view/board/draw-slide.ts';
 import { AnswerList } from '../../kit/AnswerList.tsx';
 import { Button } from '../../kit/Button.tsx';
@@ -73,7 +72,7 @@ export function BookmarkText({ bookmark, response, isOpen }: CurrentBookmark) {
       {assignment === undefined && bookmark.text !== '' && (
         <p className="bookmark-note">
           <Lock role="img" aria-label="Private note" />
-          {verbatim(bookmark.text)}
+          {bookmark.text}
         </p>
       )}
     </QuestionCaption>

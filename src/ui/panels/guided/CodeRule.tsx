@@ -1,5 +1,5 @@
 // Takes the place of the pseudocode in a run with rule code: the functions that the step calls, with their executed lines.
-import { formatWordList, verbatim } from '../../../base/index.ts';
+import { formatWordList, nodeName } from '../../../base/index.ts';
 import { CODE_NOOP, type RuleFailure } from '../../../consensus/rule-code.ts';
 import { nameEntry } from '../../../core/claims/entry-names.ts';
 import type { StepCall } from '../../../core/claims/rule-code-claims.ts';
@@ -43,7 +43,7 @@ function CallView({ stepCall, lines }: { readonly stepCall: StepCall; readonly l
   return (
     <div data-wrong={isWrong || undefined}>
       <div className="pseudocode-title">
-        <TranslatableText text={`Your code at n${node}${isWrong ? ', where it goes wrong' : ''}`} />
+        <TranslatableText text={`Your code at ${nodeName(node)}${isWrong ? ', where it goes wrong' : ''}`} />
       </div>
       <ol>
         {shown.map((line) => (
@@ -51,7 +51,7 @@ function CallView({ stepCall, lines }: { readonly stepCall: StepCall; readonly l
         ))}
       </ol>
       <p>
-        <code>{verbatim(formatCall(call))}</code> <b translate="no">{verbatim(formatResult(call))}.</b>
+        <code>{formatCall(call)}</code> <b translate="no">{formatResult(call)}.</b>
       </p>
       {values.length > 0 && <p>In this call, {formatWordList(values)}.</p>}
     </div>
@@ -69,7 +69,7 @@ function FailureView({ failure: { line, input }, lines }: { readonly failure: Ru
       )}
       {input !== null && (
         <p>
-          The call was <code>{verbatim(formatCall(input))}</code>.
+          The call was <code>{formatCall(input)}</code>.
         </p>
       )}
     </div>
@@ -80,7 +80,7 @@ function SourceLine({ line, text, isExecuted }: { readonly line: number; readonl
   return (
     <li data-taken={isExecuted || undefined}>
       <span className="mono">{line}</span>
-      <code>{verbatim(text)}</code>
+      <code>{text}</code>
       {isExecuted && <span className="unseen"> (executed)</span>}
     </li>
   );

@@ -1,5 +1,5 @@
 // Prose in which names have the colors of their things on the board.
-import { notate, verbatim } from '../../../base/index.ts';
+import { notate } from '../../../base/index.ts';
 import { findColoredRanges, type NameColors } from '../../../core/view/board/caption-colors.ts';
 import type { ColoredRange } from '../../../core/view/drawing/shapes.ts';
 import { TranslatableText } from '../../kit/TranslatableText.tsx';
@@ -21,7 +21,7 @@ export function ColoredSlice({ text, ranges, from = 0, to = text.length }: Color
   const starts = [...new Set([from, ...edges])];
   return starts.map((start, i) => {
     const color = ranges.find((range) => range.start <= start && start < range.end)?.color;
-    const part = <TranslatableText key={start} text={verbatim(text.slice(start, starts[i + 1] ?? to))} />;
+    const part = <TranslatableText key={start} text={text.slice(start, starts[i + 1] ?? to)} />;
     return color === undefined ? (
       part
     ) : (

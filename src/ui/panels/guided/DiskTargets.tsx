@@ -1,5 +1,6 @@
 // Invisible buttons over the disks of the zoomed-out board.
 import { memo } from 'react';
+import { nodeName } from '../../../base/index.ts';
 import type { BoardDrawing } from '../../../core/view/board/draw-board.ts';
 import { showRecordsOnClick } from '../records/show-records.ts';
 import { useUiState } from '../../state/ui-state.ts';
@@ -15,8 +16,8 @@ const MemoizedTargets = memo(
         key={node}
         type="button"
         className="board-target"
-        title={`Show the records of n${node}`}
-        aria-label={`Records of n${node}`}
+        title={`Show the records of ${nodeName(node)}`}
+        aria-label={`Records of ${nodeName(node)}`}
         data-disk={node}
         style={{ left: x - w / 2, top: y - h / 2, width: w, height: h }}
         onClick={showRecordsOnClick}

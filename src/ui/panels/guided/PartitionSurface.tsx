@@ -1,6 +1,6 @@
 // The background of the cluster. Dragging a line across it previews a partition, and releasing the pointer applies it.
 import { useEffect, useState, type PointerEvent, type ReactNode } from 'react';
-import { formatNodeList } from '../../../base/format.ts';
+import { formatNodeList } from '../../../base/index.ts';
 import type { BoardCluster } from '../../../core/view/board/draw-cluster.ts';
 import { splitNodesByLine, type Segment } from '../../../core/view/board/partition-line.ts';
 import type { Point } from '../../../core/view/drawing/shapes.ts';

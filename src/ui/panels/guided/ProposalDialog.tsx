@@ -1,5 +1,6 @@
 // Lets any proposer or acceptor propose a value of the user's choice.
 import { useId, useState, type SyntheticEvent } from 'react';
+import { nodeName } from '../../../base/index.ts';
 import { VALUE_PATTERN } from '../../../consensus/one-value.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Select } from '../../kit/ChoiceControls.tsx';
@@ -54,7 +55,7 @@ export function ProposalDialog() {
         <Select
           label="Proposer"
           value={String(node.id)}
-          options={nodes.map(({ id }) => ({ value: String(id), label: `n${id}` }))}
+          options={nodes.map(({ id }) => ({ value: String(id), label: nodeName(id) }))}
           onChange={(id) => useProposalDialog.setState({ node: Number(id) })}
         />
       </form>

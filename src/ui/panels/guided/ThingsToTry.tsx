@@ -1,4 +1,5 @@
 // What a visitor can do at a summary: experiments that suit the cluster's state and, after the story, what to see next.
+import { nodeName } from '../../../base/index.ts';
 import { findBuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
 import { modeOf, termsOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import { DEFAULT_PROTOCOL } from '../../../core/sim/protocol/protocol-registry.ts';
@@ -33,9 +34,9 @@ function listTransferSuggestions(frame: Frame): Suggestion[] {
   const action = holder !== undefined && holder.id === frame.leader?.node && other === undefined ? findTransferAction(frame) : null;
   switch (action?.kind) {
     case 'crash':
-      return [{ label: `Crash n${action.node}`, needs: 'crashes', run: () => crashNode(action.node) }];
+      return [{ label: `Crash ${nodeName(action.node)}`, needs: 'crashes', run: () => crashNode(action.node) }];
     case 'write':
-      return [{ label: `Write without n${action.node}`, needs: 'commands', run: () => runScript('send') }];
+      return [{ label: `Write without ${nodeName(action.node)}`, needs: 'commands', run: () => runScript('send') }];
     case 'checkpoint':
       return [
         { label: `Take ${termsOf(frame.config).checkpoint.withArticle}`, needs: 'checkpoints', run: () => takeCheckpoint(holder!.id) },
@@ -50,7 +51,8 @@ function listSuggestions(frame: Frame): Suggestion[] {
   const { nodes, config } = frame;
   const suggestions = listTransferSuggestions(frame);
   const crashed = nodes.find(({ status }) => status === 'crashed');
-  if (crashed !== undefined) suggestions.push({ label: `Bring n${crashed.id} back`, needs: 'crashes', run: () => restartNode(crashed.id) });
+  if (crashed !== undefined)
+    suggestions.push({ label: `Bring ${nodeName(crashed.id)} back`, needs: 'crashes', run: () => restartNode(crashed.id) });
   if (hasNetworkFault(frame)) suggestions.push({ label: 'Reconnect all', needs: 'partitions', run: () => sendSimInput({ kind: 'heal' }) });
   else if (nodes.length > 1) suggestions.push({ label: 'Cut off the leader', needs: 'partitions', run: () => runScript('partition') });
   const fast = nodes.findLast(

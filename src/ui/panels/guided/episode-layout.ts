@@ -1,5 +1,4 @@
 // Divides the width of the bar of episodes. Widths are in rem, and include the gap after an episode.
-import { verbatim } from '../../../base/index.ts';
 import type { SequenceItem } from '../../../core/view/board/sequence.ts';
 import { compareStepPositions, type StepPosition } from '../../../core/view/board/step.ts';
 import type { StoryChapter } from '../../../core/view/board/story-frame.ts';
@@ -46,7 +45,7 @@ export function groupByEpisode(items: readonly SequenceItem[]): Episode[] {
     // A summary closes the episode before it.
     const isSummary = item.step?.kind === 'summary';
     if (last !== undefined && stop === null && (isSummary || item.step!.episode === name)) last.items.push(item);
-    else episodes.push({ title: stop === null ? item.step!.episode : verbatim(stop.title), items: [item] });
+    else episodes.push({ title: stop === null ? item.step!.episode : stop.title, items: [item] });
     if (!isSummary) name = item.step?.episode ?? name;
   }
   return episodes.map(nameUsersWrites);

@@ -1,4 +1,3 @@
-import { verbatim } from '../../../base/index.ts';
 import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import { findNameColors, type NameColors } from '../../../core/view/board/caption-colors.ts';
 import { positionKeyOf, type Step } from '../../../core/view/board/step.ts';
@@ -52,8 +51,7 @@ export function explainFrame(
   const step = frame.board?.recentStep ?? null;
   const isAtStep = (frame.board?.step ?? null) !== null;
   if (!isAtStep && caption !== undefined && (!playing || hidesBallots)) return { headline: '', sentences: [caption] };
-  if (frame.openingCaption !== undefined)
-    return { headline: verbatim(frame.openingCaption.title), sentences: [frame.openingCaption.description] };
+  if (frame.openingCaption !== undefined) return { headline: frame.openingCaption.title, sentences: [frame.openingCaption.description] };
   if (step === null) {
     if (playing)
       return {

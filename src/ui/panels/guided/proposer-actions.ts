@@ -1,5 +1,5 @@
 // The next action of each proposer in Paxos for one value.
-import { verbatim, type NodeId } from '../../../base/index.ts';
+import { nodeName, type NodeId } from '../../../base/index.ts';
 import { compareBallots } from '../../../consensus/ballot.ts';
 import { nodesWithRole, type ProposerInput } from '../../../consensus/one-value.ts';
 import { isPlaceholderValue } from '../../../consensus/placeholder-value.ts';
@@ -34,8 +34,8 @@ export function suggestValue(frame: Frame, node: NodeViewModel): string {
 
 function proposeAction(frame: Frame, node: NodeViewModel): ProposerAction {
   const value = suggestValue(frame, node);
-  const name = isPlaceholderValue(value) ? 'its own value' : verbatim(value);
-  const label = `n${node.id} ${node.oneValue?.wantedValue ? 'tries again' : `proposes ${name}`}`;
+  const name = isPlaceholderValue(value) ? 'its own value' : value;
+  const label = `${nodeName(node.id)} ${node.oneValue?.wantedValue ? 'tries again' : `proposes ${name}`}`;
   return { label, input: { kind: 'propose', node: node.id, value } };
 }
 
@@ -44,7 +44,7 @@ function findContinuation({ config, nodes }: Frame, node: NodeViewModel): Propos
   const { id, role, status, promises } = node;
   if (node.oneValue?.isDirected !== true || role === 'follower' || status !== 'up') return null;
   const send = (message: 'Prepare' | 'Accept' | 'Decided', to: readonly NodeId[]): ProposerAction | null =>
-    to.length === 0 ? null : { label: `n${id} sends ${message}`, input: { kind: 'send', node: id, message, to } };
+    to.length === 0 ? null : { label: `${nodeName(id)} sends ${message}`, input: { kind: 'send', node: id, message, to } };
   const acceptors = nodesWithRole(config, 'acceptor');
   if (node.oneValue.decision !== null)
     return send(

@@ -1,5 +1,5 @@
 // Inspector view of a node's disk: synced rows, the sync in progress, messages waiting for it, and sync latency.
-import { formatDuration, pluralize, formatInteger, formatAddress } from '../../../base/index.ts';
+import { formatDuration, nodeName, pluralize, formatInteger, formatAddress } from '../../../base/index.ts';
 import { setNodeSyncLatency } from '../../state/controls/actions.ts';
 import type { WorldConfig } from '../../../core/sim/types.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/config/fields.ts';
@@ -18,10 +18,10 @@ export function DiskDetails({ node, config }: { readonly node: NodeViewModel; re
     <Section title="Disk" note={`${pluralize(disk.written, 'record')}, ${formatInteger(disk.synced)} synced`}>
       <PropertyList entries={diskFacts(node)} />
       {disk.heldCount > 0 && <HeldMessages node={node} />}
-      <InspectorActions label={`Actions on the disk of n${node.id}`} actions={getDiskActions(node)} />
+      <InspectorActions label={`Actions on the disk of ${nodeName(node.id)}`} actions={getDiskActions(node)} />
       <Slider
         label="fsync latency"
-        note={`n${node.id}`}
+        note={nodeName(node.id)}
         value={disk.syncMicros}
         min={SYNC_RANGE.min}
         max={SYNC_RANGE.max}

@@ -1,6 +1,6 @@
 // Inspector view of a message: its fields, progress and actions. The message stays visible after it is delivered or lost.
 import { explainRequestId } from '../../../core/narration/described-event.ts';
-import { formatDuration, formatTime, isClient, formatAddress, type EventNumber } from '../../../base/index.ts';
+import { formatDuration, formatTime, isClient, formatAddress, nodeName, type EventNumber } from '../../../base/index.ts';
 import { useLayoutEffect, useRef, useState } from 'react';
 import type { MenuAction } from '../../kit/Menu.tsx';
 import { onPaint } from '../../state/engine/frame-source.ts';
@@ -77,7 +77,7 @@ export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
 
 function describeArrival({ waits, to, arrivesAt }: MessageViewModel, { nodes }: Frame): string {
   if (waits !== undefined) return 'when you deliver it';
-  return `${nodes[to - 1]?.status === 'paused' ? `after n${to} resumes` : `${formatTime(arrivesAt)} ms`}, unless it is lost`;
+  return `${nodes[to - 1]?.status === 'paused' ? `after ${nodeName(to)} resumes` : `${formatTime(arrivesAt)} ms`}, unless it is lost`;
 }
 
 const deliveryEntries = (f: MessageViewModel, past: MessageDetails | null, frame: Frame): readonly (readonly [string, string])[] =>

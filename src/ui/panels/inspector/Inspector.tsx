@@ -1,7 +1,7 @@
 // Shows the details of the selected item and the actions available for it.
 import { MousePointerClick } from 'lucide-react';
 import { explainRequestId } from '../../../core/narration/described-event.ts';
-import { formatEventNumber, formatAddress, formatTime, capitalize, pluralize, phrase, type Terms } from '../../../base/index.ts';
+import { formatEventNumber, formatAddress, formatTime, capitalize, nodeName, pluralize, phrase, type Terms } from '../../../base/index.ts';
 import { CommandButton } from '../../kit/CommandButton.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { HiddenByQuestion } from '../../kit/HiddenByQuestion.tsx';
@@ -100,7 +100,8 @@ function NodeDetails({ id, frame }: { readonly id: number; readonly frame: Frame
   if (node === undefined)
     return (
       <InspectorSummary>
-        There is no n{id} in this cluster, which has {frame.nodes.length === 1 ? 'one node' : `n1 to n${frame.nodes.length}`}.
+        There is no {nodeName(id)} in this cluster, which has{' '}
+        {frame.nodes.length === 1 ? 'one node' : `n1 to ${nodeName(frame.nodes.length)}`}.
       </InspectorSummary>
     );
   return (
@@ -115,7 +116,7 @@ function NodeDetails({ id, frame }: { readonly id: number; readonly frame: Frame
           frame={frame}
           fallback={<InspectorSummary>{node.waitsFor || 'Idle.'}</InspectorSummary>}
         />
-        <InspectorActions label={`Actions on n${id}`} actions={listAllActions(getNodeActions(node, frame))} />
+        <InspectorActions label={`Actions on ${nodeName(id)}`} actions={listAllActions(getNodeActions(node, frame))} />
       </div>
       <Section title="Node state" note={node.status === 'crashed' ? 'read from disk; memory was lost' : undefined}>
         <PropertyList
@@ -151,11 +152,11 @@ function protocolStateEntries(n: NodeViewModel, frame: Frame): PropertyEntry[] {
   if (n.promises !== null)
     facts.push([
       capitalize(t.promise.plural),
-      `${n.promises.from.map((x) => `n${x}`).join(', ') || 'none'}${n.promises.needed === null ? '' : ` of ${n.promises.needed} needed`}`,
+      `${n.promises.from.map(nodeName).join(', ') || 'none'}${n.promises.needed === null ? '' : ` of ${n.promises.needed} needed`}`,
     ]);
   if (n.queued > 0) facts.push(['Queued requests', String(n.queued)]);
   facts.push(...optionalNodeProperties(n, frame));
-  if (n.cutTo.length > 0) facts.push(['Links cut to', n.cutTo.map((x) => `n${x}`).join(', ')]);
+  if (n.cutTo.length > 0) facts.push(['Links cut to', n.cutTo.map(nodeName).join(', ')]);
   return facts;
 }
 
@@ -245,7 +246,7 @@ export function Inspector() {
 function titleOf(s: SelectedItem, t: Terms): string {
   switch (s.kind) {
     case 'node':
-      return `Node n${s.node}`;
+      return `Node ${nodeName(s.node)}`;
     case 'flight':
       return 'Message';
     case 'slot':

@@ -1,6 +1,6 @@
 // Inspector building blocks: a name/value list, colored ballot and node labels, a summary line, and a row of actions.
 import type { ReactNode } from 'react';
-import type { EventNumber } from '../../../base/index.ts';
+import { nodeName, type EventNumber } from '../../../base/index.ts';
 import type { BallotViewModel } from '../../../core/view/frame.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Fact } from '../../kit/Lists.tsx';
@@ -33,7 +33,7 @@ export function BallotLabel({ of: ballot, none = 'none' }: { readonly of: Ballot
 export function NodeName({ id }: { readonly id: number }) {
   return (
     <b className="inspector-hue" data-node={id}>
-      n{id}
+      {nodeName(id)}
     </b>
   );
 }

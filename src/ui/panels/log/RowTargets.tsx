@@ -1,5 +1,6 @@
 // The invisible controls over a drawn log. A row highlights its node, its label leads to the records, and the whole area scrolls.
 import { useEffect, useRef, useState, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
+import { nodeName } from '../../../base/index.ts';
 import type { PlacedLog } from '../../../core/view/board/draw-log.ts';
 import { countHiddenSlots, rowTop, slotColumn } from '../../../core/view/board/log-layout.ts';
 import { usePointedNode } from '../../state/page/pointed-node.ts';
@@ -82,8 +83,8 @@ export function RowTargets({ layout, followsEnd, children }: RowTargetsProps) {
             key={node}
             type="button"
             className="log-disk-target"
-            title={`Show the records of n${node}`}
-            aria-label={`Records of n${node}`}
+            title={`Show the records of ${nodeName(node)}`}
+            aria-label={`Records of ${nodeName(node)}`}
             data-row={node}
             data-disk={node}
             tabIndex={row === Math.min(focusedRow, log.rows.length - 1) ? 0 : -1}

@@ -1,6 +1,6 @@
 // An invisible grid over the drawn log. It selects cells for the inspector, and describes them to screen readers and below the rows.
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
-import { capitalize, type NodeId, type Slot } from '../../../base/index.ts';
+import { capitalize, nodeName, type NodeId, type Slot } from '../../../base/index.ts';
 import { termsOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import { describeCheckpoint, listCellDetails } from '../../../core/view/board/describe-disks.ts';
 import { cellAt, shownCellAt } from '../../../core/view/board/log-content.ts';
@@ -114,7 +114,7 @@ export function SlotGrid({ frame, layout }: SlotGridProps) {
         {rows.map((node, row) => (
           <div key={row} role="row" className="log-row" data-status={node?.status}>
             <div role="rowheader" aria-colindex={1} className="unseen">
-              {node === null ? `${capitalize(t.choose.participle)} (global view)` : `n${node.id} ${nodeRoleLabel(node)}`}
+              {node === null ? `${capitalize(t.choose.participle)} (global view)` : `${nodeName(node.id)} ${nodeRoleLabel(node)}`}
             </div>
             {slots.map((slot, column) => renderCell(node?.id ?? null, row, slot, column))}
           </div>

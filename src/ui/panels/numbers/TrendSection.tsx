@@ -2,7 +2,7 @@
 // compute them. Clicking a chart seeks to that time.
 import { scaleLinear } from 'd3-scale';
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
-import { errorMessageOf, formatAddress, formatDuration, formatTime } from '../../../base/index.ts';
+import { errorMessageOf, formatAddress, formatDuration, formatTime, nodeName } from '../../../base/index.ts';
 import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
 import { drawTimeChart, drawTimeTicks, findOutlierCutoff, type TimeAxis } from '../../../core/view/drawing/time-chart.ts';
 import { leadershipColorIndex } from '../../../core/view/labels.ts';
@@ -183,9 +183,9 @@ function LeaderSpans({ leaderSpans, at, x }: { readonly leaderSpans: readonly Le
           key={`${r.from} ${r.node}`}
           data-node={leadershipColorIndex(r)}
           style={{ left: x(r.from) - x(0), width: Math.max(1, x(Math.min(r.to ?? at, at)) - x(r.from)) }}
-          title={`n${r.node} leads ${t.ballotPreposition} ${t.nameBallot(r.ballot)}`}
+          title={`${nodeName(r.node)} leads ${t.ballotPreposition} ${t.nameBallot(r.ballot)}`}
         >
-          n{r.node}
+          {nodeName(r.node)}
         </i>
       ))}
     </div>

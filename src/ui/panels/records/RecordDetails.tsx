@@ -1,7 +1,7 @@
 // Shows the stored row and the checksum of the selected record, above or below that record.
 import { useEffect, type CSSProperties } from 'react';
 import { X } from 'lucide-react';
-import { verbatim } from '../../../base/index.ts';
+import { nodeName } from '../../../base/index.ts';
 import type { PlacedRecord, PlacedRecords } from '../../../core/view/records/layout.ts';
 import type { LogRecord, RecordState } from '../../../core/view/records/model.ts';
 import { ToolButton } from '../../kit/Button.tsx';
@@ -57,7 +57,7 @@ function Contents({ selected, record }: { readonly selected: SelectedRecord; rea
   const { node, lsn, row } = selected;
   useStoredRow(selected, record.state);
   const isStored = useStorageStatus() === 'stored' && row?.isInIndexedDb === true;
-  const title = <b>{`Record ${lsn} of n${node}${isStored ? ', as stored in IndexedDB' : ''}`}</b>;
+  const title = <b>{`Record ${lsn} of ${nodeName(node)}${isStored ? ', as stored in IndexedDB' : ''}`}</b>;
   // A row has more than its drawing, such as the node's commit index.
   if (useIsHiddenByQuestion('inspector')) return <Status>{title} is hidden until the question is answered.</Status>;
   if (row === null) return <Status>{title} is no longer on the disk.</Status>;
@@ -70,7 +70,7 @@ function Contents({ selected, record }: { readonly selected: SelectedRecord; rea
             <dt>Checksum</dt>
             <dd className="mono">{row.sum}</dd>
             <dt>Row</dt>
-            <dd className="mono">{verbatim(row.text)}</dd>
+            <dd className="mono">{row.text}</dd>
           </dl>
           {NOTES[record.state] && <p>{NOTES[record.state]}</p>}
         </>

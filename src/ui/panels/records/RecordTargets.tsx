@@ -1,6 +1,6 @@
 // The invisible controls over the drawn records: a button for each disk, and a grid whose cells show their stored rows.
 import { useId, useLayoutEffect, useRef, useState, type CSSProperties, type KeyboardEvent } from 'react';
-import type { Lsn, NodeId } from '../../../base/index.ts';
+import { nodeName, type Lsn, type NodeId } from '../../../base/index.ts';
 import type { BoardScene } from '../../../core/view/board/board-scene.ts';
 import type { CenteredBox } from '../../../core/view/drawing/shapes.ts';
 import { describeRecord } from '../../../core/view/records/describe.ts';
@@ -80,8 +80,8 @@ export function RecordTargets({ layout, frame }: RecordTargetsProps) {
           key={node}
           type="button"
           className="board-target"
-          title={`Show the state and the faults of the disk of n${node}`}
-          aria-label={`Disk of n${node}`}
+          title={`Show the state and the faults of the disk of ${nodeName(node)}`}
+          aria-label={`Disk of ${nodeName(node)}`}
           aria-haspopup="dialog"
           data-disk={node}
           style={{ left: layout.x, top, width: layout.left - layout.x - layout.gap, height }}
@@ -122,7 +122,7 @@ function Row({ row, frame, gridId, left, activeLsn }: RowProps) {
   return (
     <div ref={ref} role="row" data-row={node} style={{ height: row.height }}>
       <span role="rowheader" className="unseen">
-        n{node}
+        {nodeName(node)}
       </span>
       {earlierBox && pageTarget('Earlier records', earlierBox, row.scrollBack!)}
       {row.records.map(({ record, box }) => (
@@ -131,7 +131,7 @@ function Row({ row, frame, gridId, left, activeLsn }: RowProps) {
           id={cellIdOf(gridId, node, record.lsn)}
           role="gridcell"
           className="board-target"
-          aria-label={`n${node}, record ${record.lsn}: ${describeRecord({ frame, hidesBallots }, record)}`}
+          aria-label={`${nodeName(node)}, record ${record.lsn}: ${describeRecord({ frame, hidesBallots }, record)}`}
           aria-selected={record.lsn === selectedLsn}
           data-active={record.lsn === activeLsn || undefined}
           style={positionOf(box)}

@@ -10,7 +10,7 @@ import type { DiagramController } from './diagram-controller.ts';
 import { useDiagramPainter } from './use-diagram.ts';
 import { fontSizeOf, observeSize } from '../../kit/observe-size.ts';
 import { useReducedMotion } from '../../kit/reduced-motion.ts';
-import type { EventNumber } from '../../../base/index.ts';
+import { nodeName, type EventNumber } from '../../../base/index.ts';
 import { engine } from '../../state/engine/engine-client.ts';
 import { summarizeDiagramEvent, describeDiagramMessage } from '../../../core/view/space-time/describe-diagram.ts';
 import { currentTerms } from '../../state/engine/run-mode.ts';
@@ -193,7 +193,7 @@ export function useEventDescription(event: EventNumber | null, key: string): str
 /** Describes a message, node or event. `sentence` is the engine's description of the event; if it is '', a summary is used. */
 export function describeDiagramItem(hit: DiagramHitTestResult, sentence: string): string {
   if (hit.kind === 'flight') return describeDiagramMessage(hit.flight);
-  if (hit.kind === 'node') return `n${hit.node}`;
+  if (hit.kind === 'node') return nodeName(hit.node);
   return sentence === '' ? summarizeDiagramEvent(hit.event, currentTerms()) : sentence;
 }
 

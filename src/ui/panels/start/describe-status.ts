@@ -1,7 +1,7 @@
 // Builds the status bar text. While paused, it describes the last event. During playback, events pass too fast to read, so it describes the
 // cluster's state.
 import { violatedInvariantName } from '../../../core/view/labels.ts';
-import { formatNodeList, formatInteger } from '../../../base/index.ts';
+import { formatNodeList, formatInteger, nodeName } from '../../../base/index.ts';
 import { hasFlexibleQuorums, configuredQuorumSize } from '../../../core/sim/config/quorums.ts';
 import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import type { RunOpeningStatus } from '../../state/engine/run-state.ts';
@@ -46,7 +46,7 @@ function describeLeader(frame: Frame): string {
   const { leader, nodes } = frame;
   const candidate = nodes.find((n) => n.status === 'up' && n.role === 'candidate');
   if (leader !== null && (candidate === undefined || candidate.ballot === null || candidate.ballot.round <= leader.ballot.round))
-    return `n${leader.node} leads ${t.ballotPreposition} ${t.nameBallot(leader.ballot.text)}.`;
+    return `${nodeName(leader.node)} leads ${t.ballotPreposition} ${t.nameBallot(leader.ballot.text)}.`;
   if (nodes.every((n) => n.status !== 'up' || n.witness === true) && nodes.some((n) => n.status === 'up'))
     return 'There is no leader, because only witnesses are up.';
   if (candidate === undefined && protocolUsesSetting(frame.config, 'election') && frame.config.election === 'ble')
@@ -56,7 +56,7 @@ function describeLeader(frame: Frame): string {
       ? 'There is no leader. The first follower to time out will start an election.'
       : 'There is no leader. The next request will start an election.';
   const { promises, ballot } = candidate;
-  return `n${candidate.id} is collecting ${t.promise.plural} for ${t.nameBallot(ballot?.text ?? '')}${promises === null || promises.needed === null ? '' : ` (${promises.from.length} of ${promises.needed})`}.`;
+  return `${nodeName(candidate.id)} is collecting ${t.promise.plural} for ${t.nameBallot(ballot?.text ?? '')}${promises === null || promises.needed === null ? '' : ` (${promises.from.length} of ${promises.needed})`}.`;
 }
 
 function describeGaps({ log, config }: Frame): string {

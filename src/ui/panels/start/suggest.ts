@@ -1,6 +1,6 @@
 // Suggests the user's next action, based on the cluster's state and the run's history. `StatusStrip` renders it as a button.
 // The actions of the action bar are never suggested.
-import { formatAddress, type NodeId } from '../../../base/index.ts';
+import { formatAddress, nodeName, type NodeId } from '../../../base/index.ts';
 import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { modeOf, termsOf, protocolHelpOf } from '../../../core/sim/protocol/protocol-catalog.ts';
@@ -45,7 +45,7 @@ function suggestRepair(frame: Frame): NextActionSuggestion | null {
     return {
       act: { kind: 'deliver', flight: waiting.id },
       label: modeOf(frame.config).hasProposers
-        ? `Deliver ${waiting.type} from n${waiting.from} to n${waiting.to}`
+        ? `Deliver ${waiting.type} from ${nodeName(waiting.from)} to ${nodeName(waiting.to)}`
         : `Deliver ${waiting.label}`,
       reason: `This message is waiting at ${formatAddress(waiting.to)}. You can deliver messages in any order.`,
     };
@@ -58,7 +58,7 @@ function suggestRepair(frame: Frame): NextActionSuggestion | null {
   if (canElect && ['lazy', 'basic'].includes(frame.config.election) && frame.config.clients === 0 && electable !== undefined)
     return {
       act: { kind: 'campaign', node: electable.id },
-      label: `Start an election on n${electable.id}`,
+      label: `Start an election on ${nodeName(electable.id)}`,
       reason: protocolHelpOf(frame.config).electionHint,
     };
   if (canElect)
@@ -75,7 +75,7 @@ function suggestRepair(frame: Frame): NextActionSuggestion | null {
   if (paused !== undefined)
     return {
       act: { kind: 'resume', node: paused.id },
-      label: `Resume n${paused.id}`,
+      label: `Resume ${nodeName(paused.id)}`,
       reason: 'The node handles the messages that arrived during the pause.',
     };
   return null;
@@ -91,12 +91,12 @@ function suggestRecovery(node: NodeViewModel): NextActionSuggestion {
   if (disk.full === true)
     return {
       act: { kind: 'free-disk', node: id },
-      label: `Free n${id}’s disk`,
+      label: `Free ${nodeName(id)}’s disk`,
       reason: 'The node can write again, and recovers from its disk.',
     };
   return {
     act: { kind: 'cluster' },
-    label: `Replace n${id}`,
+    label: `Replace ${nodeName(id)}`,
     reason: `The node’s disk cannot be trusted (rule ${termsOf(node).rules.lostDisk}). Replace the node under Members.`,
   };
 }

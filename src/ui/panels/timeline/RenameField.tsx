@@ -1,6 +1,5 @@
 // Inline editor for a branch or run name. Enter or blur commits; Escape cancels.
 import { useState, type KeyboardEvent } from 'react';
-import { verbatim } from '../../../base/index.ts';
 import './timeline.css';
 
 interface RenameFieldProps {
@@ -23,7 +22,7 @@ export function RenameField({ name, subject = 'branch', onDone }: RenameFieldPro
   return (
     <input
       className="branch-rename"
-      aria-label={`New name of the ${subject} “${verbatim(name)}”`}
+      aria-label={`New name of the ${subject} “${name}”`}
       value={text}
       maxLength={MAX_NAME_LENGTH[subject]}
       ref={(input) => input?.focus()}

@@ -6,7 +6,7 @@ import { scaleLinear } from 'd3-scale';
 import { useRunState } from '../../state/engine/run-state.ts';
 import { virtualNow } from '../../state/engine/frame-source.ts';
 import type { RunViewModel, BranchViewModel } from '../../../runtime/host/protocol.ts';
-import { formatTime, formatInteger, pluralize, verbatim, notate, type Terms } from '../../../base/index.ts';
+import { formatTime, formatInteger, nodeName, pluralize, notate, type Terms } from '../../../base/index.ts';
 import { goToBookmark } from '../../state/playback/step-playback.ts';
 import { Tooltip } from '../../kit/Tooltip.tsx';
 import {
@@ -85,7 +85,7 @@ function ZoomButtons({ zoom, x, width }: TimelineView) {
 
 /** A line with a ribbon below. Hovering shows the titles of its bookmarks, and clicking seeks to the first. */
 function BookmarkFlag({ x: left, bookmarks }: BookmarkFlagGroup) {
-  const text = bookmarks.map((b) => `${formatTime(b.at)} ms · ${verbatim(b.title)}`).join('; ');
+  const text = bookmarks.map((b) => `${formatTime(b.at)} ms · ${b.title}`).join('; ');
   return (
     <Tooltip text={text}>
       {/* Not in the tab order: J and Shift+J step through bookmarks, and the drawer lists them. */}
@@ -213,7 +213,7 @@ function TimelineTextAlternative({ run }: { readonly run: RunViewModel }) {
 }
 
 const describeBookmarks = ({ bookmarks }: VisibleHistory): string =>
-  bookmarks.map((b) => `Lecture step at ${formatTime(b.at)} ms: ${verbatim(b.title)}.`).join(' ');
+  bookmarks.map((b) => `Lecture step at ${formatTime(b.at)} ms: ${b.title}.`).join(' ');
 
 /** Describes the most recent leadership periods, one sentence each. */
 export function describeLeaderSpans({ leaderSpans }: Pick<RunViewModel, 'leaderSpans'>, t: Terms): string {
@@ -222,7 +222,7 @@ export function describeLeaderSpans({ leaderSpans }: Pick<RunViewModel, 'leaderS
     .slice(-MAX_LISTED)
     .map(
       (r) =>
-        `n${r.node} led ${t.ballotPreposition} ${t.nameBallot(r.ballot)} from ${formatTime(r.from)} ms ${r.to === null ? 'and still leads' : `to ${formatTime(r.to)} ms`}.`,
+        `${nodeName(r.node)} led ${t.ballotPreposition} ${t.nameBallot(r.ballot)} from ${formatTime(r.from)} ms ${r.to === null ? 'and still leads' : `to ${formatTime(r.to)} ms`}.`,
     );
   const omitted = leaderSpans.length - sentences.length;
   return `${omitted > 0 ? `${omitted} earlier leaders are not listed. ` : ''}${sentences.join(' ')}`;

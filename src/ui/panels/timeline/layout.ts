@@ -1,6 +1,6 @@
 // Pure layout functions for the timeline: leadership periods, non-overlapping event markers and branch lanes.
 import { leadershipColorIndex } from '../../../core/view/labels.ts';
-import type { Micros, Terms } from '../../../base/index.ts';
+import { nodeName, type Micros, type Terms } from '../../../base/index.ts';
 import type { TimelineMarker } from '../../../core/narration/described-event.ts';
 import type { BookmarkViewModel, BranchViewModel, LeaderSpan } from '../../../runtime/host/protocol.ts';
 import { TIMELINE_MARKER_KINDS } from '../../../core/view/symbols.ts';
@@ -47,8 +47,8 @@ export function layoutLeaderSpans(
     const right = Math.min(width, x(Math.min(to ?? tip, tip)));
     if ((right - left < 1 && to !== null) || left >= width) continue;
     const room = right - left;
-    const label = room >= LABEL_LONG_PX ? `n${node} leads ${ballot}` : room >= LABEL_SHORT_PX ? `n${node}` : '';
-    const title = `n${node} leads ${t.ballotPreposition} ${t.nameBallot(ballot)}`;
+    const label = room >= LABEL_LONG_PX ? `${nodeName(node)} leads ${ballot}` : room >= LABEL_SHORT_PX ? nodeName(node) : '';
+    const title = `${nodeName(node)} leads ${t.ballotPreposition} ${t.nameBallot(ballot)}`;
     boxes.push({
       from,
       isOngoing: to === null,

@@ -1,13 +1,13 @@
 // Keeps the open run's names, ballot labels and words out of the texts about other runs.
 import { useLayoutEffect } from 'react';
-import { notate, verbatim, notationOf, printNotation, type Notation } from '../../../base/index.ts';
+import { notate, notationOf, printNotation, type Notation } from '../../../base/index.ts';
 import { notationOfRun, useNotation } from './notation.ts';
 import { useRunState } from '../engine/run-state.ts';
 import { namesToNotation } from '../../../core/table/table-notation.ts';
 import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 
 /** For a text that appears beside the open run. `line` is the other run's own notation. Call it while rendering. */
-export const notateForOtherRun = (text: string, line?: string): string => verbatim(notate(text, notationOfRun(line)));
+export const notateForOtherRun = (text: string, line?: string): string => notate(text, notationOfRun(line));
 
 /** Exercises, exams and tables follow the open run's notation, except for the parts that suit only its cluster. */
 export function printInheritedNotation({ run, frame } = useRunState.getState()): string {

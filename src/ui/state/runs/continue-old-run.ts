@@ -1,5 +1,4 @@
 // Repeats the inputs of a read-only old run on the current engine, as a new run.
-import { verbatim } from '../../../base/index.ts';
 import { ANNOTATION_LIMITS } from '../../../core/history/run-annotations.ts';
 import { ENGINE_VERSION } from '../../../core/sim/engines.ts';
 import { engine } from '../engine/engine-client.ts';
@@ -31,5 +30,5 @@ async function moveOpenRun(): Promise<void> {
     const text = isKept ? `${says} The original stays in My runs.` : says;
     showNotice({ id: 'continued', tone: 'warning', title: 'This is a new run', text });
   };
-  await replaceRun(`“${verbatim(original.title)}” on engine ${ENGINE_VERSION}`, move, { forLesson, confirm: !forLesson });
+  await replaceRun(`“${original.title}” on engine ${ENGINE_VERSION}`, move, { forLesson, confirm: !forLesson });
 }

@@ -1,5 +1,5 @@
 // Opens a file that the user has chosen, dropped, pasted or linked to.
-import { errorMessageOf, errorResult, MAX_TEXT_FILE_BYTES, verbatim, type EventNumber, type Result } from '../../../base/index.ts';
+import { errorMessageOf, errorResult, MAX_TEXT_FILE_BYTES, type EventNumber, type Result } from '../../../base/index.ts';
 import { engine } from '../engine/engine-client.ts';
 import { listFeatureHooks } from '../feature-registry.ts';
 import { dismissNotice, showNotice } from '../page/notices.ts';
@@ -52,8 +52,8 @@ async function readAndOpenFile(file: ImportedFile, options: OpenFileOptions): Pr
     }
   }
   if (file instanceof Blob && file.size > MAX_TEXT_FILE_BYTES) {
-    const error = `${verbatim(file.name)} is larger than the limit of ${MAX_TEXT_FILE_BYTES / 1e6} MB.`;
-    showNotice({ id: 'open', tone: 'error', title: `${verbatim(file.name)} was not opened`, text: error });
+    const error = `${file.name} is larger than the limit of ${MAX_TEXT_FILE_BYTES / 1e6} MB.`;
+    showNotice({ id: 'open', tone: 'error', title: `${file.name} was not opened`, text: error });
     return { ok: false, error };
   }
   const read = await readText(file);
@@ -74,10 +74,10 @@ async function readAndOpenFile(file: ImportedFile, options: OpenFileOptions): Pr
 
 async function openAsNewRun(name: string, read: Result<string>, options: OpenFileOptions, source?: RunSource): Promise<OpenRunResult> {
   const { offersPlayback, startsLecture, event } = options;
-  const opened = await replaceRun(verbatim(name), async () => {
+  const opened = await replaceRun(name, async () => {
     if (!read.ok) throw new Error(read.error);
     const { describeWrongKind } = await import('../../../runtime/files/file-kinds.ts');
-    const wrongKind = describeWrongKind(read.value, verbatim(name), ['trace', 'scenario', 'challenge']);
+    const wrongKind = describeWrongKind(read.value, name, ['trace', 'scenario', 'challenge']);
     if (wrongKind !== null) throw new Error(wrongKind);
     const { note } =
       startsLecture || offersPlayback
@@ -86,7 +86,7 @@ async function openAsNewRun(name: string, read: Result<string>, options: OpenFil
     markRunSaved();
     // A part of a file is no copy of it, and the warning must appear each time.
     await recordSource(note === null ? source : undefined);
-    if (note !== null) showNotice({ id: 'opened', tone: 'warning', title: `${verbatim(name)} was only partly opened`, text: note });
+    if (note !== null) showNotice({ id: 'opened', tone: 'warning', title: `${name} was only partly opened`, text: note });
   });
   if (opened.ok && offersPlayback) await (await import('../playback/play-from-start.ts')).showOpenedRun(event);
   return opened;
@@ -103,8 +103,8 @@ async function readText(file: ImportedFile): Promise<Result<string>> {
   try {
     const { cleanImportedText, decodeTextFile } = await import('../../../runtime/files/file-text.ts');
     return file instanceof Blob
-      ? decodeTextFile(new Uint8Array(await file.arrayBuffer()), verbatim(file.name))
-      : cleanImportedText(file.text, verbatim(file.name));
+      ? decodeTextFile(new Uint8Array(await file.arrayBuffer()), file.name)
+      : cleanImportedText(file.text, file.name);
   } catch (error) {
     // The file was moved or deleted, or is not readable.
     return errorResult(errorMessageOf(error));

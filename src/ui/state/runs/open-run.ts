@@ -1,5 +1,5 @@
 // Replaces the open run with a scenario, a stored run or a new cluster.
-import { errorMessageOf, verbatim, type Micros } from '../../../base/index.ts';
+import { errorMessageOf, type Micros } from '../../../base/index.ts';
 import { toCurrentEngine } from '../../../core/sim/config/switches.ts';
 import type { WorldConfig } from '../../../core/sim/types.ts';
 import { engine, EngineLostError } from '../engine/engine-client.ts';
@@ -108,7 +108,7 @@ export const openScenario = (
   options?: OpenRunOptions,
 ): Promise<OpenRunResult> =>
   replaceRun(
-    `“${verbatim(title)}”`,
+    `“${title}”`,
     () => engine.request('open-scenario', { title, scenario, ...(options?.forLesson && { ignoresStory: true }) }).then(afterOpening),
     options,
   );
@@ -123,7 +123,7 @@ export const openScenarioAtTime = (title: string, text: string, at: Micros): Pro
 
 /** Opens a built-in scenario with its description as the caption, and leaves it paused. */
 export const openBuiltInScenario = ({ title, text }: BuiltInScenario): Promise<OpenRunResult> =>
-  replaceRun(`“${verbatim(title)}”`, async () => {
+  replaceRun(`“${title}”`, async () => {
     await engine.request('open-scenario', { title, scenario: text, hasIntroduction: true });
     await engine.request('pause');
   });
@@ -134,7 +134,7 @@ export const openScenarioPaused = (title: string, text: string, options?: OpenRu
 
 /** Opens a stored run, paused where it was left. */
 export const openStoredRun = (run: string, title: string, options?: OpenRunOptions): Promise<OpenRunResult> =>
-  replaceRun(`“${verbatim(title)}”`, () => engine.request('open-run', { run, shown: findLastPosition(run) }), options);
+  replaceRun(`“${title}”`, () => engine.request('open-run', { run, shown: findLastPosition(run) }), options);
 
 interface NewClusterOptions extends PlayOptions {
   readonly at?: Micros;

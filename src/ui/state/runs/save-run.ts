@@ -1,5 +1,5 @@
 // Saves a run as a trace file. A complete copy needs no code that loads on demand, so it can be saved without a network.
-import { verbatim, errorMessageOf } from '../../../base/index.ts';
+import { errorMessageOf } from '../../../base/index.ts';
 import type { CopyExtent } from '../../../core/scenario/student-copy.ts';
 import { chooseCopy } from '../sharing/audience-prompt.ts';
 import { downloadText } from '../sharing/download.ts';
@@ -40,7 +40,7 @@ function saveCompleteTrace({ name, text, summary }: SavedTrace, onSaved?: () => 
   const notes = mayHavePrivateContent(text) ? ', including any private notes' : '';
   showNotice({
     id: 'saved',
-    title: `Saved as ${verbatim(name)}`,
+    title: `Saved as ${name}`,
     text: `The file contains the whole run${revealsCode(text) ? ' and your code' : ''}${notes}. ${summary || 'Opening it on any device reproduces exactly the same run.'}`,
   });
 }

@@ -1,5 +1,4 @@
 // Switching the protocol always opens a new run. A user who switches back is told where the earlier run is.
-import { verbatim } from '../../../base/index.ts';
 import type { Mode } from '../../../core/sim/protocol/mode.ts';
 import { currentMode } from '../engine/run-mode.ts';
 import { useRunState } from '../engine/run-state.ts';
@@ -20,7 +19,7 @@ export async function switchMode(open: () => Promise<boolean>): Promise<void> {
   showNotice({
     id: 'switched',
     title: 'This is a new run',
-    text: `Your earlier run, “${verbatim(earlier.title)}”, is in My runs.`,
+    text: `Your earlier run, “${earlier.title}”, is in My runs.`,
     action: { label: 'Go back to it', run: () => void openStoredRun(earlier.id, earlier.title) },
   });
 }

@@ -1,6 +1,6 @@
 // Tracks whether the open run has unsaved changes, and asks before they are lost.
 import { create } from 'zustand';
-import { formatInteger, formatWordList, removeGuards } from '../../../base/index.ts';
+import { formatInteger, formatWordList } from '../../../base/index.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { useRunState } from '../engine/run-state.ts';
 import { selectStorageStatus } from '../persistence/storage-status.ts';
@@ -29,18 +29,7 @@ const contentFingerprint = ({
   lecture,
   lectureEnd,
 }: RunViewModel): string =>
-  JSON.stringify([
-    session,
-    acts,
-    branches.map((b) => [b.id, removeGuards(b.name)]),
-    title,
-    author,
-    notes,
-    privateNotes,
-    bookmarks,
-    lecture,
-    lectureEnd,
-  ]);
+  JSON.stringify([session, acts, branches.map((b) => [b.id, b.name]), title, author, notes, privateNotes, bookmarks, lecture, lectureEnd]);
 
 export function markRunSaved(): void {
   const { run } = useRunState.getState();

@@ -1,9 +1,9 @@
 import { expect, it, vi } from 'vitest';
-import { verbatim, withNotation } from '../../../base/index.ts';
+import { withNotation } from '../../../base/index.ts';
 import { writeToClipboard } from './clipboard.ts';
 import { downloadText, downloadUserText } from './download.ts';
 
-const GUARDED = withNotation({ names: 'S1' }, () => verbatim('n2'));
+const GUARDED = withNotation({ names: 'S1' }, () => 'n2');
 
 it('saves generated text without guards, and a user’s text as it is', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout'] });

@@ -8,7 +8,6 @@ import {
   withFragment,
   isDefaultNotation,
   printNotation,
-  verbatim,
 } from '../../../base/index.ts';
 import { escapeHtml } from '../../../core/trace/standalone-page.ts';
 import { chooseCopy } from './audience-prompt.ts';
@@ -97,7 +96,7 @@ function notifyCopied(link: BuiltLink, url: string, savePage: NoticeAction): voi
     });
   }
   const chatWarning = describeChatLinkLimits(url.length);
-  const address = isPageLocal() ? `It leads to ${verbatim(url.replace(/#.*/, ''))}, your course address.` : '';
+  const address = isPageLocal() ? `It leads to ${url.replace(/#.*/, '')}, your course address.` : '';
   notify({
     tone: 'info',
     title: 'Link copied',
@@ -125,7 +124,7 @@ export async function saveLinkAsWebPage(link: BuiltLink | Promise<BuiltLink>): P
     const name = fileNameOfCopy(`${titleToFileName(title, subject)}.html`, copy);
     downloadFile(name, await makeStandalonePage(trace, title, { event, includesCode, fragment: withPageNotation(opened) }));
     const text = `The file opens the ${subject} in a browser, without a server or a network.${copy.audience === 'students' ? ' Send it, or upload it to your learning platform.' : ''}`;
-    notify({ tone: 'info', title: `Saved as ${verbatim(name)}`, text: [describeCopy(copy), text, summary].filter(Boolean).join(' ') });
+    notify({ tone: 'info', title: `Saved as ${name}`, text: [describeCopy(copy), text, summary].filter(Boolean).join(' ') });
   } catch (error) {
     notifyFailure('The web page was not saved', error);
   }

@@ -1,5 +1,5 @@
 // The student and teacher copies in the page: what they contain, and how their files and notices tell them apart.
-import { formatWordList, verbatim, type EventNumber } from '../../../base/index.ts';
+import { formatWordList, type EventNumber } from '../../../base/index.ts';
 import {
   findAssignmentBookmark,
   isVariantTrace,
@@ -98,6 +98,6 @@ export function downloadCopy(completeName: string, text: string, copy: SharedCop
   showNotice({
     id: 'saved',
     title: isStudentCopy ? 'Student copy saved' : 'Teacher copy saved',
-    text: `${describePrivateContent(copy)}${omitsContent(copy) ? ' To keep them in a file, also save a teacher copy.' : ''} ${verbatim(name)} is in your downloads${revealsCode(text) ? ', and includes your code' : ''}.`,
+    text: `${describePrivateContent(copy)}${omitsContent(copy) ? ' To keep them in a file, also save a teacher copy.' : ''} ${name} is in your downloads${revealsCode(text) ? ', and includes your code' : ''}.`,
   });
 }

@@ -1,4 +1,5 @@
 // Scenarios whose safety depends on the shared node keeping its promise.
+import { spellNode } from '../../../../base/index.ts';
 import { DELAY_MILLIS, READ, ScenarioBuilder, WRITE } from './scenario-builder.ts';
 import { ballotAfter, type RivalScenario, type Template } from './template.ts';
 
@@ -20,7 +21,7 @@ export const prepareBelowInitialPromise: RivalScenario = (scenario, { low, high,
 
 /** A copy of the old Prepare arrives after the higher promise. */
 export const latePrepareCopy: RivalScenario = (scenario, { low, high, shared, lowGroup, highGroup }) => {
-  const prepare = `Prepare n${low.node} -> n${shared}`;
+  const prepare = `Prepare ${spellNode(low.node)} -> ${spellNode(shared)}`;
   return scenario
     .elect(low, lowGroup, { requests: [`duplicate ${prepare}`, `hold 2nd ${prepare}`] })
     .elect(high, highGroup)
@@ -35,7 +36,9 @@ export const repeatedStaleAccept: RivalScenario = (scenario, { low, high, shared
   scenario
     .elect(low, lowGroup)
     .lead(high, highGroup, WRITE)
-    .submit(low.node, lowGroup, READ, { requests: [`duplicate Accept n${low.node} -> n${shared}`, 'drop every Reject'] });
+    .submit(low.node, lowGroup, READ, {
+      requests: [`duplicate Accept ${spellNode(low.node)} -> ${spellNode(shared)}`, 'drop every Reject'],
+    });
 
 export const restartAfterPromise: RivalScenario = (scenario, { low, high, shared, lowGroup, highGroup }) =>
   scenario.elect(high, highGroup).restart(shared).lead(low, lowGroup, WRITE).submit(high.node, highGroup, READ);
@@ -48,7 +51,9 @@ export const crashBeforePromiseSync =
   (isRepeated: boolean): RivalScenario =>
   (scenario, { low, high, shared, lowGroup, highGroup }) =>
     scenario
-      .elect(high, highGroup, { requests: [`stall n${shared} 1s`, ...(isRepeated ? [`duplicate Prepare to n${shared}`] : [])] })
+      .elect(high, highGroup, {
+        requests: [`stall ${spellNode(shared)} 1s`, ...(isRepeated ? [`duplicate Prepare to ${spellNode(shared)}`] : [])],
+      })
       .restart(shared)
       .lead(low, lowGroup, WRITE)
       .submit(high.node, highGroup, READ);
@@ -58,7 +63,7 @@ export const restartFromCheckpoint: RivalScenario = (scenario, { low, high, shar
   scenario
     .lead({ round: 1, node: shared }, scenario.nodes, ['x=0'])
     .elect(ballotAfter(high, high.node), highGroup)
-    .add(3 * DELAY_MILLIS, `checkpoint n${shared}`, DELAY_MILLIS)
+    .add(3 * DELAY_MILLIS, `checkpoint ${spellNode(shared)}`, DELAY_MILLIS)
     .restart(shared)
     .lead(ballotAfter(low, low.node), lowGroup, WRITE)
     .add(3 * DELAY_MILLIS)
@@ -68,7 +73,7 @@ export const restartFromCheckpoint: RivalScenario = (scenario, { low, high, shar
 export const leaderRestartsFromCheckpoint: RivalScenario = (scenario, { low, shared, lowGroup, highGroup }) =>
   scenario
     .lead(ballotAfter(low, shared), highGroup, ['x=0'])
-    .add(`checkpoint n${shared}`, DELAY_MILLIS)
+    .add(`checkpoint ${spellNode(shared)}`, DELAY_MILLIS)
     .restart(shared)
     .lead(low, lowGroup, WRITE)
     .add(3 * DELAY_MILLIS);

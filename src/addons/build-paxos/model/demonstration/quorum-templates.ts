@@ -1,5 +1,5 @@
 // Scenarios whose safety or progress depends on how replies are counted.
-import type { NodeId } from '../../../../base/index.ts';
+import { spellNode, type NodeId } from '../../../../base/index.ts';
 import type { RuleCall } from '../../../../consensus/rule-code.ts';
 import { ownerOf } from '../../../../core/rule-code/probe.ts';
 import { DELAY_MILLIS, READ, ScenarioBuilder, WRITE } from './scenario-builder.ts';
@@ -47,7 +47,7 @@ const forReplies = (
   type: 'Promise' | 'Accepted',
   nodes: readonly NodeId[],
   to: NodeId,
-): string[] => nodes.map((node) => `${action} ${type} n${node} -> n${to}`);
+): string[] => nodes.map((node) => `${action} ${type} ${spellNode(node)} -> ${spellNode(to)}`);
 
 /** The nodes outside the group finish a write. The group then elects a leader that knows nothing of it. */
 export const minorityElects: Template = withTally((scenario, { owner, group, repeated }) => {
@@ -82,7 +82,7 @@ export const choiceWithoutOwnVote: Template = withTally((scenario, { owner, grou
   if (hasOwnReply) return null;
   return scenario
     .elect({ round: 1, node: owner }, scenario.nodes)
-    .add(`stall n${owner} 1s`)
+    .add(`stall ${spellNode(owner)} 1s`)
     .submit(owner, group, WRITE, { replies: forReplies('duplicate', 'Accepted', repeated, owner) })
     .restart(owner)
     .lead({ round: 2, node: owner }, [owner, ...scenario.nodesExcept(group)], READ);
@@ -113,10 +113,10 @@ export const delayedPromises = (hasRivalRetry: boolean): Template =>
 export const delayedVotes: Template = withTally((scenario, { owner, group, outdated }) => {
   const others = scenario.nodesExcept(group);
   if (others[0] === undefined) return null;
-  const drops = others.map((node) => `drop Accept n${owner} -> n${node}`);
+  const drops = others.map((node) => `drop Accept ${spellNode(owner)} -> ${spellNode(node)}`);
   return scenario
     .elect({ round: 1, node: owner }, scenario.nodes)
-    .add(`stall n${owner} 1s`)
+    .add(`stall ${spellNode(owner)} 1s`)
     .submit(owner, [owner, ...outdated], ['y=2'], { replies: forReplies('hold', 'Accepted', outdated, owner) })
     .restart(owner)
     .elect({ round: 2, node: owner }, scenario.nodesExcept(outdated))
@@ -138,7 +138,7 @@ export const delayedVotesOfTwoBallots: Template = (_call, oneValue) => {
 
 /** Only the nodes of the failing call are running. */
 export const bareMajority: Template = withTally((scenario, { owner, group, repeated, outdated }) => {
-  scenario.add(...scenario.nodesExcept(group).map((node) => `crash n${node}`));
+  scenario.add(...scenario.nodesExcept(group).map((node) => `crash ${spellNode(node)}`));
   if (outdated.length > 0) scenario.prepare({ round: 1, node: owner }, scenario.nodes);
   const ballot = { round: outdated.length > 0 ? 2 : 1, node: owner };
   if (repeated.length === 0) return scenario.lead(ballot, scenario.nodes, WRITE);

@@ -1,7 +1,7 @@
 // Writes the elections and commands of a demonstration as scenario lines, for Multi-Paxos or for one value. The lines wait for fixed
 // times and select quorums with partitions, so the same scenario still runs after the student has repaired the code.
-import { formatAddress, type NodeId, type Slot } from '../../../../base/index.ts';
-import { compareBallots, NO_BALLOT, type Ballot } from '../../../../consensus/index.ts';
+import { spellAddress, spellNode, type NodeId, type Slot } from '../../../../base/index.ts';
+import { compareBallots, NO_BALLOT, spellBallot, type Ballot } from '../../../../consensus/index.ts';
 import { nodesOfCluster } from '../../../../core/rule-code/judge-quorum.ts';
 
 /** A directive, or a wait in milliseconds. */
@@ -37,8 +37,7 @@ export const DELAY_MILLIS = 10;
 const LONG_TIMERS = 'heartbeat=5s resend=10s client-timeout=60s';
 const WANTED_VALUES: readonly string[] = ['tea', 'coffee', 'milk', 'juice', 'water', 'soda', 'cocoa'];
 
-const printNodes = (nodes: readonly NodeId[]): string => nodes.map(formatAddress).join(' ');
-const printBallot = ({ round, node }: Ballot): string => (round === 0 ? 'none' : `${round}.n${node}`);
+const printNodes = (nodes: readonly NodeId[]): string => nodes.map(spellAddress).join(' ');
 
 export class ScenarioBuilder {
   readonly nodes: readonly NodeId[];
@@ -94,7 +93,7 @@ export class ScenarioBuilder {
       return this;
     }
     this.add(`${this.nextCampaign(ballot)} to ${printNodes(electors)}`, 2.5 * DELAY_MILLIS);
-    return voters.length === 0 ? this : this.add(`send Accept n${ballot.node} to ${printNodes(voters)}`, 2.5 * DELAY_MILLIS);
+    return voters.length === 0 ? this : this.add(`send Accept ${spellNode(ballot.node)} to ${printNodes(voters)}`, 2.5 * DELAY_MILLIS);
   }
 
   /** Starts Phase 1, and ends while the promises are in flight. */
@@ -106,7 +105,7 @@ export class ScenarioBuilder {
   elect(ballot: Ballot, group: readonly NodeId[], faults: PhaseFaults = {}): this {
     this.prepare(ballot, group, faults);
     this.electors.set(ballot.node, group);
-    if (this.oneValue) this.add(`pause n${ballot.node}`);
+    if (this.oneValue) this.add(`pause ${spellNode(ballot.node)}`);
     return this.add(1.2 * DELAY_MILLIS);
   }
 
@@ -115,9 +114,9 @@ export class ScenarioBuilder {
     // A partition would also cut off the promises that wait for a paused proposer.
     if (this.oneValue)
       this.connect([...this.electors.get(leader)!, ...group])
-        .add(`resume n${leader}`, 1)
+        .add(`resume ${spellNode(leader)}`, 1)
         .connect(group);
-    else this.connect(group).add(...commands.map((command) => `command ${command} to n${leader}`), DELAY_MILLIS);
+    else this.connect(group).add(...commands.map((command) => `command ${command} to ${spellNode(leader)}`), DELAY_MILLIS);
     return this.exchange(faults).add(2.5 * DELAY_MILLIS);
   }
 
@@ -130,7 +129,7 @@ export class ScenarioBuilder {
 
   /** The crash loses every unsynced record. */
   restart(node: NodeId): this {
-    return this.add(`crash n${node} keeping 0`, `restart n${node}`);
+    return this.add(`crash ${spellNode(node)} keeping 0`, `restart ${spellNode(node)}`);
   }
 
   private exchange({ requests = [], replies = [] }: PhaseFaults): this {
@@ -138,15 +137,17 @@ export class ScenarioBuilder {
   }
 
   private nextCampaign({ round, node }: Ballot): string {
-    return this.oneValue ? `propose n${node} ${WANTED_VALUES[this.proposals++]} ballot ${round}` : `timeout n${node} ballot ${round}`;
+    return this.oneValue
+      ? `propose ${spellNode(node)} ${WANTED_VALUES[this.proposals++]} ballot ${round}`
+      : `timeout ${spellNode(node)} ballot ${round}`;
   }
 
   private printHolds(node: NodeId): string {
     const promises = this.initialVotes.filter(({ electors }) => electors.includes(node)).map(({ ballot }) => ballot);
     const votes = this.initialVotes
       .filter(({ voters }) => voters.includes(node))
-      .map(({ slot = 1, ballot, value }) => `voted ${slot} ${printBallot(ballot)} ${value}`);
-    return [`holds n${node} promised ${printBallot(promises.sort(compareBallots).at(-1) ?? NO_BALLOT)}`, ...votes].join(', ');
+      .map(({ slot = 1, ballot, value }) => `voted ${slot} ${spellBallot(ballot)} ${value}`);
+    return [`holds ${spellNode(node)} promised ${spellBallot(promises.sort(compareBallots).at(-1) ?? NO_BALLOT)}`, ...votes].join(', ');
   }
 }
 

@@ -1,5 +1,5 @@
 // Scenarios whose safety depends on a vote being stored, reported and adopted.
-import type { NodeId } from '../../../../base/index.ts';
+import { spellNode, type NodeId } from '../../../../base/index.ts';
 import type { CodeBallot } from '../../../../consensus/rule-code.ts';
 import { DELAY_MILLIS, READ, ScenarioBuilder, WRITE, type PhaseFaults } from './scenario-builder.ts';
 import { ballotAfter, toBallot, toCommand, type Rivals, type RivalScenario, type Template } from './template.ts';
@@ -21,7 +21,10 @@ export const takeoverWithAllNodes =
 export const takeoverWithRepeatedPrepare: RivalScenario = (scenario, { low, high, shared, lowGroup, highGroup }) =>
   scenario
     .lead(low, lowGroup, WRITE)
-    .elect(high, highGroup, { requests: [`duplicate Prepare to n${shared}`], replies: [`drop Promise from n${shared}`] })
+    .elect(high, highGroup, {
+      requests: [`duplicate Prepare to ${spellNode(shared)}`],
+      replies: [`drop Promise from ${spellNode(shared)}`],
+    })
     .submit(high.node, highGroup, READ);
 
 export const takeoverAfterRestart: RivalScenario = (scenario, { low, high, shared, lowGroup, highGroup }) =>
@@ -32,7 +35,9 @@ export const crashBeforeVoteSync =
   (isRepeated: boolean): RivalScenario =>
   (scenario, { low, high, shared, lowGroup, highGroup }) =>
     scenario
-      .lead(low, lowGroup, WRITE, { requests: [`stall n${shared} 1s`, ...(isRepeated ? [`duplicate Accept to n${shared}`] : [])] })
+      .lead(low, lowGroup, WRITE, {
+        requests: [`stall ${spellNode(shared)} 1s`, ...(isRepeated ? [`duplicate Accept to ${spellNode(shared)}`] : [])],
+      })
       .restart(shared)
       .lead(high, highGroup, READ);
 
@@ -69,7 +74,7 @@ export const replacedVote =
   (disturbance: 'none' | 'restart' | 'crash-before-sync'): RivalScenario =>
   (scenario, rivals) => {
     const { low, high, shared, lowGroup } = rivals;
-    writeOverOldVote(scenario, rivals, { requests: disturbance === 'crash-before-sync' ? [`stall n${shared} 1s`] : [] });
+    writeOverOldVote(scenario, rivals, { requests: disturbance === 'crash-before-sync' ? [`stall ${spellNode(shared)} 1s`] : [] });
     if (disturbance !== 'none') scenario.restart(shared);
     return scenario.lead(ballotAfter(high, low.node), lowGroup, READ);
   };

@@ -1,5 +1,5 @@
 // Lays out an exam as two print documents: the sheets for students, and the answer key.
-import { currentNotation, isDefaultNotation, maxOf, pluralize, printNotation, verbatim } from '../../../../base/index.ts';
+import { currentNotation, isDefaultNotation, maxOf, pluralize, printNotation } from '../../../../base/index.ts';
 import {
   boldText,
   notateDocument,
@@ -70,7 +70,7 @@ export function buildExamSheets(request: ExamRequest, variants: readonly ExamVar
   const sections = variants.map((questions, index): PrintSection => ({
     footer: formatFooter(code, `variant ${index + 1}`),
     blocks: [
-      heading(1, verbatim(title)),
+      heading(1, title),
       { kind: 'fields', labels: ['Name', 'Student ID'] },
       paragraph(labeled(`Variant ${index + 1}${describePoints(request, request.questions)}.`, describeTask(request))),
       ...questions.map((question, i) => group([...renderQuestion(request, question, i), ...answerSpace(i)])),
@@ -109,7 +109,7 @@ export function buildAnswerKey(request: ExamRequest, variants: readonly ExamVari
   }));
   const overview: PrintSection = {
     footer: formatFooter(code, 'overview'),
-    blocks: [heading(1, verbatim(title)), ...renderOverview(request, variants, code)],
+    blocks: [heading(1, title), ...renderOverview(request, variants, code)],
   };
   return notateDocument({ title, paper: request.paper, duplex: request.duplex, compact: true, sections: [overview, ...solutions] });
 }
@@ -152,7 +152,7 @@ function renderOverview(request: ExamRequest, variants: readonly ExamVariant[], 
     paragraph(
       `${pluralize(variants.length, 'variant')} from seed ${seed} in edition ${QUESTION_EDITION}. Keep the seed private. This command generates the same exam:`,
     ),
-    paragraph([{ text: verbatim(formatCommand(request)), code: true }]),
+    paragraph([{ text: formatCommand(request), code: true }]),
     heading(2, 'Questions'),
     { kind: 'list', start: 1, items: questions.map(describe) },
     heading(2, questions.every(showsAnswerOptions) ? 'Correct options' : 'Correct answers'),

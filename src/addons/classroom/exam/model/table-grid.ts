@@ -1,5 +1,5 @@
 // The text of a question's table, for the HTML tables in the page and in Moodle.
-import { capitalize, verbatim } from '../../../../base/index.ts';
+import { capitalize, nodeName } from '../../../../base/index.ts';
 import { listTableSlots, type LogTable, type TableRow } from '../../../../core/table/log-table.ts';
 import { termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import { formatBallot, type Ballot } from '../../../../consensus/index.ts';
@@ -28,7 +28,7 @@ export function toTableGrid(table: LogTable): TableGrid {
     { heading: hasTerms ? 'Current term' : 'Promised', read: ({ promised }: TableRow) => promised && format(promised) },
     {
       heading: 'Voted for',
-      read: ({ votedFor }: TableRow) => (votedFor === undefined ? null : votedFor === null ? 'none' : `n${votedFor}`),
+      read: ({ votedFor }: TableRow) => (votedFor === undefined ? null : votedFor === null ? 'none' : nodeName(votedFor)),
     },
   ].filter(({ read }) => table.rows.some((row) => read(row) !== null));
   return {
@@ -36,11 +36,11 @@ export function toTableGrid(table: LogTable): TableGrid {
     slotHeading: capitalize(words.slot.singular),
     slots,
     rows: table.rows.map((row, index) => ({
-      node: `n${index + 1}`,
+      node: nodeName(index + 1),
       state: stateColumns.map(({ read }) => read(row) ?? '?'),
       cells: slots.map((slot) => {
         const entry = row.entries[slot - 1] ?? null;
-        return entry === null ? null : { value: entry.value && verbatim(entry.value), ballot: format(entry.ballot) };
+        return entry === null ? null : { value: entry.value && entry.value, ballot: format(entry.ballot) };
       }),
     })),
   };

@@ -12,7 +12,6 @@ import { LESSONS } from '../../lessons/model/index.ts';
 import { HANDOUT_FORMATS } from '../model/handouts.ts';
 import { findWorksheetWarning } from '../model/worksheet.ts';
 import { useLessonHandout, ALL_LESSONS, CAN_CREATE_PDF, type LessonHandoutState } from './use-lesson-handout.ts';
-import { verbatim } from '../../../../base/index.ts';
 import { useOtherRunNotation } from '../../../../ui/state/page/other-run-notation.ts';
 
 const MATERIALS = { exam: 'Generated exam', lessons: 'Lesson handouts' };
@@ -66,7 +65,7 @@ function LessonHandoutForm({ state }: Props) {
         value={settings.lessonId}
         options={[
           { value: ALL_LESSONS, label: 'All built-in lessons' },
-          ...userLessons.map(({ id, title }) => ({ value: id, label: `My lesson: ${verbatim(title)}` })),
+          ...userLessons.map(({ id, title }) => ({ value: id, label: `My lesson: ${title}` })),
           ...LESSONS.map(({ id, title }) => ({ value: id, label: title })),
         ]}
         onChange={(lessonId) => update({ lessonId })}

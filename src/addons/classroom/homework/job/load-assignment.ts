@@ -10,7 +10,7 @@ import { builtInScenarioText } from '../../../../core/scenario/built-in-scenario
 import { truncateRun } from '../../../../core/trace/truncate-run.ts';
 import { readTrace, writeTrace, type TraceFile } from '../../../../core/trace/trace-file.ts';
 import { UserFacingError, unwrapOrReject, isUserFacingError } from '../../../../runtime/host/rejected-error.ts';
-import { verbatim, notationOf, printNotation } from '../../../../base/index.ts';
+import { notationOf, printNotation } from '../../../../base/index.ts';
 import { loadCodeForText } from '../../../../runtime/engines/load-old-runs.ts';
 import type { WorldConfig } from '../../../../core/sim/types.ts';
 import { findLevelGoalError } from '../model/level-goals.ts';
@@ -29,7 +29,7 @@ export interface GradableAssignment extends GradingChallenge, HomeworkAssignment
 export async function loadAssignment(name: string, text: string, readOtherFile: (file: string) => string): Promise<GradableAssignment> {
   const assignment = readGradingAssignment(name, text, readOtherFile);
   const goalError = findLevelGoalError(assignment.goals);
-  if (goalError !== null) throw new UserFacingError(`${verbatim(name)}: ${goalError}`);
+  if (goalError !== null) throw new UserFacingError(`${name}: ${goalError}`);
   const { scenario } = assignment;
   await loadCodeForText(scenario);
   if (isTraceText(text)) return assignment;
@@ -45,9 +45,8 @@ export async function loadAssignment(name: string, text: string, readOtherFile: 
  */
 export function readGradingAssignment(name: string, text: string, readOtherFile: (file: string) => string): GradableAssignment {
   if (!isTraceText(text)) return assignmentFromChallenge(name, text, readOtherFile);
-  const found = findAssignmentInTrace(unwrapOrReject(readTrace(text), `${verbatim(name)}: `));
-  if (found === null)
-    throw new UserFacingError(`${verbatim(name)} is a run without an assignment; expected one with a question and goals.`);
+  const found = findAssignmentInTrace(unwrapOrReject(readTrace(text), `${name}: `));
+  if (found === null) throw new UserFacingError(`${name} is a run without an assignment; expected one with a question and goals.`);
   return found;
 }
 
@@ -75,7 +74,7 @@ function assignmentFromChallenge(name: string, text: string, readOtherFile: (fil
   const engine = named ?? inScenario;
   if (inScenario !== null && inScenario !== engine)
     throw new UserFacingError(
-      `${verbatim(name)}, line ${fromLine}: the scenario names engine ${inScenario}; expected the assignment’s engine ${engine}.`,
+      `${name}, line ${fromLine}: the scenario names engine ${inScenario}; expected the assignment’s engine ${engine}.`,
     );
   const start = readRunSettings(scenario);
   const notation = printNotation({ ...start?.notation, ...notationOf(assignment.notation) });

@@ -9,13 +9,13 @@ import { tryBlindStrategies, beginAttempt, type StartState } from '../model/blin
 import { readAssignmentTrace, replayToStart, parseGoals } from './assignment-jobs.ts';
 import type { GradableAssignment } from './load-assignment.ts';
 import { arrangeStart, classifyGoalCommands, listNodeOrders, type GoalCommands } from './variants.ts';
-import { makeRandomStream, randomBelow, sameJson } from '../../../../base/index.ts';
+import { makeRandomStream, randomBelow, sameJson, spellNode } from '../../../../base/index.ts';
 import { initialMembers, type WorldConfig } from '../../../../core/sim/config/config.ts';
 import { nodeStateReaderOf } from '../../../../core/sim/protocol/reader.ts';
 import { hasRegions } from '../../../../core/sim/cluster/regions.ts';
 import type { AnyEventRecord, AnyWorld } from '../../../../core/sim/types.ts';
 import { findSolution } from './find-solution.ts';
-import { formatBallot, formatEntry } from '../../../../consensus/index.ts';
+import { formatEntry, spellBallot } from '../../../../consensus/index.ts';
 import {
   hasRenamableDisks,
   MAX_RENAMED_EVENTS,
@@ -184,12 +184,15 @@ function describeState(world: AnyWorld): readonly string[] {
   const reader = nodeStateReaderOf(world);
   const nodes = world.nodes.map(({ id, status, node, disk }) => {
     const votes = Array.from({ length: disk.rows.length }, (_, i) => reader.voteIn(disk.rows.get(i)!.record)).flatMap((vote) =>
-      vote === null ? [] : `${vote.slot} ${formatBallot(vote.ballot)} ${formatEntry(vote.entry)}`,
+      vote === null ? [] : `${vote.slot} ${spellBallot(vote.ballot)} ${formatEntry(vote.entry)}`,
     );
-    const election = `${node.role} ${formatBallot(reader.promised(node))} n${reader.votedFor?.(node) ?? 0}`;
-    return `n${id} ${status} ${election} ${node.commitIndex} ${disk.durable} ${votes.join(' ')}`;
+    const election = `${node.role} ${spellBallot(reader.promised(node))} ${spellNode(reader.votedFor?.(node) ?? 0)}`;
+    return `${spellNode(id)} ${status} ${election} ${node.commitIndex} ${disk.durable} ${votes.join(' ')}`;
   });
-  return [...nodes, ...world.flights().map(({ from, to, message, fate }) => `n${from} n${to} ${message.type} ${fate}`)].sort();
+  return [
+    ...nodes,
+    ...world.flights().map(({ from, to, message, fate }) => `${spellNode(from)} ${spellNode(to)} ${message.type} ${fate}`),
+  ].sort();
 }
 
 /** Returns the ballots in the lines, sorted so that ballots of the same round are in ascending order. */

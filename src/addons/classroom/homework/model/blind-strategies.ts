@@ -1,6 +1,6 @@
 // Tries the strategies that need no understanding of an assignment: only play, restart nodes, elect nodes, change a setting, and their
 // combinations. They run in copies of the assignment's start.
-import type { Micros, NodeId } from '../../../../base/index.ts';
+import { nodeName, type Micros, type NodeId } from '../../../../base/index.ts';
 import { describeInput, lowercaseFirst } from '../../../../core/narration/describe-input.ts';
 import { isInputAllowed, listAllowedWords, LIVE_SETTINGS } from '../../../../core/scenario/allowed-actions.ts';
 import type { HomeworkAssignment } from '../../../../core/scenario/assignment.ts';
@@ -76,7 +76,7 @@ function listRecoveries({ nodes }: AnyWorld, pauseMicros: Micros): readonly Blin
   return [
     NO_ACTION,
     ...(down.length > 0 ? [recovery(restartAll, restartExcept(0))] : []),
-    ...(down.length > 1 ? down.map(({ id }) => recovery(`${restartAll} except n${id}`, restartExcept(id))) : []),
+    ...(down.length > 1 ? down.map(({ id }) => recovery(`${restartAll} except ${nodeName(id)}`, restartExcept(id))) : []),
     recovery(`${down.length > 0 ? `${restartAll}, ` : ''}heal the network`, [...restartExcept(0), { kind: 'heal' }]),
     recovery('restart all nodes at once', [{ kind: 'power-failure' }]),
   ];
@@ -125,7 +125,7 @@ function listElections(world: AnyWorld): readonly BlindStrategy[] {
   const elect = (node: NodeId): BlindStrategy['steps'] => [{ kind: 'campaign', node }, 2 * electionTimeoutMicros];
   return [
     NO_ACTION,
-    ...world.nodes.map(({ id }) => ({ phrases: [`start an election on n${id}`], steps: elect(id) })),
+    ...world.nodes.map(({ id }) => ({ phrases: [`start an election on ${nodeName(id)}`], steps: elect(id) })),
     { phrases: ['start an election on each node in turn'], steps: world.nodes.flatMap(({ id }) => elect(id)) },
   ];
 }
@@ -134,7 +134,7 @@ function listElections(world: AnyWorld): readonly BlindStrategy[] {
 function listProposals({ config }: AnyWorld, goals: readonly ScenarioCondition[]): readonly BlindStrategy[] {
   const writes = listWrites(goals);
   const propose = (node: NodeId, value: string, name: string): BlindStrategy => ({
-    phrases: [`let n${node} propose ${name}`],
+    phrases: [`let ${nodeName(node)} propose ${name}`],
     steps: [{ kind: 'propose', node, value }, 2 * config.electionTimeoutMicros],
   });
   const proposals = nodesWithRole(config, config.proposers > 0 ? 'proposer' : 'acceptor').flatMap((node) =>

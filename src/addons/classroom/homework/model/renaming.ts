@@ -1,5 +1,5 @@
 // The renaming of nodes and values that a student ID selects. Grading repeats these computations, so their results must never change.
-import { digestText, type Address, type NodeId } from '../../../../base/index.ts';
+import { digestText, spellNode, type Address, type NodeId } from '../../../../base/index.ts';
 import { initialMembers } from '../../../../core/sim/config/config.ts';
 
 /** The new ID of each node: `[2, 3, 1]` renames n1 to n2, n2 to n3, and n3 to n1. Other nodes and the clients keep their IDs. */
@@ -19,7 +19,7 @@ export const invertOrder = (order: NodeOrder): NodeOrder => order.map((_, i) => 
 export const renameNode = (order: NodeOrder, id: Address): Address => order[id - 1] ?? id;
 
 export const renameNodesInText = (order: NodeOrder, text: string): string =>
-  text.replace(/\bn([1-9])\b/g, (_, digit: string) => `n${renameNode(order, Number(digit))}`);
+  text.replace(/\bn([1-9])\b/g, (_, digit: string) => spellNode(renameNode(order, Number(digit))));
 
 export const listRotationsAndMirrors = (count: number): readonly NodeOrder[] =>
   Array.from({ length: 2 * count }, (_, shift) =>

@@ -1,5 +1,5 @@
 // Creates, shares and submits assignments. The engine produces the trace; this module downloads, links to or opens that trace.
-import { replaceUnsafeFileNameCharacters, verbatim } from '../../../../base/index.ts';
+import { replaceUnsafeFileNameCharacters } from '../../../../base/index.ts';
 import type { BookmarkViewModel, EngineReplies } from '../../../../runtime/host/protocol.ts';
 import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import { requestOrShowError } from '../../../../ui/state/controls/actions.ts';
@@ -39,7 +39,7 @@ export async function downloadAssignment(draft: AssignmentDraft): Promise<boolea
   markDraftShared(printDraft(draft), draft.startKey);
   showNotice({
     id: 'assignment',
-    title: `Saved as ${verbatim(file.name)}`,
+    title: `Saved as ${file.name}`,
     text: 'Give this file to your students. They open it in Synod, solve it, and submit a file. Keep a copy to grade the submissions against.',
     showsInDialog: true,
   });
@@ -80,7 +80,7 @@ export async function editOpenAssignment(bookmark: BookmarkViewModel): Promise<v
     showNotice({
       id: 'replaced:assignment-draft',
       title: 'This assignment replaced your draft',
-      text: `You had not saved “${verbatim(draft.title)}”.`,
+      text: `You had not saved “${draft.title}”.`,
       action: { label: 'Undo', run: undo },
       showsInDialog: true,
     });
@@ -100,7 +100,7 @@ export async function downloadSubmission(assigned: BookmarkViewModel, author: st
   downloadText(name, saved.text);
   showNotice({
     id: 'handed-in',
-    title: `Saved as ${verbatim(name)}`,
+    title: `Saved as ${name}`,
     text: `This file contains your ${submittedCode === undefined ? 'run' : 'code'}, your answer and your name. Synod has not sent it anywhere, so submit it to your teacher.`,
   });
 }

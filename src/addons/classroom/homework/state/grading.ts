@@ -1,6 +1,6 @@
 // Page state for grading a class. Submissions are graded in a worker and can be opened one at a time. The state exists only in this tab.
 import { create } from 'zustand';
-import { verbatim, jsonChecksum, type Result } from '../../../../base/index.ts';
+import { jsonChecksum, type Result } from '../../../../base/index.ts';
 import { pickBookmarkFields } from '../../../../core/history/run-annotations.ts';
 import { openTraceFile } from '../../../../ui/state/runs/open-file.ts';
 import type { GradedSubmission, GradingCriteria, GradingUpdate } from '../job/grading.ts';
@@ -158,7 +158,7 @@ export async function importAssignmentFiles(files: readonly File[]): Promise<voi
   const added = await read(files);
   if (added === null) return;
   const teacherFile = added.find(({ kind }) => kind === 'challenge') ?? added.find(({ text }) => text !== null);
-  if (teacherFile === undefined) fail(verbatim(added[0]?.refusal ?? 'No file was chosen.'));
+  if (teacherFile === undefined) fail(added[0]?.refusal ?? 'No file was chosen.');
   else add(added, teacherFile);
 }
 

@@ -4,7 +4,6 @@ import { OPENED_FILES_MESSAGE } from '../../../../runtime/files/opened-files.ts'
 import { showImportError } from '../../../../ui/state/runs/open-file.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { SPREADSHEET_NAME } from '../submissions/submission-names.ts';
-import { verbatim } from '../../../../base/index.ts';
 
 /** Accepts several files, a folder, an archive or a gradebook, and any drop while the grading dialog is open. */
 export async function importDroppedSubmissions(dropped: DroppedFiles): Promise<boolean> {
@@ -34,10 +33,10 @@ async function importMultipleFiles({ files, folders }: DroppedFiles): Promise<vo
   const [folder] = folders;
   const problem =
     folder !== undefined
-      ? `“${verbatim(folder.name)}” is a folder.`
+      ? `“${folder.name}” is a folder.`
       : all.length > 1
         ? `${all.length} files were selected, but only one run can be open at a time.`
-        : `${verbatim(all[0]?.name ?? 'The file')} is an archive without submissions.`;
+        : `${all[0]?.name ?? 'The file'} is an archive without submissions.`;
   const action = all.length === 0 ? undefined : { label: 'Grade as submissions', run: () => void addSubmissions(read) };
   showImportError(`${problem} ${OPENED_FILES_MESSAGE}`, action);
 }

@@ -1,6 +1,5 @@
 // Says whose attempt at the assignment is open, because a link or a file continues the last one, even on a shared computer.
 import { useState } from 'react';
-import { verbatim } from '../../../../base/index.ts';
 import type { BookmarkViewModel, RunViewModel } from '../../../../runtime/host/protocol.ts';
 import { Button } from '../../../../ui/kit/Button.tsx';
 import { requestLessonFocus } from '../../../../ui/kit/focus.ts';
@@ -34,9 +33,7 @@ export function AttemptBar({ run, bookmark, code, isReviewing, commit, onChangeI
       <span>
         {!isReviewing && (run.author !== '' || !hasVariants) && <b>{describeOwner(run)}</b>}
         {hasVariants && (
-          <span>
-            {run.student === undefined ? 'This practice run cannot be submitted.' : `Variant for student ID ${verbatim(run.student)}`}
-          </span>
+          <span>{run.student === undefined ? 'This practice run cannot be submitted.' : `Variant for student ID ${run.student}`}</span>
         )}
       </span>
       {!isReviewing && (
@@ -60,4 +57,4 @@ export function AttemptBar({ run, bookmark, code, isReviewing, commit, onChangeI
   );
 }
 
-const describeOwner = ({ author }: RunViewModel): string => (author === '' ? 'No name entered yet' : `Work of ${verbatim(author)}`);
+const describeOwner = ({ author }: RunViewModel): string => (author === '' ? 'No name entered yet' : `Work of ${author}`);

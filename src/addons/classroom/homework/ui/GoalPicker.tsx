@@ -8,7 +8,7 @@ import { Button } from '../../../../ui/kit/Button.tsx';
 import { Select } from '../../../../ui/kit/ChoiceControls.tsx';
 import { TextField } from '../../../../ui/kit/Field.tsx';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
-import { capitalize, currentNotation, notate, type Terms } from '../../../../base/index.ts';
+import { capitalize, currentNotation, nodeName, notate, type Terms } from '../../../../base/index.ts';
 import { type Capability, modeSupports } from '../../../../core/sim/protocol/mode.ts';
 import { useMode, currentMode, useTerms } from '../../../../ui/state/engine/run-mode.ts';
 
@@ -120,7 +120,7 @@ export function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }
   });
   const [showError, setShowError] = useState(false);
   const template: GoalTemplate = GOAL_TEMPLATES[kind];
-  const nodes = Array.from({ length: nodeCount }, (_, i) => `n${i + 1}`);
+  const nodes = Array.from({ length: nodeCount }, (_, i) => nodeName(i + 1));
   // Empty fields leave extra spaces.
   const condition = template.condition(fields, nodes).replace(/\s+/g, ' ').trim();
   const parsed = parseCondition(condition, undefined, currentNotation());

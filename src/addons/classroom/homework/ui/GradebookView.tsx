@@ -1,7 +1,7 @@
 // Fills in a gradebook from Moodle or Canvas, and lists the students whose grade was not filled in.
 import { Download, FileSpreadsheet } from 'lucide-react';
 import { useState } from 'react';
-import { indexBy, pluralize, verbatim } from '../../../../base/index.ts';
+import { indexBy, pluralize } from '../../../../base/index.ts';
 import { Button } from '../../../../ui/kit/Button.tsx';
 import { Status, ErrorMessage } from '../../../../ui/kit/Status.tsx';
 import { downloadFile } from '../../../../ui/state/sharing/download.ts';
@@ -59,10 +59,10 @@ export function GradebookView({ grading, rows }: { readonly grading: GradingStat
         <p>
           {gradebook === null
             ? 'Drop a Moodle grading worksheet, a Moodle gradebook or a Canvas gradebook, as a CSV or .xlsx file. Synod fills in the grades.'
-            : `${verbatim(fileName)}: ${describeGradebook(gradebook)}`}
+            : `${fileName}: ${describeGradebook(gradebook)}`}
         </p>
       </div>
-      <ErrorMessage text={verbatim(gradebookError)} />
+      <ErrorMessage text={gradebookError} />
       {gradebookFile?.encoding === null && <EncodingMenu />}
       {gradebook !== null && rows.length === 0 && <p>Now drop the submissions.</p>}
       {isGraded && assignmentFile === null && (
@@ -116,8 +116,8 @@ function FillForm({ gradebook, title, scores }: ScoresProps & { readonly title: 
       ) : (
         <Status className="grades-warning">
           {plan === null
-            ? `No single column is named “${verbatim(title)}”. Choose the grade column.`
-            : `${verbatim(plan.problem.message)} ${plan.problem.setting === 'maxGrade' ? 'Enter the grade for full points.' : 'Choose it under Locked rows.'}`}
+            ? `No single column is named “${title}”. Choose the grade column.`
+            : `${plan.problem.message} ${plan.problem.setting === 'maxGrade' ? 'Enter the grade for full points.' : 'Choose it under Locked rows.'}`}
         </Status>
       )}
     </>
@@ -144,7 +144,7 @@ function FillResult({ gradebook, plan, scores }: ScoresProps & { readonly plan: 
       {report.zeroGrades.length > 0 && (
         <section aria-label="Grades of 0">
           <p className="grades-warning">{ZERO_GRADES_ADVICE}:</p>
-          <TextList items={describeZeroGrades(report).map(verbatim)} />
+          <TextList items={describeZeroGrades(report)} />
         </section>
       )}
       <div className="kit-row-wrap">
@@ -163,10 +163,10 @@ function FillResult({ gradebook, plan, scores }: ScoresProps & { readonly plan: 
 
 function FillLists({ report }: { readonly report: FillReport }) {
   const lists: readonly (readonly [string, readonly string[]])[] = [
-    ['Not filled in', report.skipped.map(({ student, why }) => `${verbatim(student)}: ${why}`)],
-    ['Comments not written', report.commentsNotWritten.map(({ student, why }) => `${verbatim(student)}: ${why}`)],
-    ['In the gradebook, but no submission', report.withoutSubmission.map(verbatim)],
-    ['Filled in', report.filled.map(({ student, grade }) => `${verbatim(student)}: ${grade}`)],
+    ['Not filled in', report.skipped.map(({ student, why }) => `${student}: ${why}`)],
+    ['Comments not written', report.commentsNotWritten.map(({ student, why }) => `${student}: ${why}`)],
+    ['In the gradebook, but no submission', report.withoutSubmission],
+    ['Filled in', report.filled.map(({ student, grade }) => `${student}: ${grade}`)],
   ];
   return lists
     .filter(([, lines]) => lines.length > 0)
@@ -212,11 +212,9 @@ function Match({ gradebook: { students }, scores }: ScoresProps) {
   const student = gradebookStudent ?? suggestedStudent;
   const relation = suggestedStudent !== null ? 'may be' : isAssigned ? 'is' : 'shares the row of';
   return (
-    <div className="kit-row-wrap grades-match" role="group" aria-label={verbatim(name)}>
+    <div className="kit-row-wrap grades-match" role="group" aria-label={name}>
       <span className={gradebookStudent === null ? 'grades-warning' : undefined}>
-        {student === null
-          ? `${verbatim(name)} matches no student.`
-          : `${verbatim(name)} ${relation} ${verbatim(describeStudent(student))}.`}
+        {student === null ? `${name} matches no student.` : `${name} ${relation} ${describeStudent(student)}.`}
       </span>
       {suggestedStudent !== null && (
         <Button size="sm" onClick={() => assign(students.indexOf(suggestedStudent))}>
@@ -225,7 +223,7 @@ function Match({ gradebook: { students }, scores }: ScoresProps) {
       )}
       {isChoosing ? (
         <Select
-          label={`Student for ${verbatim(name)}`}
+          label={`Student for ${name}`}
           bare
           defaultOpen
           placeholder="Choose a student"

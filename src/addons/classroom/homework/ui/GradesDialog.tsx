@@ -1,7 +1,7 @@
 // Grading dialog. Submissions are graded locally as they are added, and shown as a goal table, written answers or lesson answer totals.
 import { useState } from 'react';
 import { ClipboardCheck, Download, FileUp, FolderUp, Trash2, Check, X } from 'lucide-react';
-import { pluralize, verbatim } from '../../../../base/index.ts';
+import { pluralize } from '../../../../base/index.ts';
 import { EmptyState } from '../../../../ui/kit/EmptyState.tsx';
 import { downloadText } from '../../../../ui/state/sharing/download.ts';
 import { useGrading, clearSubmissions, importAssignmentFiles, importSubmissionFiles } from '../state/grading.ts';
@@ -94,10 +94,10 @@ function IgnoredFilesTable({ files }: { readonly files: readonly RosterEntry[] }
         <tbody>
           {files.map(({ id, student, path, refusal }) => (
             <tr key={id}>
-              <th scope="row">{verbatim(student || fileNameOf(path))}</th>
+              <th scope="row">{student || fileNameOf(path)}</th>
               <td className="grades-file">
-                {verbatim(refusal)}
-                <small>{verbatim(path)}</small>
+                {refusal}
+                <small>{path}</small>
               </td>
             </tr>
           ))}
@@ -174,7 +174,7 @@ function AssignmentSummary({ assignment, rows }: { readonly assignment: GradingC
   const ungradable = rows.filter((r) => gradingErrorOf(r) !== '').length;
   return (
     <div className="grades-about">
-      <h3>{verbatim(assignment.title)}</h3>
+      <h3>{assignment.title}</h3>
       <p>
         {pluralize(rows.length, 'submission')}: {countOf('passed')} reached every goal, {countOf('failed')} did not
         {countOf('manual') > 0 && `, ${countOf('manual')} must be marked by hand`}
@@ -182,7 +182,7 @@ function AssignmentSummary({ assignment, rows }: { readonly assignment: GradingC
         <span className={file === null ? 'grades-warning' : 'kit-sentence'}>
           {file === null
             ? 'These goals come from the students’ files. Load your assignment file to verify them.'
-            : `Graded against ${verbatim(file)}.`}
+            : `Graded against ${file}.`}
         </span>
       </p>
       {assignment.allowed !== undefined && <p className="kit-sentence">{describeAllowed(assignment.allowed, modeOf(assignment))}</p>}

@@ -1,7 +1,7 @@
 // Table of students and goals. A cell shows when the goal was reached and opens the run there, or at its end if the goal was not reached.
 import { memo } from 'react';
 import { Check, Copy, Minus, Play, X } from 'lucide-react';
-import { formatTime, pluralize, verbatim } from '../../../../base/index.ts';
+import { formatTime, pluralize } from '../../../../base/index.ts';
 import { updateMark } from '../state/marks.ts';
 import { selectFileAsAssignment, openSubmission, useGrading } from '../state/grading.ts';
 import { fileNameOf } from '../submissions/submission-roster.ts';
@@ -52,8 +52,8 @@ const TableRow = memo(function TableRow({ row, goals, isOpen }: RowProps) {
   return (
     <tr data-open={isOpen || undefined} data-verdict={row.graded?.grade.verdict}>
       <th scope="row" title={row.path}>
-        {verbatim(row.name)}
-        {row.author !== '' && <small>name in the file: {verbatim(row.author)}</small>}
+        {row.name}
+        {row.author !== '' && <small>name in the file: {row.author}</small>}
         {row.graded?.variantId !== undefined && <small>student ID {row.graded.variantId}</small>}
       </th>
       <GoalCells row={row} goals={goals} />
@@ -75,7 +75,7 @@ function GoalCells({ row, goals }: { readonly row: GradeRow; readonly goals: rea
   if (error !== '')
     return (
       <td colSpan={Math.max(1, goals.length)} className="grades-refused">
-        {row.graded === null ? verbatim(error) : error}
+        {row.graded === null ? error : error}
       </td>
     );
   if (graded?.grade.verdict === 'manual')
@@ -85,12 +85,7 @@ function GoalCells({ row, goals }: { readonly row: GradeRow; readonly goals: rea
           <p>
             <span className="grades-warning">Mark by hand.</span> {graded.grade.why}
           </p>
-          <Button
-            size="sm"
-            icon={Play}
-            aria-label={`Open the run of ${verbatim(row.name)}`}
-            onClick={() => void openSubmission(row.id, null)}
-          >
+          <Button size="sm" icon={Play} aria-label={`Open the run of ${row.name}`} onClick={() => void openSubmission(row.id, null)}>
             Open
           </Button>
         </div>
@@ -102,7 +97,7 @@ function GoalCells({ row, goals }: { readonly row: GradeRow; readonly goals: rea
 
 function GoalCell({ row, goal, index }: { readonly row: GradeRow; readonly goal: string; readonly index: number }) {
   const { event = null, at, level } = row.graded?.grade.goals[index] ?? {};
-  const label = `${verbatim(row.name)}: ${goal}`;
+  const label = `${row.name}: ${goal}`;
   if (level !== undefined) {
     const result = level.passed ? 'passed' : 'not passed';
     const cell = (
@@ -117,7 +112,7 @@ function GoalCell({ row, goal, index }: { readonly row: GradeRow; readonly goal:
         {result}
       </button>
     );
-    return level.passed ? cell : <Tooltip text={verbatim(level.message)}>{cell}</Tooltip>;
+    return level.passed ? cell : <Tooltip text={level.message}>{cell}</Tooltip>;
   }
   return (
     <button
@@ -170,7 +165,7 @@ function Notes({ row }: { readonly row: GradeRow }) {
     <>
       {similarities.map((text) => (
         <span key={text} className="grades-flag">
-          <Copy className="kit-icon" aria-hidden /> {verbatim(text)}
+          <Copy className="kit-icon" aria-hidden /> {text}
         </span>
       ))}
       {flags.map((text) => (
@@ -181,17 +176,15 @@ function Notes({ row }: { readonly row: GradeRow }) {
       {(score?.idCheck === 'rejected' || score?.idCheck === 'accepted') && (
         <Button size="sm" onClick={() => updateMark(row.markKey, { idAccepted: score.idCheck === 'rejected' })}>
           {score.idCheck === 'rejected' ? 'Ignore the ID and grade this run' : 'Reject this run again'}
-          <span className="unseen"> of {verbatim(row.name)}</span>
+          <span className="unseen"> of {row.name}</span>
         </Button>
       )}
       {graded?.altered === true && <span>This file has another version of the assignment.</span>}
       {late && <span>Late.</span>}
       {otherFiles.length > 0 && (
-        <span>
-          Also submitted {otherFiles.length === 1 ? verbatim(fileNameOf(otherFiles[0]!)) : pluralize(otherFiles.length, 'other file')}.
-        </span>
+        <span>Also submitted {otherFiles.length === 1 ? fileNameOf(otherFiles[0]!) : pluralize(otherFiles.length, 'other file')}.</span>
       )}
-      {row.sharesName && <small className="grades-file">{verbatim(row.path)}</small>}
+      {row.sharesName && <small className="grades-file">{row.path}</small>}
       {row.mayBeAssignment && (
         <Button size="sm" onClick={() => selectFileAsAssignment(row.id)}>
           Use as the assignment

@@ -1,6 +1,6 @@
 // The levels of an assignment in the student's panel, with the way into the editor and the code of a saved submission.
 import { Check, Code, Flag } from 'lucide-react';
-import { pluralize, verbatim } from '../../../../base/index.ts';
+import { pluralize } from '../../../../base/index.ts';
 import { pointsOfGoal, type HomeworkAssignment } from '../../../../core/scenario/assignment.ts';
 import type { RunViewModel } from '../../../../runtime/host/protocol.ts';
 import { Button } from '../../../../ui/kit/Button.tsx';
@@ -47,7 +47,7 @@ export function LevelChecklist({ run, title, assignment, progress, code, isRevie
                     {result && (result.passed ? 'Passed · ' : 'Not passed · ')}
                     {formatPoints(pointsOfGoal(assignment, i))}
                   </small>
-                  {result?.passed === false && <small>{verbatim(result.message)}</small>}
+                  {result?.passed === false && <small>{result.message}</small>}
                 </span>
               </li>
             );
@@ -66,7 +66,7 @@ export function LevelChecklist({ run, title, assignment, progress, code, isRevie
       {submittedCode !== undefined && (
         <details className="assignment-code" open={isReviewing}>
           <summary>Submitted code</summary>
-          <pre>{verbatim(submittedCode)}</pre>
+          <pre>{submittedCode}</pre>
         </details>
       )}
     </>

@@ -22,7 +22,7 @@ import {
 import { gradingErrorOf, type GradeRow } from './grade-rows.ts';
 import { STORAGE_WARNINGS, useStorageStatus } from '../../../../ui/state/persistence/storage-status.ts';
 import { PointsField } from './PointsField.tsx';
-import { pluralize, truncateText, verbatim } from '../../../../base/index.ts';
+import { pluralize, truncateText } from '../../../../base/index.ts';
 import { NoticeList } from '../../../../ui/kit/Notices.tsx';
 import type { PageNotice } from '../../../../ui/state/engine/run-state.ts';
 
@@ -65,7 +65,7 @@ function WrittenAnswer({ row, assignment, max }: { readonly row: GradeRow; reado
   return (
     <li>
       <h4 className="kit-row-wrap">
-        {verbatim(name)}
+        {name}
         {gradingErrorOf(row) !== '' && <span className="grades-error">The run cannot be graded</span>}
         {isManual && <span className="grades-flag">Mark the run by hand</span>}
         {row.sameAnswer.length > 0 && <span className="grades-flag">Same answer as {row.sameAnswer.join(', ')}</span>}
@@ -73,7 +73,7 @@ function WrittenAnswer({ row, assignment, max }: { readonly row: GradeRow; reado
           size="sm"
           variant="quiet"
           icon={Play}
-          aria-label={`Open the run of ${verbatim(name)}`}
+          aria-label={`Open the run of ${name}`}
           onClick={() => void openSubmission(row.id, null)}
         >
           Open
@@ -92,8 +92,8 @@ function WrittenAnswer({ row, assignment, max }: { readonly row: GradeRow; reado
           </p>
         </details>
       )}
-      <p dir="auto">{verbatim(row.graded!.answer)}</p>
-      <div className="grades-mark" role="group" aria-label={`Mark for ${verbatim(name)}`}>
+      <p dir="auto">{row.graded!.answer}</p>
+      <div className="grades-mark" role="group" aria-label={`Mark for ${name}`}>
         {max > 0 && (
           <PointsField label={`Mark (of ${max})`} max={max} value={score?.answerPoints ?? null} onChange={(points) => save({ points })} />
         )}
@@ -161,8 +161,8 @@ function describeSource({ source: { assignment, points } }: EarlierMarks, newMax
   const { title, question = '', answerPoints } = assignment ?? {};
   const oldMax = points ?? answerPoints;
   return [
-    `You marked the same answers of the same students in ${title === undefined ? 'an assignment whose title was not recorded' : `“${verbatim(title)}”`}.`,
-    question === '' ? '' : `Its question was “${verbatim(truncateText(question, MAX_QUOTED_CHARACTERS))}”.`,
+    `You marked the same answers of the same students in ${title === undefined ? 'an assignment whose title was not recorded' : `“${title}”`}.`,
+    question === '' ? '' : `Its question was “${truncateText(question, MAX_QUOTED_CHARACTERS)}”.`,
     oldMax === newMax
       ? `The marks are out of ${newMax}.`
       : `The marks were out of ${oldMax ?? 'an unknown maximum'}. They will count out of ${newMax}, without scaling.`,

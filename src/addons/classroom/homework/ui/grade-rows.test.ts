@@ -3,7 +3,7 @@ import type { SubmissionFile } from '../submissions/read-submissions.ts';
 import type { GradedSubmission } from '../job/grading.ts';
 import { formatGradesCsv, formatLessonAnswersCsv } from './grades-csv.ts';
 import { gradingErrorOf, buildGradeRows, listIgnoredFiles, type GradeRow } from './grade-rows.ts';
-import { verbatim, withNotation } from '../../../../base/index.ts';
+import { withNotation } from '../../../../base/index.ts';
 import { toOutputText } from '../../../../runtime/files/write-text.ts';
 
 const ANSWER = 'A no-op, because nobody in its quorum had voted there.';
@@ -101,7 +101,7 @@ describe('grade rows', () => {
 
   it('write a file name to the CSV without the guards of `verbatim`', () => {
     const ben = row('Ben Müller');
-    const why = withNotation({ names: 'S1' }, () => `${verbatim('hw n2.json')}: Line 6 is incomplete.`);
+    const why = withNotation({ names: 'S1' }, () => `${'hw n2.json'}: Line 6 is incomplete.`);
     const refused = { ...ben, graded: { ...ben.graded!, grade: { ...ben.graded!.grade, why } } };
     expect(toOutputText(formatGradesCsv([refused], ASSIGNMENT, '1.5'))).toContain('hw n2.json: Line 6');
   });

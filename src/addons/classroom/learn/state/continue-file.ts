@@ -1,5 +1,5 @@
 // Opens a file or a link that a user has received. The same content continues its stored run, and another version can update that run.
-import { errorMessageOf, verbatim } from '../../../../base/index.ts';
+import { errorMessageOf } from '../../../../base/index.ts';
 import type { FileIdentity } from '../../../../runtime/host/runs/file-identity.ts';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
 import { frameSource } from '../../../../ui/state/engine/frame-source.ts';
@@ -112,7 +112,7 @@ async function updateCopy(copy: FileCopy, file: FileIdentity, { name, text }: Re
     return opened;
   } catch (thrown) {
     const error = errorMessageOf(thrown);
-    showNotice({ id: 'correction', tone: 'error', title: `“${verbatim(copy.title)}” was not updated`, text: error, action });
+    showNotice({ id: 'correction', tone: 'error', title: `“${copy.title}” was not updated`, text: error, action });
     return { ok: false, error };
   }
 }

@@ -1,5 +1,5 @@
 // Opens and corrects a student's copy of a published lesson.
-import { sameJson, verbatim } from '../../../../base/index.ts';
+import { sameJson } from '../../../../base/index.ts';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
 import { showNotice } from '../../../../ui/state/page/notices.ts';
 import { closeDrawer, useUiState } from '../../../../ui/state/ui-state.ts';
@@ -21,7 +21,7 @@ export async function openCourseLesson(item: CourseItem, stop?: number): Promise
   const { lesson } = parseLesson(item.text);
   if (lesson === null) {
     const text = 'This page cannot read the published lesson. Reload the page, and tell your teacher if that does not help.';
-    showNotice({ id: 'open', tone: 'error', title: `“${verbatim(item.title)}” was not opened`, text });
+    showNotice({ id: 'open', tone: 'error', title: `“${item.title}” was not opened`, text });
     return false;
   }
   // The lesson editor's preview would replace the run.

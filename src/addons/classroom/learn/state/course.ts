@@ -1,6 +1,6 @@
 // Loads the site's course and opens its items. Every use asks the server, so a republished course is current at once, even in an open tab.
 import { create } from 'zustand';
-import { errorMessageOf, parseEventNumber, truncateText, verbatim, type FragmentParams } from '../../../../base/index.ts';
+import { errorMessageOf, parseEventNumber, truncateText, type FragmentParams } from '../../../../base/index.ts';
 import { requestLessonFocus } from '../../../../ui/kit/focus.ts';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
 import { dismissNotice, showNotice } from '../../../../ui/state/page/notices.ts';
@@ -72,7 +72,7 @@ export async function openCourseLink(id: string, params: FragmentParams = new Ma
     return true;
   }
   const text = useCourse.getState().error;
-  showNotice({ id: 'open', tone: 'error', title: `“${verbatim(truncateText(id, 60) || 'The course')}” was not opened`, text });
+  showNotice({ id: 'open', tone: 'error', title: `“${truncateText(id, 60) || 'The course'}” was not opened`, text });
   return false;
 }
 

@@ -1,5 +1,5 @@
 // Offers the work that another path or a backup has for this course. Only the student knows whether a similar course is the same one.
-import { errorMessageOf, formatWordList, verbatim } from '../../../../base/index.ts';
+import { errorMessageOf, formatWordList } from '../../../../base/index.ts';
 import { contentItemsOfKind } from '../../../../ui/state/content/content-items.ts';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
 import type { RestoredBackup } from '../../../../ui/state/feature-registry.ts';
@@ -91,14 +91,14 @@ async function readBackupSource({ site, storedIds, items }: RestoredBackup): Pro
 }
 
 function showOffer(work: CourseWork, { accept, decline }: Readonly<Record<'accept' | 'decline', () => void>>): void {
-  const titles = [...new Set(listFoundWork(work).map(({ item }) => `“${verbatim(item.title)}”`))];
+  const titles = [...new Set(listFoundWork(work).map(({ item }) => `“${item.title}”`))];
   const shown =
     titles.length > MAX_TITLES_SHOWN ? [...titles.slice(0, MAX_TITLES_SHOWN), `${titles.length - MAX_TITLES_SHOWN} more`] : titles;
   showNotice({
     id: EARLIER_WORK_NOTICE_ID,
     tone: 'warning',
     title: 'You have work from another address',
-    text: `You opened ${formatWordList(shown)} at ${verbatim(work.site)}. If that was this course, copy your work to continue it here.`,
+    text: `You opened ${formatWordList(shown)} at ${work.site}. If that was this course, copy your work to continue it here.`,
     action: { label: 'Copy my work here', run: accept },
     otherActions: [{ label: 'That was another course', run: decline }],
   });

@@ -2,7 +2,7 @@
 import { ArrowLeft, ArrowRight, BookOpen, CircleCheck, ClipboardList, FileText, Film, Globe, Image, Play } from 'lucide-react';
 import { Dialog as Radix } from 'radix-ui';
 import { useEffect, useRef, useState } from 'react';
-import { truncateText, verbatim } from '../../../../base/index.ts';
+import { truncateText } from '../../../../base/index.ts';
 import { Button } from '../../../../ui/kit/Button.tsx';
 import { formatBytes } from '../../../../ui/kit/format.ts';
 import { NoticeList } from '../../../../ui/kit/Notices.tsx';
@@ -38,7 +38,7 @@ export function CoursePage() {
   const course = useCourse((state) => state.course);
   const requestedId = useCoursePage((state) => state.requestedId);
   const media = findByCourseId(course?.media ?? [], requestedId);
-  const title = verbatim((course ?? announcedCourse)?.title ?? '');
+  const title = (course ?? announcedCourse)?.title ?? '';
   const page = useRef<HTMLDivElement>(null);
   // The router loads the course too, but only after the stored run has opened, which can be slow.
   useEffect(() => void (useCourse.getState().course === null && loadCourse()), []);
@@ -91,7 +91,7 @@ function MaterialList({ title, unknownId }: { readonly title: string; readonly u
       {course !== null && notices.length > 0 && <NoticeList notices={notices} onDismiss={dismissNotice} />}
       {(error !== '' || unknownId !== '') && (
         <p className="course-problem" role="alert">
-          {error || `This course has no “${verbatim(truncateText(unknownId, 60))}”. It may have been renamed or removed.`}
+          {error || `This course has no “${truncateText(unknownId, 60)}”. It may have been renamed or removed.`}
         </p>
       )}
       {rows.length === 0 && error === '' && <p>{course === null ? 'Loading the course…' : 'No material has been published yet.'}</p>}
@@ -122,7 +122,7 @@ function MaterialLink({ entry }: { readonly entry: CourseEntry }) {
         )}
       </span>
       <span className="course-link-text">
-        <strong>{verbatim(entry.title)}</strong>
+        <strong>{entry.title}</strong>
         <span>{detail === '' ? kindLabelOf(entry) : `${kindLabelOf(entry)} · ${detail}`}</span>
       </span>
       {isDone && <CircleCheck className="course-link-done" role="img" aria-label="Done" />}
@@ -134,7 +134,7 @@ function LessonLink({ lesson }: { readonly lesson: CourseEntry }) {
   const isDone = useIsEntryDone(lesson);
   return (
     <a className="course-link course-link-lesson" href={`#${courseFragmentOf(lesson.id)}`} data-kind={lesson.kind}>
-      As a lesson<span className="unseen">: {verbatim(lesson.title)}</span>
+      As a lesson<span className="unseen">: {lesson.title}</span>
       {isDone && <CircleCheck className="course-link-done" role="img" aria-label="Done" />}
     </a>
   );
@@ -149,7 +149,7 @@ function MediaViewer({ courseTitle, media }: { readonly courseTitle: string; rea
           <span>{courseTitle}</span>
         </a>
         <Radix.Title asChild>
-          <h1>{verbatim(media.title)}</h1>
+          <h1>{media.title}</h1>
         </Radix.Title>
         <a href={media.url} download>
           Download
@@ -169,11 +169,11 @@ function MediaContent({ media: { kind, url, title, bytes } }: { readonly media: 
         The file could not be shown. Check the network connection, or download the file.
       </p>
     );
-  if (kind === 'Picture' || kind === 'Animation') return <img src={url} alt={verbatim(title)} onError={onError} />;
-  if (kind === 'Video') return <video src={url} aria-label={verbatim(title)} controls playsInline onError={onError} />;
+  if (kind === 'Picture' || kind === 'Animation') return <img src={url} alt={title} onError={onError} />;
+  if (kind === 'Video') return <video src={url} aria-label={title} controls playsInline onError={onError} />;
   // Touch devices do not show a PDF in a frame reliably.
   if (kind === 'Web page' || (navigator.pdfViewerEnabled && !matchMedia('(pointer: coarse)').matches))
-    return <iframe src={url} title={verbatim(title)} allowFullScreen />;
+    return <iframe src={url} title={title} allowFullScreen />;
   return (
     <a className="kit-button" data-look="primary" data-size="lg" href={url}>
       <FileText className="kit-icon" aria-hidden />

@@ -1,7 +1,7 @@
 // Lists the site's course, the learning path with the student's progress, and the student's own lessons.
 import { CircleCheck, ClipboardList, FolderOpen, Link, PencilLine, Play, RotateCcw, Trash2 } from 'lucide-react';
 import { useEffect, useState, type ReactNode } from 'react';
-import { formatFragment, formatWordList, pluralize, verbatim } from '../../../../base/index.ts';
+import { formatFragment, formatWordList, pluralize } from '../../../../base/index.ts';
 import { Button, ToolButton } from '../../../../ui/kit/Button.tsx';
 import { Segmented } from '../../../../ui/kit/ChoiceControls.tsx';
 import { CommandButton } from '../../../../ui/kit/CommandButton.tsx';
@@ -122,7 +122,7 @@ function ReopenAssignment() {
   if (useIsAssignmentPanelOpen() || bookmark === null) return null;
   return (
     <Button className="path-next" icon={ClipboardList} onClick={showAssignment}>
-      {`Show the assignment “${verbatim(bookmark.title)}”`}
+      {`Show the assignment “${bookmark.title}”`}
     </Button>
   );
 }
@@ -222,14 +222,14 @@ const COPY_LABELS = {
 
 function UserLessonCard({ stored: { id, copy } }: { readonly stored: UserLesson }) {
   const lesson = parseUserLesson(id)?.lesson ?? null;
-  const title = verbatim(lesson?.title ?? 'Lesson with errors');
+  const title = lesson?.title ?? 'Lesson with errors';
   const progress = useUiState((c) => c.lessons);
   const prerequisites = LESSONS.filter((l) => lesson?.buildsOn?.includes(l.id) === true && progress[l.id]?.done !== true);
   const details = (
     <div className="kit-stack-tight path-details">
       <BlockMarkdown blocks={lesson?.intro ?? []} />
       {copy !== undefined && <p>{COPY_LABELS[copy]}</p>}
-      {prerequisites.length > 0 && <p>Builds on {formatWordList(prerequisites.map((l) => `“${verbatim(l.title)}”`))}</p>}
+      {prerequisites.length > 0 && <p>Builds on {formatWordList(prerequisites.map((l) => `“${l.title}”`))}</p>}
       <p className="kit-row">
         <Button size="sm" icon={PencilLine} aria-label={`Edit: ${title}`} onClick={() => openLessonEditor(id)} />
         <Button size="sm" icon={Trash2} aria-label={`Delete: ${title}`} onClick={() => deleteUserLesson(id, title)} />
@@ -259,18 +259,12 @@ export function CourseSection() {
   const rows = course === null ? [] : listCourseRows(course);
   const placeholder = course === null ? error || 'Loading the course…' : 'No material has been published yet.';
   return (
-    <Section title={verbatim(title)}>
+    <Section title={title}>
       {rows.length === 0 && <p className="kit-sentence">{placeholder}</p>}
       <ol className="kit-stack-tight course-items">
         {rows.map(({ entry, lesson }) =>
           isCourseMedia(entry) ? (
-            <ListCard
-              key={entry.id}
-              title={verbatim(entry.title)}
-              description=""
-              status={entry.kind}
-              onOpen={() => void openCourseLink(entry.id)}
-            />
+            <ListCard key={entry.id} title={entry.title} description="" status={entry.kind} onOpen={() => void openCourseLink(entry.id)} />
           ) : (
             <CourseCard key={entry.id} item={entry} lesson={lesson} />
           ),
@@ -285,7 +279,7 @@ function CourseCard({ item, lesson }: { readonly item: CourseItem; readonly less
   const isDone = useIsEntryDone(item);
   return (
     <ListCard
-      title={verbatim(title)}
+      title={title}
       description={description}
       status={isDone ? <CircleCheck className="kit-icon path-done" role="img" aria-label="Done" /> : kindLabelOf(item)}
       onOpen={() => void openCourseLink(id)}
@@ -297,7 +291,7 @@ function CourseCard({ item, lesson }: { readonly item: CourseItem; readonly less
 }
 
 function LessonOfLecture({ lesson }: { readonly lesson: CourseItem }) {
-  const title = verbatim(lesson.title);
+  const title = lesson.title;
   const isDone = useIsEntryDone(lesson);
   return (
     <>

@@ -2,7 +2,6 @@
 import { useEffect, useState } from 'react';
 import { MonitorUp, Pencil, Presentation, SkipForward, X } from 'lucide-react';
 import { composeSlide, explainAnswer } from '../../../../core/view/board/draw-slide.ts';
-import { verbatim } from '../../../../base/index.ts';
 import { formatTime } from '../../../../base/units.ts';
 import { CommandIconButton, CommandButton } from '../../../../ui/kit/CommandButton.tsx';
 import { endLecture, findUpcomingBookmark, skipToNextBookmark, useLecture, type LectureState } from '../state/lecture.ts';
@@ -83,7 +82,7 @@ function PresenterNotes({ bookmark, isOpen, readOnly }: CurrentBookmark & { read
   const step = useRunState(({ frame }) => frame?.board?.step ?? null);
   const slide = composeSlide(step, bookmark, true);
   const { sentence: title, question } = slide;
-  const text = verbatim(bookmark.text);
+  const text = bookmark.text;
   return (
     <section aria-label="Now">
       <h2 className="desk-sentence">
@@ -118,8 +117,8 @@ function UpcomingBookmark({ next, lesson }: UpcomingBookmarkProps) {
       <h3 className="kit-note">
         {next === undefined ? 'Next, in another run of the lesson' : `Next lecture step, at ${formatTime(next.at)} ms`}
       </h3>
-      <p>{verbatim((next ?? lesson!.lesson.stops[lesson!.stop]!).title)}</p>
-      {next?.question !== undefined && <p className="kit-note">{verbatim(next.question.ask)}</p>}
+      <p>{(next ?? lesson!.lesson.stops[lesson!.stop]!).title}</p>
+      {next?.question !== undefined && <p className="kit-note">{next.question.ask}</p>}
       <Button size="sm" icon={SkipForward} onClick={() => void skipToNextBookmark()}>
         Skip to the next lecture step
       </Button>

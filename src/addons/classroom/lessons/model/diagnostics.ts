@@ -1,5 +1,5 @@
 // Collects the errors and warnings found while parsing a lesson.
-import { truncateText, verbatim } from '../../../../base/index.ts';
+import { truncateText } from '../../../../base/index.ts';
 
 export interface LessonDiagnostic {
   /** One-based line number. */
@@ -18,7 +18,7 @@ export class DiagnosticCollector {
 
   /** An error quotes the lesson's syntax, so the reader's notation must not convert it. */
   error(line: number, message: string): void {
-    this.errors.push({ line, message: verbatim(message) });
+    this.errors.push({ line, message: message });
   }
 
   warn(line: number, message: string): void {

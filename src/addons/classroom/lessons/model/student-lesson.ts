@@ -1,5 +1,5 @@
 // Makes the copy of a lesson that students receive.
-import { sameJson, truncateText, verbatim } from '../../../../base/index.ts';
+import { sameJson, truncateText } from '../../../../base/index.ts';
 import { parseBlockTokens, visitMarkdownTokens } from '../../../../core/markdown/markdown-parser.ts';
 import { DiagnosticCollector } from './diagnostics.ts';
 import { readFrontMatter } from './front-matter.ts';
@@ -22,7 +22,7 @@ export function describeVisibleNote(text: string): string | null {
     if (type === 'text' && NOTE_START.test(content)) notes.push(content.slice(content.search(NOTE_START)));
   });
   if (notes[0] === undefined) return null;
-  return `students would see the note “${verbatim(truncateText(notes[0], 40))}”. To hide it, write “<!-- note -->”.`;
+  return `students would see the note “${truncateText(notes[0], 40)}”. To hide it, write “<!-- note -->”.`;
 }
 
 function removeScenarioComments(text: string): string {

@@ -9,7 +9,7 @@ import { dismissNotice, showNotice } from '../../../../ui/state/page/notices.ts'
 import { withEngineVersionField } from '../model/engine-field.ts';
 import { extractExampleLesson, toExampleIn } from '../model/guide.ts';
 import { errorToDiagnostic } from '../model/lesson-scenarios.ts';
-import { titleToLessonId, verbatim } from '../../../../base/index.ts';
+import { titleToLessonId } from '../../../../base/index.ts';
 import { parseLesson } from '../model/parse-lesson.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { formatLessonFragment } from './lesson-links.ts';
@@ -53,7 +53,7 @@ const lessonFor = (audience: Audience, text: string): string => (audience === 't
 /** Also runs the scenarios, because the preview finds only the errors up to the step at the cursor. */
 async function describeFirstError(text: string): Promise<string | null> {
   const error = parseLesson(text).errors[0] ?? (await runJob('findLessonErrors', text))[0];
-  if (error !== undefined) return `The lesson has an error in line ${error.line}: ${verbatim(error.message)}`;
+  if (error !== undefined) return `The lesson has an error in line ${error.line}: ${error.message}`;
   const note = describeVisibleNote(text);
   return note === null ? null : `In this lesson, ${note}`;
 }

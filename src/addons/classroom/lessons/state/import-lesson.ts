@@ -1,6 +1,6 @@
 // Opens a lesson from a file, a link or the clipboard where the student left it. A lesson with errors opens in the editor.
 import { flushSync } from 'react-dom';
-import { pluralize, verbatim } from '../../../../base/index.ts';
+import { pluralize } from '../../../../base/index.ts';
 import { findUserLesson, useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
 import { showNotice } from '../../../../ui/state/page/notices.ts';
 import { standalonePageData } from '../../../../ui/state/sharing/standalone.ts';
@@ -51,12 +51,12 @@ export async function importLesson(pending: QueuedLessonImport, resolveConflict:
     if (lesson !== undefined) return openLinkedLessonStop(lesson, pending.stop);
     return showImportError(
       'Lesson not found',
-      `No lesson has the ID “${verbatim(pending.id.slice(0, 60))}”. Learn > Learning path lists all lessons.`,
+      `No lesson has the ID “${pending.id.slice(0, 60)}”. Learn > Learning path lists all lessons.`,
     );
   }
   const { name, text } = pending;
   const { errors, warnings } = parseLesson(text);
-  if (text.length > MAX_LESSON_LENGTH) return showImportError(`${verbatim(name)} was not opened`, errors[0]!.message);
+  if (text.length > MAX_LESSON_LENGTH) return showImportError(`${name} was not opened`, errors[0]!.message);
   const before = useUserLessons.getState().lessons;
   const id = await store(name, text, resolveConflict);
   if (id === null) return useUiState.setState({ drawer });
@@ -64,7 +64,7 @@ export async function importLesson(pending: QueuedLessonImport, resolveConflict:
   if (errors.length > 0) {
     openLessonEditor(id);
     const details = `Line ${errors[0]!.line}: ${errors[0]!.message} The lesson is open in the editor.`;
-    return showImportError(`${verbatim(name)} has ${pluralize(errors.length, 'error')}`, details);
+    return showImportError(`${name} has ${pluralize(errors.length, 'error')}`, details);
   }
   if (standalonePageData !== null && !before.some((own) => own.id === id)) keepProgressInSavedPage(id, text);
   await openLinkedLessonStop(parseUserLesson(id)!.lesson!, pending.stop);
@@ -75,7 +75,7 @@ export async function importLesson(pending: QueuedLessonImport, resolveConflict:
     showNotice({
       id: 'opened',
       tone: 'warning',
-      title: `${verbatim(name)} has ${pluralize(warnings.length, 'warning')}`,
+      title: `${name} has ${pluralize(warnings.length, 'warning')}`,
       text: `Line ${warning.line}: ${warning.message}`,
       action: { label: 'Edit the lesson', run: () => openLessonEditor(id) },
     });

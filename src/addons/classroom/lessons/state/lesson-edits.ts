@@ -1,4 +1,3 @@
-import { verbatim } from '../../../../base/index.ts';
 import { showNotice } from '../../../../ui/state/page/notices.ts';
 import { leaveLesson, useUiState } from '../../../../ui/state/ui-state.ts';
 import type { ContentItem } from '../../../../ui/state/content/content-items.ts';
@@ -22,7 +21,7 @@ export function deleteUserLesson(lessonId: string, title: string): void {
   showNotice({
     id: `deleted:${id}`,
     title: 'The lesson was deleted',
-    text: `“${verbatim(title)}”.`,
+    text: `“${title}”.`,
     action: { label: 'Undo', run: () => contentStore.edit(`lesson/${id}`, null, lesson) },
   });
 }

@@ -1,7 +1,7 @@
 // The lesson player tracks the student's position and drives the engine, which owns the run. To leave a stop, it recreates the run up to
 // the next stop and rewinds it, so the steps in between are the author's, whatever the student did at the stop.
 import { create } from 'zustand';
-import { verbatim, type EventNumber } from '../../../../base/index.ts';
+import type { EventNumber } from '../../../../base/index.ts';
 import { showNotice } from '../../../../ui/state/page/notices.ts';
 import { openStoredRun, type OpenRunResult } from '../../../../ui/state/runs/open-run.ts';
 import type { StepTarget } from '../../../../ui/state/playback/sequence-guide.ts';
@@ -370,7 +370,7 @@ export async function restartLesson(lesson: Lesson): Promise<void> {
     saveProgress(lesson, { ...before, answers: { ...lessonProgressOf(lesson.id).answers, ...before.answers } });
     if (useUiState.getState().lesson === lesson.id) void openLessonStop(lesson, Math.min(before.stop, lesson.stops.length - 1));
   };
-  const text = `“${verbatim(lesson.title)}” starts from the beginning.`;
+  const text = `“${lesson.title}” starts from the beginning.`;
   showNotice({ id: `answers:${lesson.id}`, title: 'Your answers were cleared', text, action: { label: 'Undo', run: undo } });
 }
 

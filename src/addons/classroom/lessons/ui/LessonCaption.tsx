@@ -1,6 +1,5 @@
 // Shows a stop's question, turn or title in the caption's place. A question's feedback appears in the lesson's panel.
 import type { ReactNode } from 'react';
-import { verbatim } from '../../../../base/index.ts';
 import { FittedText } from '../../../../ui/kit/FittedText.tsx';
 import { QuestionCaption } from '../../../../ui/panels/guided/QuestionCaption.tsx';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
@@ -38,7 +37,7 @@ export function LessonCaption({ children }: { readonly children: ReactNode }) {
     if (boardStep === undefined || !isAtStop) return children;
     return (
       <FittedText className="explanation-text">
-        <h2 lang={lesson.language}>{verbatim(title)}</h2>
+        <h2 lang={lesson.language}>{title}</h2>
       </FittedText>
     );
   }

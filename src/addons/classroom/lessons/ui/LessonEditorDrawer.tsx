@@ -10,7 +10,7 @@ import { editUserLesson } from '../state/update-lesson.ts';
 import { useUserLessons, type UserLesson } from '../../../../ui/state/content/user-lessons.ts';
 import { saveAsWebPage } from '../../../../ui/state/sharing/share-actions.ts';
 import { copyShareLink } from '../../../../ui/state/sharing/share.ts';
-import { currentNotation, pluralize, verbatim } from '../../../../base/index.ts';
+import { currentNotation, pluralize } from '../../../../base/index.ts';
 import { Button } from '../../../../ui/kit/Button.tsx';
 import { Status } from '../../../../ui/kit/Status.tsx';
 import { useAutosave } from '../../../../ui/kit/use-autosave.ts';
@@ -89,7 +89,7 @@ function LessonEditor({ stored }: { readonly stored: UserLesson }) {
   const stop = Math.max(0, parsed.stopLines.filter((start) => start <= line).length - 1);
   const runResult = useLivePreview(id, parsed, stop);
   // The cached errors may have been protected for another notation.
-  const syntaxErrors = parsed.errors.map((error) => ({ ...error, message: verbatim(error.message) }));
+  const syntaxErrors = parsed.errors.map((error) => ({ ...error, message: error.message }));
   const errors = runResult === null ? syntaxErrors : [...syntaxErrors, runResult];
   const phone = useLayoutMode() === 'phone';
   return (

@@ -1,6 +1,6 @@
 // Imports the pending lesson, and asks the user what to do if a stored lesson has its title.
 import { useEffect, useState, type ReactNode } from 'react';
-import { pluralize, verbatim } from '../../../../base/index.ts';
+import { pluralize } from '../../../../base/index.ts';
 import { useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
 import { importLesson, type ConflictChoice, type ResolveConflict } from '../state/import-lesson.ts';
 import { usePendingLesson } from '../state/pending-lesson.ts';
@@ -33,8 +33,8 @@ export function LessonImporter(): ReactNode {
   return (
     <Dialog
       onClose={() => answer('cancel')}
-      title={`You already have a lesson “${verbatim(title)}”`}
-      text={`${verbatim(source)} differs from yours, which has ${pluralize(stops.length, 'step')} and starts with “${verbatim(stops[0]!.title)}”. If it is a new version, update yours: you keep your answers to unchanged questions. If it is another lesson, keep both.`}
+      title={`You already have a lesson “${title}”`}
+      text={`${source} differs from yours, which has ${pluralize(stops.length, 'step')} and starts with “${stops[0]!.title}”. If it is a new version, update yours: you keep your answers to unchanged questions. If it is another lesson, keep both.`}
       actions={
         <>
           <Button onClick={() => answer('cancel')}>Cancel</Button>

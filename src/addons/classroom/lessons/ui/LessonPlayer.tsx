@@ -1,7 +1,6 @@
 // Lesson panel next to the running cluster. The user may act on the cluster at any stop, and can undo those actions.
 import { Eye, GraduationCap, OctagonAlert, ShieldCheck, X } from 'lucide-react';
 import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from 'react';
-import { verbatim } from '../../../../base/index.ts';
 import { isUnsafeConfig } from '../../../../core/sim/config/config.ts';
 import { Button, IconButton } from '../../../../ui/kit/Button.tsx';
 import { focusLessonIfAllowed } from '../../../../ui/kit/focus.ts';
@@ -123,7 +122,7 @@ function Player({ lesson }: { readonly lesson: Lesson }) {
       <header className="kit-panel-head">
         <GraduationCap className="kit-icon" aria-hidden />
         <p className="lesson-where">
-          <b>{verbatim(lesson.title)}</b> <span>{formatLessonProgress(lesson, { stop })}</span>
+          <b>{lesson.title}</b> <span>{formatLessonProgress(lesson, { stop })}</span>
         </p>
         <IconButton
           icon={X}
@@ -190,7 +189,7 @@ function StopContent({ lesson, stop, isTaskDone }: { readonly lesson: Lesson; re
         </CollapsibleFeedback>
       )}
       <h2 id="lesson-title" ref={heading} tabIndex={-1}>
-        {verbatim(title)}
+        {title}
       </h2>
       <BlockMarkdown blocks={prose} className="lesson-prose" />
       <RulesReenabledNotice lesson={lesson} stop={stop} />

@@ -7,7 +7,7 @@ import { LESSONS } from '../model/index.ts';
 import type { Lesson } from '../model/lesson.ts';
 import { leaveLesson, toggleDrawer, useUiState } from '../../../../ui/state/ui-state.ts';
 import type { LessonProgress } from '../../../../ui/state/content/content-items.ts';
-import { pluralize, verbatim } from '../../../../base/index.ts';
+import { pluralize } from '../../../../base/index.ts';
 import { inlineToPlainText } from '../../../../core/markdown/markup.ts';
 import { nameAnswersFile, writeAnswersFile } from '../state/answers.ts';
 import { TextField } from '../../../../ui/kit/Field.tsx';
@@ -75,7 +75,7 @@ export function LessonSummary({ lesson, progress, stop }: LessonSummaryProps & {
       <Award className="kit-icon" aria-hidden />
       <div>
         <Status>
-          <b>{`You finished “${verbatim(lesson.title)}”.`}</b> <span>{of > 0 && `You answered ${right} of ${of} correctly.`}</span>{' '}
+          <b>{`You finished “${lesson.title}”.`}</b> <span>{of > 0 && `You answered ${right} of ${of} correctly.`}</span>{' '}
           <span>{reviewing ? 'Now review an earlier lesson.' : 'You can keep experimenting with this cluster.'}</span>
         </Status>
         {reviewing ? (
@@ -133,7 +133,7 @@ export function ReviewQuestions({ cards, onDone }: ReviewQuestionsProps) {
   return (
     <div className="kit-stack" role="group" aria-label="From earlier lessons">
       <p className="kit-fine-print">
-        From “{verbatim(lesson.title)}”{cards.length > 1 && ` · question ${at + 1} of ${cards.length}`}
+        From “{lesson.title}”{cards.length > 1 && ` · question ${at + 1} of ${cards.length}`}
       </p>
       <PredictionQuestion key={key} question={question} chosen={option} onChoose={choose} />
       {option !== null && (

@@ -2,7 +2,7 @@
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import type { LogCellViewModel, NodeViewModel } from '../../../../core/view/frame.ts';
 import { TableHead } from '../../../../ui/kit/Lists.tsx';
-import { phrase } from '../../../../base/index.ts';
+import { nodeName, phrase } from '../../../../base/index.ts';
 import { modeOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 
 export function PaxosRolesTable({ slot }: { readonly slot: number }) {
@@ -20,7 +20,7 @@ export function PaxosRolesTable({ slot }: { readonly slot: number }) {
           const cell = frame.log.rows.find((r) => r.node === node.id)?.cells[slot - frame.log.first];
           return (
             <tr key={node.id} data-down={node.status === 'up' ? undefined : true}>
-              <th scope="row">n{node.id}</th>
+              <th scope="row">{nodeName(node.id)}</th>
               {describeRoles(node, cell).map((text, column) => (
                 <td key={column}>{text}</td>
               ))}

@@ -4,7 +4,6 @@ import { Check, X } from 'lucide-react';
 import { rightAnswerOf, type LessonAnswerOption, type LessonQuestion } from '../model/lesson.ts';
 import { optionDisplayOrder } from '../model/option-order.ts';
 import type { LessonAnswer } from '../state/progress.ts';
-import { verbatim } from '../../../../base/index.ts';
 import { inlineToPlainText } from '../../../../core/markdown/markup.ts';
 import { cancelAnnouncement, queueAnnouncement } from '../../../../ui/state/page/announcements.ts';
 import { AnswerList } from '../../../../ui/kit/AnswerList.tsx';
@@ -21,7 +20,7 @@ interface PredictionQuestionProps {
 
 export function PredictionAnswers({ question, chosen, disabled = false, onChoose }: PredictionQuestionProps) {
   const revealed = chosen !== null && question.answered === 'at-once';
-  const ask = verbatim(inlineToPlainText(question.ask));
+  const ask = inlineToPlainText(question.ask);
   const isOpen = !disabled && chosen === null;
   const key = useId();
   useEffect(() => {

@@ -1,6 +1,6 @@
 // Exercise questions for an acceptor that receives a Prepare, an Accept or a heartbeat: its reply, what it must persist first, which votes
 // it reports and which slots it may treat as chosen (rules A1-A5, D2-D4, R2).
-import { phrase, type Slot } from '../../../../base/index.ts';
+import { nodeName, phrase, type Slot } from '../../../../base/index.ts';
 import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../../../consensus/index.ts';
 import type { MessageType } from '../../../../protocols/paxos/algorithm/messages.ts';
 import type { PaxosNode } from '../../../../protocols/paxos/algorithm/node.ts';
@@ -77,7 +77,7 @@ const isReply = ({ message }: MessageToSend): boolean => REPLY_TYPES.includes(me
 function replyQuestion(s: PracticeDecisionPoint, replyTypes: readonly MessageType[], rule: string): PracticeQuestion {
   return {
     id: 'answer',
-    prompt: `How does n${s.node.id} reply?`,
+    prompt: `How does ${nodeName(s.node.id)} reply?`,
     choices: replyTypes.map((id) => ({ id, text: id })),
     decided: (effects) => {
       const sent = messagesToSend(effects).find((l) => l.to === incomingSender(s) && isReply(l));
@@ -98,7 +98,7 @@ function writeQuestion(s: PracticeDecisionPoint, records: Readonly<Partial<Recor
   ];
   return {
     id: 'write',
-    prompt: `What does n${s.node.id} write to disk before it replies?`,
+    prompt: `What does ${nodeName(s.node.id)} write to disk before it replies?`,
     choices,
     decided: (effects) => [firstDiskRecordWritten(effects)?.type ?? 'nothing'],
     rule: (_, answers) => durabilityRule(answers['answer']),
@@ -132,7 +132,7 @@ function recoveredState(node: PaxosNode, record: DiskRecord | null): string {
 function sendTimingQuestion(s: PracticeDecisionPoint): PracticeQuestion {
   return {
     id: 'leave',
-    prompt: `How early can n${s.node.id} send the reply?`,
+    prompt: `How early can ${nodeName(s.node.id)} send the reply?`,
     choices: [
       { id: 'now', text: 'Immediately' },
       { id: 'synced', text: 'After fsync (flush to disk)' },
@@ -175,7 +175,7 @@ function reportedVotesQuestion(s: PracticeDecisionPoint, slots: readonly Slot[])
 function chosenSlotsQuestion(s: PracticeDecisionPoint, slots: readonly Slot[], upTo: Slot): PracticeQuestion {
   return {
     id: 'chosen',
-    prompt: `The leader says that all slots up to ${upTo} are chosen. In which slots can n${s.node.id} conclude that the entry it ${phrase('voted for')} is the chosen entry?`,
+    prompt: `The leader says that all slots up to ${upTo} are chosen. In which slots can ${nodeName(s.node.id)} conclude that the entry it ${phrase('voted for')} is the chosen entry?`,
     choices: [...slots.map(makeSlotAnswerChoice), NONE_OF_THESE_CHOICE],
     multiple: true,
     after: { questionId: 'answer', choice: 'HeartbeatAck' },

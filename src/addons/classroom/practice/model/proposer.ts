@@ -1,6 +1,6 @@
 // Exercise questions for a candidate or leader: its ballot, when it sends Prepares, whether it is elected, what it proposes, when it steps
 // down, and which slots are chosen and can be applied.
-import { phrase, type NodeId, type Slot } from '../../../../base/index.ts';
+import { nodeName, phrase, type NodeId, type Slot } from '../../../../base/index.ts';
 import {
   compareBallots,
   formatBallot,
@@ -56,14 +56,14 @@ export const timeoutQuestions: QuestionLister = (s) => {
   return [
     {
       id: 'ballot',
-      prompt: `n${node.id} has not heard from a leader within its election timeout, so it starts an election in a new round. Which ${phrase('ballot')} does it use?`,
+      prompt: `${nodeName(node.id)} has not heard from a leader within its election timeout, so it starts an election in a new round. Which ${phrase('ballot')} does it use?`,
       choices: rotated.filter((b) => b.round > 0).map((b) => ({ id: formatBallot(b), text: formatBallot(b) })),
       decided: (effects) => effects.flatMap((e) => (e.kind === 'candidate' ? [formatBallot(e.ballot)] : [])),
       rule: () => 'E1',
     },
     {
       id: 'leave',
-      prompt: `How early can n${node.id} send Prepare?`,
+      prompt: `How early can ${nodeName(node.id)} send Prepare?`,
       choices: [
         { id: 'now', text: 'Immediately' },
         { id: 'synced', text: 'After fsync of its own promise' },
@@ -89,7 +89,7 @@ export const promiseQuestions: QuestionLister = (s) => {
   return [
     {
       id: 'lead',
-      prompt: `Is n${s.node.id} now the leader ${phrase('in ballot')} ${ballot}?`,
+      prompt: `Is ${nodeName(s.node.id)} now the leader ${phrase('in ballot')} ${ballot}?`,
       choices: yesNoChoices('No, it needs more promises'),
       decided: (effects) => [effects.some((e) => e.kind === 'lead') ? 'yes' : 'no'],
       rule: () => 'L1',
@@ -141,7 +141,7 @@ export const rejectQuestions: QuestionLister = (s) => {
   return [
     {
       id: 'stay',
-      prompt: `Does n${s.node.id} continue to ${activity} ${phrase('in ballot')} ${formatBallot(ballot)}?`,
+      prompt: `Does ${nodeName(s.node.id)} continue to ${activity} ${phrase('in ballot')} ${formatBallot(ballot)}?`,
       choices: yesNoChoices('No, it becomes a follower'),
       decided: (effects) => [effects.some((e) => e.kind === 'step-down') ? 'no' : 'yes'],
       rule: () => (role === 'leader' ? 'L7' : 'E2'),
@@ -160,7 +160,7 @@ export const acceptedQuestions: QuestionLister = (s) => {
   return [
     {
       id: 'chosen',
-      prompt: `Does n${s.node.id} now know that ${open.entry.type === 'noop' ? 'the no-op' : quoteCommand(labelEntry(open.entry))} is chosen in slot ${m.slot}?`,
+      prompt: `Does ${nodeName(s.node.id)} now know that ${open.entry.type === 'noop' ? 'the no-op' : quoteCommand(labelEntry(open.entry))} is chosen in slot ${m.slot}?`,
       choices: yesNoChoices('Not yet'),
       decided: (effects) => [effects.some((e) => e.kind === 'chosen' && e.slot === m.slot) ? 'yes' : 'no'],
       rule: () => 'R1',
@@ -190,7 +190,7 @@ export const requestQuestions: QuestionLister = (s) => {
   return [
     {
       id: 'place',
-      prompt: `What does n${s.node.id} do with ${formatOperation(m.operation)}?`,
+      prompt: `What does ${nodeName(s.node.id)} do with ${formatOperation(m.operation)}?`,
       choices: requestChoices(l),
       decided: (effects) => {
         const proposed = effects.find((e) => e.kind === 'propose');

@@ -1,6 +1,6 @@
 // State of the current exercise. It outlives the dialog, so that the user can view the cluster and return.
 import { create } from 'zustand';
-import { formatFragment, type FragmentParams } from '../../../../base/index.ts';
+import { formatFragment, nodeName, type FragmentParams } from '../../../../base/index.ts';
 import { showNotice } from '../../../../ui/state/page/notices.ts';
 import { openScenarioPaused } from '../../../../ui/state/runs/open-run.ts';
 import { useDialogFragments } from '../../../../ui/state/sharing/url-params.ts';
@@ -183,7 +183,7 @@ export async function openExerciseRun(): Promise<void> {
   showNotice({
     id: 'practice',
     title: 'The whole cluster at this move',
-    text: `This view includes the state that n${step.situation.node.id} cannot see.`,
+    text: `This view includes the state that ${nodeName(step.situation.node.id)} cannot see.`,
     action: { label: 'Back to the exercise', run: () => openDialog('exercise') },
   });
 }

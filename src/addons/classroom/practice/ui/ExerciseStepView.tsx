@@ -9,7 +9,7 @@ import { queueAnnouncement } from '../../../../ui/state/page/announcements.ts';
 import { openDialog } from '../../../../ui/state/ui-state.ts';
 import { AnswerList } from '../../../../ui/kit/AnswerList.tsx';
 import { Button } from '../../../../ui/kit/Button.tsx';
-import { isClient, formatAddress, pluralize, phrase, type Address, type NodeId } from '../../../../base/index.ts';
+import { isClient, formatAddress, nodeName, pluralize, phrase, type Address, type NodeId } from '../../../../base/index.ts';
 import {
   checkExerciseAnswers,
   findActiveQuestion,
@@ -36,7 +36,7 @@ function IncomingEvent({ step }: { readonly step: ExerciseStep }) {
       {step.eventsSince.length > 0 && (
         <details className="kit-note practice-since">
           <summary>
-            Since your last move: {pluralize(step.eventsSince.length, 'event')} at n{node.id}
+            Since your last move: {pluralize(step.eventsSince.length, 'event')} at {nodeName(node.id)}
           </summary>
           <TextList as="ol" items={step.eventsSince} />
         </details>
@@ -169,8 +169,8 @@ function NodeKnowledgeView({ step: { situation, questions } }: { readonly step: 
   const known = useMemo(() => describeNodeKnowledge(situation, questions), [situation, questions]);
   const { id } = situation.node;
   return (
-    <section className="practice-known" aria-label={`What n${id} knows`}>
-      <h3>What n{id} knows</h3>
+    <section className="practice-known" aria-label={`What ${nodeName(id)} knows`}>
+      <h3>What {nodeName(id)} knows</h3>
       <NodeFactList facts={known.facts} />
       {known.slots.length === 0 ? <p>The log is empty.</p> : <Log slots={known.slots} />}
       {known.promises !== undefined && <Promises promises={known.promises} />}

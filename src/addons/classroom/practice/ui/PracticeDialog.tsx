@@ -26,7 +26,7 @@ import {
 } from '../state/practice-store.ts';
 import { ExerciseStepView } from './ExerciseStepView.tsx';
 import './practice.css';
-import { capitalize, formatWordList } from '../../../../base/index.ts';
+import { capitalize, formatWordList, nodeName } from '../../../../base/index.ts';
 import { Status } from '../../../../ui/kit/Status.tsx';
 import { useOtherRunNotation } from '../../../../ui/state/page/other-run-notation.ts';
 
@@ -120,7 +120,7 @@ export function ExerciseDialog() {
       </Dialog>
     );
   return (
-    <Dialog title={`You are n${exercise.node}`} width="wide" actions={<PracticeFooter step={step} />}>
+    <Dialog title={`You are ${nodeName(exercise.node)}`} width="wide" actions={<PracticeFooter step={step} />}>
       <ExerciseStepView key={at} exercise={exercise} step={step} />
     </Dialog>
   );

@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { samplesByTier } from '../../../../base/tier-testing.ts';
-import { removeGuards } from '../../../../base/index.ts';
 import { openSteppedScenario } from '../../../../core/steps/testing.ts';
 import { BlockScan } from '../../../../core/steps/block-scan.ts';
 import { answerSubject } from '../../../tables/model/answer-subject.ts';
@@ -102,7 +101,7 @@ it.each([
   ['an early commit', 'The run ends before line 3.', 'drop Accept'],
 ])('plays what really happens after %s', (title, description, directive) => {
   const { correctedRun } = judgeDiagram(textOf(title));
-  expect(removeGuards(correctedRun!.description)).toContain(description);
+  expect(correctedRun!.description).toContain(description);
   expect(correctedRun!.scenario).toContain(directive);
 });
 

@@ -1,6 +1,6 @@
 // Exports random failovers as Mermaid and reads them back, unedited and with one illegal change.
 import { describe, expect, it } from 'vitest';
-import { majorityOf, makeRandomStream, notationOf, pickRandom, randomBetween, removeGuards, withNotation } from '../../../../base/index.ts';
+import { majorityOf, makeRandomStream, notationOf, pickRandom, randomBetween, withNotation } from '../../../../base/index.ts';
 import { propertySeeds } from '../../../../base/seed-testing.ts';
 import { eachByTier } from '../../../../base/tier-testing.ts';
 import { formatBallot } from '../../../../consensus/index.ts';
@@ -49,7 +49,7 @@ function listChosenEntries(run: FlattenedRun): string[] {
     const voters = votes.filter(({ ballot, entry }) => ballot === vote.ballot && entry === vote.entry).map(({ node }) => node);
     return new Set(voters).size >= majorityOf(run.header.config.nodes);
   });
-  return [...new Set(chosen.map(({ entry }) => removeGuards(entry)))].sort();
+  return [...new Set(chosen.map(({ entry }) => entry))].sort();
 }
 
 interface Mutation {

@@ -1,4 +1,3 @@
-import { removeGuards } from '../../../../base/index.ts';
 import { answerSubject } from '../../../tables/model/answer-subject.ts';
 import type { ClusterChoices } from '../cluster-choices.ts';
 import { readAnySequence } from '../parse/read-any-sequence.ts';
@@ -14,6 +13,6 @@ export function judgeDiagram(text: string, choices?: ClusterChoices): Judgment {
   const read = readAnySequence(text, choices);
   if (!read.ok) throw new Error(read.error);
   const [possible, entries] = answerSubject(read.value);
-  const chosen = (entries?.findings ?? []).filter(({ verdict }) => verdict === 'yes').map(({ subject }) => removeGuards(subject));
+  const chosen = (entries?.findings ?? []).filter(({ verdict }) => verdict === 'yes').map(({ subject }) => subject);
   return { ...possible!.findings[0]!, chosen };
 }

@@ -1,5 +1,5 @@
 // Answers the questions about rows of received messages: whether they are possible, what is chosen, and what a proposer may propose.
-import { formatNodeList, formatWordList, majorityOf, phrase, byVocabulary, verbatim } from '../../../../base/index.ts';
+import { formatNodeList, formatWordList, majorityOf, nodeName, phrase, byVocabulary } from '../../../../base/index.ts';
 import { dependsOnHistory, formatNodesWithVerb, no, undecided, yes, type TableDecision } from '../../../../core/table/table-solver.ts';
 import { answerPossible, type MessageAnswer, type MessageFinding } from '../solve/message-answer.ts';
 import { describeChoiceRule, describeProposalRule } from '../solve/wording.ts';
@@ -86,19 +86,19 @@ class MessageSolver {
     const { node, text, outcome, promised } = wrong;
     const cause =
       outcome === 'rejected'
-        ? `must reject ${verbatim(text)}, because it has promised ${this.name(promised)}`
-        : `cannot reject ${verbatim(text)}, because it has promised no higher ${phrase('ballot')}`;
-    return no(`n${node} ${cause}.`, [node]);
+        ? `must reject ${text}, because it has promised ${this.name(promised)}`
+        : `cannot reject ${text}, because it has promised no higher ${phrase('ballot')}`;
+    return no(`${nodeName(node)} ${cause}.`, [node]);
   }
 
   // A promise must report the acceptor's last vote (rule A1).
   private checkReportedVotes(): TableDecision | null {
     for (const { node, rank, voted, reportedVote } of this.deliveries) {
       if (reportedVote === undefined) continue;
-      const promise = `n${node}’s promise for ${this.name(rank)}`;
+      const promise = `${nodeName(node)}’s promise for ${this.name(rank)}`;
       if (voted === NO_RANK) {
         if (reportedVote === null) continue;
-        return no(`${promise} reports ${phrase('a vote')}, but n${node} has not ${phrase('voted')} before it.`, [node]);
+        return no(`${promise} reports ${phrase('a vote')}, but ${nodeName(node)} has not ${phrase('voted')} before it.`, [node]);
       }
       const [ballot, values] = [this.messages.ballots[voted]!, this.candidates[voted]!];
       if (reportedVote !== null && (reportedVote.ballot ?? ballot) === ballot && values.includes(reportedVote.value ?? values[0]!))
@@ -116,16 +116,18 @@ class MessageSolver {
       const [first, second] = [accepts.find((d) => d.value === value), accepts.find((d) => d.value !== null && d.value !== value)];
       if (second !== undefined)
         return no(
-          `n${first!.node} receives ${verbatim(first!.text)} and n${second.node} receives ${verbatim(second.text)}. A ${phrase('ballot')} has one proposer, which proposes only one value.`,
+          `${nodeName(first!.node)} receives ${first!.text} and ${nodeName(second.node)} receives ${second.text}. A ${phrase('ballot')} has one proposer, which proposes only one value.`,
           nodesOf([first!, second]),
         );
       const promisers = nodesOf(selectByOutcome(this.deliveries, 'promised', rank));
       if (accepts.length === 0 || promisers.length >= this.majority) continue;
       const who = promisers.length === 0 ? 'no acceptor promises' : `only ${formatNodesWithVerb(promisers, 'promises', 'promise')}`;
       const prepares = this.deliveries.filter((d) => d.kind === 'prepare' && d.rank === rank && !promisers.includes(d.node));
-      const late = prepares.flatMap((d) => (d.outcome === 'repeated' ? `n${d.node} receives ${d.text} only after the Accept.` : []));
+      const late = prepares.flatMap((d) =>
+        d.outcome === 'repeated' ? `${nodeName(d.node)} receives ${d.text} only after the Accept.` : [],
+      );
       const sentences = [
-        `n${accepts[0]!.node} receives ${accepts[0]!.text}, but ${who} ${this.name(rank)}.`,
+        `${nodeName(accepts[0]!.node)} receives ${accepts[0]!.text}, but ${who} ${this.name(rank)}.`,
         ...this.describeRejections(prepares),
         ...new Set(late),
         `A proposer needs promises from a majority (${this.majority} of ${this.messages.rows.length}) before it sends an Accept.`,
@@ -148,11 +150,9 @@ class MessageSolver {
       const { node, text, value } = blocked.find(({ kind }) => kind === 'decided')!;
       const isChosen = chosenRanks(this.messages, this.deliveries).some((chosen) => values[chosen] === value);
       const cause = isChosen
-        ? `before a majority can have ${phrase('voted for')} ${verbatim(value!)}`
-        : `but no majority ${phrase('votes for')} ${verbatim(value!)} ${phrase('in:ballot')} one ${phrase('ballot')}`;
-      return no(`n${node} receives ${verbatim(text)}${isChosen ? '' : ','} ${cause}. Only a chosen value is announced.${anyValues}`, [
-        node,
-      ]);
+        ? `before a majority can have ${phrase('voted for')} ${value!}`
+        : `but no majority ${phrase('votes for')} ${value!} ${phrase('in:ballot')} one ${phrase('ballot')}`;
+      return no(`${nodeName(node)} receives ${text}${isChosen ? '' : ','} ${cause}. Only a chosen value is announced.${anyValues}`, [node]);
     }
     const promises = selectByOutcome(this.deliveries, 'promised', rank);
     const rejected = this.deliveries.filter((d) => d.rank <= rank && (d.kind === 'accept' || d.rank === rank));
@@ -173,7 +173,7 @@ class MessageSolver {
         const voters = nodesOf(selectByOutcome(this.deliveries, 'voted', rank));
         const values = [...new Set(histories.map((history) => history.values[rank]!))];
         const isOpen = values.length > 1 || rankOfFreeValue(values[0]!) !== undefined;
-        const subject = isOpen ? `the value of ${this.name(rank)}` : `${verbatim(values[0]!)} ${phrase('in:ballot')} ${this.name(rank)}`;
+        const subject = isOpen ? `the value of ${this.name(rank)}` : `${values[0]!} ${phrase('in:ballot')} ${this.name(rank)}`;
         const claim = { kind: 'chosen', node: voters[0] ?? 0, slot: 1 } as const;
         const who = voters.length === 0 ? 'No acceptor' : `Only ${formatNodeList(voters)}`;
         if (voters.length < this.majority)
@@ -251,7 +251,7 @@ class MessageSolver {
     const cause =
       voted === NO_RANK
         ? `no ${phrase('vote')} is reported`
-        : `the ${byVocabulary('highest reported vote', 'highest-numbered proposal')} is that of n${node} ${phrase('in:ballot')} ${this.name(voted)}`;
+        : `the ${byVocabulary('highest reported vote', 'highest-numbered proposal')} is that of ${nodeName(node)} ${phrase('in:ballot')} ${this.name(voted)}`;
     return `With the promises of ${promisers}, ${this.name(rank)} can propose ${proposal}, because ${cause}.`;
   }
 
@@ -282,6 +282,6 @@ class MessageSolver {
 
   private nameValue(value: string): string {
     const origin = rankOfFreeValue(value);
-    return origin === undefined ? verbatim(value) : `the value of ${this.name(origin)}`;
+    return origin === undefined ? value : `the value of ${this.name(origin)}`;
   }
 }

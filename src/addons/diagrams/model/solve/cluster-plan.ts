@@ -6,7 +6,6 @@ import {
   parseNotation,
   formatBallotIn,
   phrase,
-  verbatim,
   type NodeId,
   type Notation,
 } from '../../../../base/index.ts';
@@ -105,9 +104,9 @@ function nameNodes(example: Example, nodes: readonly PlannedNode[], notes: strin
     if (isSeparated) {
       const attempts = formatWordList(ballots.map((ballot) => nameBallot(example, ballot)));
       notes.push(
-        `The separate proposer ${verbatim(chosen)} runs ${attempts}, because Synod’s ${nameActors(example, actor)} cannot send and receive these messages in this order.`,
+        `The separate proposer ${chosen} runs ${attempts}, because Synod’s ${nameActors(example, actor)} cannot send and receive these messages in this order.`,
       );
-    } else if (chosen !== name) renamings.push(verbatim(`${name} is ${chosen}`));
+    } else if (chosen !== name) renamings.push(`${name} is ${chosen}`);
   }
   if (renamings.length > 0)
     notes.push(
@@ -145,7 +144,7 @@ function labelBallots(example: Example, ballots: ClusterPlan['ballots'], unlabel
   const notation = labels.length === 0 ? unlabeled : { ...unlabeled, labels: labels.join(',') };
   const renamings = renamed.map((ballot) => {
     const { round, node } = ballots.get(ballot)!;
-    return verbatim(`${example.ballots[ballot]!.label} is ${formatBallotIn(notation, round, node)}`);
+    return `${example.ballots[ballot]!.label} is ${formatBallotIn(notation, round, node)}`;
   });
   if (renamings.length > 0) notes.push(`In the run, ${phrase('ballot')} ${formatWordList(renamings)}.`);
   return notation;

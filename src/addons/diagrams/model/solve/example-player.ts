@@ -1,7 +1,7 @@
 // Plays the steps of an example on the engine, with directed attempts and delivery by hand (rule V5). After each request, an `expect` line
 // compares the acceptor with the solver's result.
-import { appendAt, majorityOf, phrase, type NodeId } from '../../../../base/index.ts';
-import { BARE_VALUE_KEY, formatBallot } from '../../../../consensus/index.ts';
+import { appendAt, majorityOf, phrase, spellNode, type NodeId } from '../../../../base/index.ts';
+import { BARE_VALUE_KEY, spellBallot } from '../../../../consensus/index.ts';
 import type { AnyInFlightMessage } from '../../../../core/sim/index.ts';
 import type { ActorIndex, BallotIndex } from '../sequence.ts';
 import { nodeOfActor, type ClusterPlan } from './cluster-plan.ts';
@@ -89,12 +89,12 @@ export class ExamplePlayer {
       this.crashed.add(node);
     } else if (kind === 'restart') this.crashed.delete(node);
     const losesRecords = kind === 'crash' && this.unsynced.delete(node);
-    this.scenario.writeAndSync(`${kind} n${node}${losesRecords ? ' keeping 0' : ''}`);
+    this.scenario.writeAndSync(`${kind} ${spellNode(node)}${losesRecords ? ' keeping 0' : ''}`);
   }
 
   private skipSync(node: NodeId): void {
-    if (this.example.ruleSwitch === 'retry-fsync') this.scenario.write(`fail-sync n${node}`);
-    else if (!this.unsynced.has(node)) this.scenario.write(`stall n${node} 10s`);
+    if (this.example.ruleSwitch === 'retry-fsync') this.scenario.write(`fail-sync ${spellNode(node)}`);
+    else if (!this.unsynced.has(node)) this.scenario.write(`stall ${spellNode(node)} 10s`);
     this.unsynced.add(node);
   }
 
@@ -134,10 +134,10 @@ export class ExamplePlayer {
       if (this.plan.nodes[node - 1]!.role === 'acceptor') this.earlyPromises.add(ballot);
       if (isReusedBallot(this.example, ballot + 1)) this.skipSync(node);
       // With skip-phase-1, `propose` sends nothing, but needs a receiver to be directed.
-      const to = (receivers.length > 0 ? receivers : [1]).map((receiver) => `n${receiver}`).join(' ');
+      const to = (receivers.length > 0 ? receivers : [1]).map(spellNode).join(' ');
       this.track(
         envelope,
-        this.scenario.writeAndSync(`propose n${node} ${toWord(this.plan.wantedValues.get(ballot)!)} ballot ${round} to ${to}`),
+        this.scenario.writeAndSync(`propose ${spellNode(node)} ${toWord(this.plan.wantedValues.get(ballot)!)} ballot ${round} to ${to}`),
       );
       if (this.example.ruleSwitch !== 'skip-phase-1') return;
     }
@@ -160,8 +160,8 @@ export class ExamplePlayer {
   }
 
   private writeSend(envelope: Envelope, receivers: readonly NodeId[]): void {
-    const to = receivers.map((node) => `n${node}`).join(' ');
-    this.track(envelope, this.scenario.writeAndSync(`send ${envelope.type} n${this.senderOf(envelope)} to ${to}`));
+    const to = receivers.map(spellNode).join(' ');
+    this.track(envelope, this.scenario.writeAndSync(`send ${envelope.type} ${spellNode(this.senderOf(envelope))} to ${to}`));
   }
 
   private requireAttempt(envelope: Envelope): void {
@@ -262,7 +262,7 @@ export class ExamplePlayer {
     if (this.collectVotes(node)) return true;
     const informant = this.plan.nodes.findIndex((_, i) => !this.crashed.has(i + 1) && this.collectVotes(i + 1)) + 1;
     if (informant === 0) return false;
-    this.scenario.deliver(this.scenario.write(`send Decided n${informant} to n${node}`)[0]!);
+    this.scenario.deliver(this.scenario.write(`send Decided ${spellNode(informant)} to ${spellNode(node)}`)[0]!);
     this.notes.add(`In the run, ${nameActors(this.example, this.plan.nodes[node - 1]!.actor)} receives a Decided before it sends one.`);
     return true;
   }
@@ -282,8 +282,8 @@ export class ExamplePlayer {
   private expectState(node: NodeId, { promised, voted }: Reaction): void {
     const isVoteOnDisk = voted !== NO_BALLOT_INDEX && !this.unsynced.has(node) && this.example.ruleSwitch !== 'forget-vote-ballot';
     const conditions = [
-      ...(promised === NO_BALLOT_INDEX ? [] : [`promised ${formatBallot(this.plan.ballots.get(promised)!)} on n${node}`]),
-      ...(isVoteOnDisk ? [`synced 1 ${this.printVote(voted)} on n${node}`] : []),
+      ...(promised === NO_BALLOT_INDEX ? [] : [`promised ${spellBallot(this.plan.ballots.get(promised)!)} on ${spellNode(node)}`]),
+      ...(isVoteOnDisk ? [`synced 1 ${this.printVote(voted)} on ${spellNode(node)}`] : []),
     ];
     this.scenario.write(`expect ${conditions.join(' and ')}`);
   }
@@ -308,7 +308,7 @@ export class ExamplePlayer {
   }
 
   private printVote(ballot: BallotIndex): string {
-    return `${formatBallot(this.plan.ballots.get(ballot)!)} ${BARE_VALUE_KEY}=${toWord(this.example.ballots[ballot]!.value!)}`;
+    return `${spellBallot(this.plan.ballots.get(ballot)!)} ${BARE_VALUE_KEY}=${toWord(this.example.ballots[ballot]!.value!)}`;
   }
 
   private senderOf(envelope: Envelope): NodeId {

@@ -1,5 +1,5 @@
 // Names the rule that a line breaks. The facts come from the smallest completion of the lines before it.
-import { formatWordList, groupBy, majorityOf, phrase, verbatim } from '../../../../base/index.ts';
+import { formatWordList, groupBy, majorityOf, phrase } from '../../../../base/index.ts';
 import type { BallotIndex, SequenceMessage } from '../sequence.ts';
 import type { Completion } from './completion.ts';
 import {
@@ -113,7 +113,7 @@ function explainSecondValue(problem: CompletionProblem, statement: MessageStatem
     .filter(isMessageStatement)
     .find((s) => s.envelope.ballot === ballot && phaseOf(s.envelope) === 'Accept' && (statedValueOf(s) ?? value) !== value);
   if (other === undefined) return null;
-  const values = `${verbatim(statedValueOf(other)!)} at line ${other.line}, and ${verbatim(value)} here`;
+  const values = `${statedValueOf(other)!} at line ${other.line}, and ${value} here`;
   return { rule: 'L5', reason: `The value of ${nameBallot(problem, ballot)} is ${values}. A ${phrase('ballot')} has only one value.` };
 }
 
@@ -135,7 +135,7 @@ function explainContent(completion: Completion, statement: MessageStatement): Ex
 }
 
 function explainValue(completion: Completion, ballot: BallotIndex, value: string): Explanation {
-  const subject = `${nameActors(completion, completion.ballots[ballot]!.proposer)} cannot propose ${verbatim(value)} ${phrase('in:ballot')} ${nameBallot(completion, ballot)}`;
+  const subject = `${nameActors(completion, completion.ballots[ballot]!.proposer)} cannot propose ${value} ${phrase('in:ballot')} ${nameBallot(completion, ballot)}`;
   const arrived = new Set(
     completion.steps.filter(isMessageStep).flatMap(({ kind, envelope }) => (kind === 'deliver' ? envelopeKeyOf(envelope) : [])),
   );
@@ -225,13 +225,13 @@ function explainDecision(before: Completion, statement: Statement): Explanation 
   const value = statedValueOf(statement);
   const majority = majorityOf(listAcceptors(before).length);
   const chosen = before.ballots.findIndex((_, ballot) => listGranted(before, 'Accept', ballot).length >= majority);
-  const subject = value === null ? 'No value can' : `The value ${verbatim(value)} cannot`;
+  const subject = value === null ? 'No value can' : `The value ${value} cannot`;
   if (chosen >= 0 && value !== null && !before.openBallots.includes(chosen) && before.ballots[chosen]!.value !== value)
     return { rule: 'R1', reason: `${subject} be chosen, because a majority has ${phrase('voted for')} ${nameVote(before, chosen)}.` };
   if (!isMessageStatement(statement)) return { rule: 'R1', reason: `${subject} be chosen by this line. ${describeChoiceRule()}` };
   const sender = nameActors(before, statement.envelope.from);
   return {
     rule: 'R1',
-    reason: `${sender} cannot know that ${verbatim(value ?? 'a value')} is chosen. It needs Accepted for that value from a majority, ${phrase('in:ballot')} one ${phrase('ballot')}.`,
+    reason: `${sender} cannot know that ${value ?? 'a value'} is chosen. It needs Accepted for that value from a majority, ${phrase('in:ballot')} one ${phrase('ballot')}.`,
   };
 }

@@ -1,5 +1,5 @@
 // A scenario that is executed while it is written, so that a finished one is known to run.
-import { assert, type NodeId } from '../../../../base/index.ts';
+import { assert, spellNode, type NodeId } from '../../../../base/index.ts';
 import { runScenarioBlock, ScenarioInterpreter, scenarioToRunHeader } from '../../../../core/scenario/interpreter.ts';
 import { parseScenario, parseScenarioLines } from '../../../../core/scenario/parse-scenario.ts';
 import { inputToDirective, printDirective } from '../../../../core/scenario/print-directive.ts';
@@ -41,7 +41,7 @@ export class LiveScenario {
   }
 
   knowsDecision(node: NodeId): boolean {
-    return this.holds(`chosen 1 on n${node}`);
+    return this.holds(`chosen 1 on ${spellNode(node)}`);
   }
 
   holds(condition: string): boolean {

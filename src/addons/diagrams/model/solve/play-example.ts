@@ -1,5 +1,5 @@
 // Turns an example into a scenario that the engine has executed. An actor gets a separate proposer only if its own node cannot play it.
-import { printNotation, removeGuards, truncateText, type Notation } from '../../../../base/index.ts';
+import { printNotation, truncateText, type Notation } from '../../../../base/index.ts';
 import { MAX_TOTAL_NODES } from '../../../../core/sim/config/node-limits.ts';
 import type { ActorIndex } from '../sequence.ts';
 import { planCluster, type Separation } from './cluster-plan.ts';
@@ -25,7 +25,7 @@ export function toExampleRun(
   runNotes: readonly string[],
   introduction = INTRODUCTION,
 ): ExampleRun {
-  const about = truncateText(removeGuards([introduction, ...runNotes].join(' ')), MAX_DESCRIPTION_LENGTH);
+  const about = truncateText([introduction, ...runNotes].join(' '), MAX_DESCRIPTION_LENGTH);
   const head = [`notation ${printNotation(notation)}`, `title ${MESSAGE_RUN_TITLE}`, `about ${about}`];
   return { scenario: [...head, ...lines, ''].join('\n'), runNotes };
 }

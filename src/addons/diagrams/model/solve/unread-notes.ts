@@ -1,5 +1,4 @@
 // An unread note may mean that the later Accepts without a reply are lost. This file words that doubt for both solvers.
-import { verbatim } from '../../../../base/index.ts';
 import { quote } from '../../../../core/syntax/source-line.ts';
 import type { ReadingCaveats } from '../sequence.ts';
 import { nameLines } from './wording.ts';
@@ -14,6 +13,6 @@ export function describePossibleLoss(caveats: ReadingCaveats, unreadLines: reado
   const accepts = new Set(acceptLines).size === 1 ? `Accept on ${nameLines(acceptLines)} is` : `Accepts on ${nameLines(acceptLines)} are`;
   const [line, otherLine] = new Set(unreadLines);
   const note = otherLine === undefined ? caveats.unreadNotes.find((each) => each.line === line) : undefined;
-  const unread = note === undefined ? `all of ${nameLines(unreadLines)}` : `the note ${verbatim(quote(note.text))} on line ${note.line}`;
+  const unread = note === undefined ? `all of ${nameLines(unreadLines)}` : `the note ${quote(note.text)} on line ${note.line}`;
   return `Synod has not read ${unread}, which may mean that the ${accepts} lost. Draw a lost Accept with “-x”, and the reply to one that arrives.`;
 }

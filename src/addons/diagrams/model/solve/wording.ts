@@ -1,5 +1,5 @@
 // Names the actors, ballots and messages of an example as its text does. No notation converts these names.
-import { formatWordList, phrase, verbatim } from '../../../../base/index.ts';
+import { formatWordList, phrase } from '../../../../base/index.ts';
 import type { ActorIndex, BallotIndex } from '../sequence.ts';
 import type { Completion } from './completion.ts';
 import { NO_BALLOT_INDEX, type Envelope, type Example, type ExampleBallot } from './example.ts';
@@ -9,12 +9,12 @@ interface Named extends Pick<Example, 'actors'> {
 }
 
 export const nameActors = ({ actors }: Named, ...indexes: readonly ActorIndex[]): string =>
-  formatWordList(indexes.toSorted((a, b) => a - b).map((actor) => verbatim(actors[actor]!.name)));
+  formatWordList(indexes.toSorted((a, b) => a - b).map((actor) => actors[actor]!.name));
 
-export const nameBallot = ({ ballots }: Named, ballot: BallotIndex): string => `${phrase('ballot')} ${verbatim(ballots[ballot]!.label)}`;
+export const nameBallot = ({ ballots }: Named, ballot: BallotIndex): string => `${phrase('ballot')} ${ballots[ballot]!.label}`;
 
 export const nameMessage = ({ ballots }: Named, { type, ballot }: Pick<Envelope, 'type' | 'ballot'>): string =>
-  type === 'Decided' ? type : `${type}(${verbatim(ballots[ballot]!.label)})`;
+  type === 'Decided' ? type : `${type}(${ballots[ballot]!.label})`;
 
 const MAX_NAMED_LINES = 12;
 
@@ -27,7 +27,7 @@ export function nameLines(lines: readonly number[]): string {
 export function nameVote(completion: Completion, ballot: BallotIndex): string {
   if (ballot === NO_BALLOT_INDEX) return `no ${phrase('vote')}`;
   if (completion.openBallots.includes(ballot)) return `the value of ${nameBallot(completion, ballot)}`;
-  return `${verbatim(completion.ballots[ballot]!.value!)} ${phrase('in:ballot')} ${nameBallot(completion, ballot)}`;
+  return `${completion.ballots[ballot]!.value!} ${phrase('in:ballot')} ${nameBallot(completion, ballot)}`;
 }
 
 export const describeProposalRule = (): string =>

@@ -1,5 +1,5 @@
 // The cells and notes that the reports share.
-import { formatDuration, formatWordList, capitalize } from '../../../../base/index.ts';
+import { formatDuration, formatWordList, capitalize, nodeName } from '../../../../base/index.ts';
 import { initialMembers, type WorldConfig } from '../../../../core/sim/config/config.ts';
 import { hasRegions, regionLabel, regionOfAddress } from '../../../../core/sim/cluster/regions.ts';
 import {
@@ -36,7 +36,7 @@ export const describeSeeds = (seeds: number): string =>
 export function describeComparisonCluster(c: WorldConfig): string {
   const delay = `${formatDuration(c.delayMicros)} one way`;
   const where = hasRegions(c)
-    ? `${formatWordList(initialMembers(c.nodes).map((n) => `n${n} in ${regionLabel(regionOfAddress(c, n))}`))}; ${delay} within a region`
+    ? `${formatWordList(initialMembers(c.nodes).map((n) => `${nodeName(n)} in ${regionLabel(regionOfAddress(c, n))}`))}; ${delay} within a region`
     : `${c.nodes} nodes, ${delay}`;
   return `The cluster: ${where}, jitter ${formatDuration(c.jitterMicros)}, fsync ${formatDuration(c.syncMicros)}, election timeout ${formatDuration(c.electionTimeoutMicros)}.`;
 }

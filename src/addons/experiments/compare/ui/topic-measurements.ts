@@ -1,6 +1,6 @@
 // Measurements for the table of differences between Multi-Paxos and Raft, taken from the current run up to the playhead. If the relevant
 // event has not occurred yet, the row gets a hint on how to trigger it.
-import { formatDuration, formatWordList, pluralize, formatInteger, phrase, byVocabulary } from '../../../../base/index.ts';
+import { formatDuration, formatWordList, nodeName, pluralize, formatInteger, phrase, byVocabulary } from '../../../../base/index.ts';
 import type { ReadMode } from '../../../../consensus/index.ts';
 import type { LastElectionStats } from '../../../../core/metrics/protocol-stats.ts';
 import { repliesBeforeSync } from '../../../../core/sim/config/config.ts';
@@ -71,7 +71,7 @@ const formatRoundTrips = (n: string): string => `${n} round ${n === '1' ? 'trip'
 function measureElection(t: LastElectionStats, { phase1Rounds = 0, elections }: Frame['counters']): ProtocolDifferenceMetric {
   return observed(
     `${pluralize(t.asked, 'round trip')}, ${formatDuration(t.micros)}, ${pluralize(t.messages, 'message')}`,
-    `for n${t.node}’s ${phrase('ballot')} ${t.ballot}, the most recent leader. Of ${pluralize(phase1Rounds, 'election')} in the whole run, ${formatInteger(elections)} succeeded.`,
+    `for ${nodeName(t.node)}’s ${phrase('ballot')} ${t.ballot}, the most recent leader. Of ${pluralize(phase1Rounds, 'election')} in the whole run, ${formatInteger(elections)} succeeded.`,
   );
 }
 
@@ -80,24 +80,24 @@ function measureEligibility(t: LastElectionStats): ProtocolDifferenceMetric {
   if (t.ahead.length === 0)
     return observed(
       `none of ${others.length} ahead`,
-      `No node in n${t.node}’s quorum had a later ${byVocabulary('last vote', 'last accepted proposal')}, so Raft’s log check would also have passed.`,
+      `No node in ${nodeName(t.node)}’s quorum had a later ${byVocabulary('last vote', 'last accepted proposal')}, so Raft’s log check would also have passed.`,
     );
   return observed(
     `${t.ahead.length} of ${others.length} ahead`,
-    `In n${t.node}’s quorum, ${formatWordList(t.ahead.map((n) => `n${n}`))} had a later ${byVocabulary('last vote', 'last accepted proposal')}, so Raft’s log check would have failed.`,
+    `In ${nodeName(t.node)}’s quorum, ${formatWordList(t.ahead.map(nodeName))} had a later ${byVocabulary('last vote', 'last accepted proposal')}, so Raft’s log check would have failed.`,
   );
 }
 
 const measurePromises = (t: LastElectionStats): ProtocolDifferenceMetric =>
   observed(
     `${pluralize(t.votes, phrase('vote'))}, about ${formatInteger(t.bytes)} bytes`,
-    `reported to n${t.node} by its quorum, including ${pluralize(t.learned, 'slot')} in which it had not ${phrase('voted')}.`,
+    `reported to ${nodeName(t.node)} by its quorum, including ${pluralize(t.learned, 'slot')} in which it had not ${phrase('voted')}.`,
   );
 
 const measureRepair = (t: LastElectionStats): ProtocolDifferenceMetric =>
   observed(
     `${pluralize(t.adopted, 'adopted value')}, ${pluralize(t.filled, 'no-op')}`,
-    `proposed by n${t.node} when it took over; ${pluralize(t.fetched, 'entry', 'entries')} fetched.`,
+    `proposed by ${nodeName(t.node)} when it took over; ${pluralize(t.fetched, 'entry', 'entries')} fetched.`,
   );
 
 function measureCatchUp({ beside }: Frame['counters']): ProtocolDifferenceMetric {

@@ -1,7 +1,7 @@
 // Shows a log imported from another program as a space-time diagram that can be saved as SVG.
 import { memo, useMemo, useState } from 'react';
 import { Download } from 'lucide-react';
-import { pluralize, verbatim } from '../../../../base/index.ts';
+import { pluralize } from '../../../../base/index.ts';
 import { downloadText } from '../../../../ui/state/sharing/download.ts';
 import { rereadExternalLog, useExternalLog } from '../state/external-log.ts';
 import type { VectorClockLog } from '../model/causal-order.ts';
@@ -117,7 +117,7 @@ const Diagram = memo(function Diagram({ log, picture }: { readonly log: VectorCl
       </div>
       <ol className="unseen">
         {log.events.map(({ host, description }, i) => (
-          <li key={i}>{verbatim(`${host}: ${description}`)}</li>
+          <li key={i}>{`${host}: ${description}`}</li>
         ))}
       </ol>
     </div>

@@ -1,6 +1,6 @@
 // Replays what-if actions under other settings, performing each action when its trigger condition holds. The result is an ordinary run,
 // plus the actions that could not be performed and why.
-import { formatExactDuration, isClient, type EventNumber, type Micros, type NodeId, type Slot } from '../../../../base/index.ts';
+import { formatExactDuration, isClient, nodeName, type EventNumber, type Micros, type NodeId, type Slot } from '../../../../base/index.ts';
 import { Moment } from '../../../../core/history/moment.ts';
 import { conditionHolds, formatCondition, type ScenarioCondition } from '../../../../core/scenario/condition.ts';
 import { findCurrentLeader, highestLogSlot } from '../../../../core/sim/protocol/reader.ts';
@@ -101,7 +101,7 @@ class ActionReplayer {
     if (step.waitedMicros > 0) this.shift = this.reached - step.slot;
     const missing = findMissingNode(applyRoleMapping(step.directive, this.roleMappingFor(step.leader)), this.moment.world);
     if (missing !== 0 && !this.replace(missing, step.directive))
-      return { why: `The other run has no n${missing}.`, skippable: isNetworkAction(step.directive) };
+      return { why: `The other run has no ${nodeName(missing)}.`, skippable: isNetworkAction(step.directive) };
     const why = step.trigger === null ? null : yield* this.until(step, Math.max(MIN_WAIT_MICROS, TIMEOUT_FACTOR * step.waitedMicros));
     if (why !== null) return { why, skippable: false };
     yield* this.waitForDelay(step);

@@ -1,5 +1,5 @@
 // Gives the nodes of a pasted table the numbers from 1, and renumbers the votes, ballots and terms to match.
-import { maxOf, formatNodeList, formatWordList, type NodeId, type Notation } from '../../../../base/index.ts';
+import { maxOf, formatNodeList, formatWordList, spellNode, type NodeId, type Notation } from '../../../../base/index.ts';
 import { MAX_TABLE_NODES } from '../../../../core/table/log-table.ts';
 import { isBlankCell, splitBallotCell, splitEntryCell, splitUnnumberedVote, type WrittenBallot, type WrittenEntry } from '../table-grid.ts';
 import { plainName, splitNumberedName } from './table-source.ts';
@@ -68,7 +68,7 @@ export function renumberTable(rows: readonly NodeCells[], terms: boolean, hasOwn
           `an owner, as in ${round}.${rows[0]!.name}`,
         );
       const node = ownerNodes.get(owner) ?? (owner === '0' && ownerNodes.size > 0 && shift > 0 ? 1 : undefined);
-      return `${round + shift}${node === undefined || round + shift === 0 ? '' : `.n${node}`}`;
+      return `${round + shift}${node === undefined || round + shift === 0 ? '' : `.${spellNode(node)}`}`;
     };
     const [promised, vote] = [splitBallotCell(row.promised, terms), terms ? rowOf(row.votedFor) : undefined];
     if (vote === undefined && hasNodeZero && numberOf(row.votedFor) !== undefined && !isBlankCell(row.votedFor))
@@ -80,11 +80,11 @@ export function renumberTable(rows: readonly NodeCells[], terms: boolean, hasOwn
       ...row,
       node: nodes[i]!,
       promised: promised === null ? spellNone(row.promised) : format(promised),
-      votedFor: vote === undefined ? spellNone(row.votedFor) : `n${vote}`,
+      votedFor: vote === undefined ? spellNone(row.votedFor) : spellNode(vote),
       log: entries.map((entry, slot) => (entry === null ? row.log[slot]! : `${format(entry)} ${entry.value ?? ''}`.trim())),
     };
   });
-  const renamed = Array.from(references, ([text, node]) => `${text} is n${node}`).sort();
+  const renamed = Array.from(references, ([text, node]) => `${text} is ${spellNode(node)}`).sort();
   const proposers = [...new Set(ownerNodes.values())].filter((node) => node > maxOf(nodes)).sort((a, b) => a - b);
   const notes = [
     renamed.length > 0 ? `In the ${terms ? 'votes' : 'ballots'}, ${formatWordList(renamed)}.` : '',

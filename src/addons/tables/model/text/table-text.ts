@@ -4,6 +4,7 @@ import {
   errorResult,
   formatInteger,
   formatWordList,
+  nodeName,
   nodeNameIn,
   nodeNamesToField,
   notate,
@@ -141,7 +142,9 @@ function readTable(text: string, defaultProtocol: ProtocolName): PastedTable {
   const grid = { protocol, cells, ...(chosenPrefix > 0 && { chosenPrefix }) };
   const parsed = gridToTable(grid);
   const invalid = parsed.ok ? undefined : parsed.errors[0]!;
-  const missing = byNode.flatMap((row, i) => (row === undefined ? `The text has no row for n${i + 1}, which gets an empty log.` : []));
+  const missing = byNode.flatMap((row, i) =>
+    row === undefined ? `The text has no row for ${nodeName(i + 1)}, which gets an empty log.` : [],
+  );
   const reading = {
     names: rows.flatMap(({ name, node }) => (name === '' ? [] : { name, node })),
     ignoredLines: ignored.map(toIgnoredLine),

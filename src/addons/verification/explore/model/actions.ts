@@ -3,12 +3,12 @@
 import {
   formatAddress,
   formatMembers,
+  nodeName,
   pluralize,
   type Address,
   type Micros,
   type NodeId,
   type SessionId,
-  verbatim,
 } from '../../../../base/index.ts';
 import { formatMessageWithSender, READ_MODE_LABELS } from '../../../../core/narration/narration-helpers.ts';
 import type { AnyProtocol, SimulationInput } from '../../../../core/sim/types.ts';
@@ -77,27 +77,27 @@ function describeAction(action: ExplorerAction): string {
     case 'copy':
       return `${formatMessageWithSender(action.letter.message, action.letter.from)} is duplicated on its way to ${formatAddress(action.letter.to)}.`;
     case 'sync':
-      return `n${action.node}’s fsync completes.`;
+      return `${nodeName(action.node)}’s fsync completes.`;
     case 'group':
-      return `n${action.node}’s group commit starts an fsync.`;
+      return `${nodeName(action.node)}’s group commit starts an fsync.`;
     case 'campaign':
-      return `n${action.node} starts an election.`;
+      return `${nodeName(action.node)} starts an election.`;
     case 'propose':
-      return `n${action.node} wants ${verbatim(action.value)}, and starts an attempt.`;
+      return `${nodeName(action.node)} wants ${action.value}, and starts an attempt.`;
     case 'send':
-      return `n${action.node} sends ${action.message}.`;
+      return `${nodeName(action.node)} sends ${action.message}.`;
     case 'timer':
-      return `n${action.node}’s ${action.timer} timer fires.`;
+      return `${nodeName(action.node)}’s ${action.timer} timer fires.`;
     case 'crash':
       return action.keeps === 0
-        ? `n${action.node} crashes and loses any unsynced records.`
-        : `n${action.node} crashes and keeps ${pluralize(action.keeps, 'unsynced record')}.`;
+        ? `${nodeName(action.node)} crashes and loses any unsynced records.`
+        : `${nodeName(action.node)} crashes and keeps ${pluralize(action.keeps, 'unsynced record')}.`;
     case 'restart':
-      return `n${action.node} restarts.`;
+      return `${nodeName(action.node)} restarts.`;
     case 'command':
-      return `You send ${formatOperation(action.operation)} to n${action.to}${action.mode ? ` as a ${READ_MODE_LABELS[action.mode]}` : ''}.`;
+      return `You send ${formatOperation(action.operation)} to ${nodeName(action.to)}${action.mode ? ` as a ${READ_MODE_LABELS[action.mode]}` : ''}.`;
     case 'reconfigure':
-      return `You ask n${action.node} to change the members to ${formatMembers(action.members)}${action.policy === 'stop-the-world' ? ' (stop-the-world)' : ''}.`;
+      return `You ask ${nodeName(action.node)} to change the members to ${formatMembers(action.members)}${action.policy === 'stop-the-world' ? ' (stop-the-world)' : ''}.`;
     case 'retry':
       return action.timer === 'timeout' ? 'A client times out and retries on the next node.' : 'A redirected client tries the next node.';
     case 'wait':

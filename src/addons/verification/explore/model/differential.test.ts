@@ -2,6 +2,7 @@
 // simulator continue for a few events, and asks the model checker for the resulting state, for the last event, and for both together
 // with the messages in flight.
 import { describe, expect, it } from 'vitest';
+import { formatAddress, formatMembers } from '../../../../base/index.ts';
 import { propertySeed } from '../../../../base/seed-testing.ts';
 import { eachByTier } from '../../../../base/tier-testing.ts';
 import { makeRandomStream, pickRandom, randomBelow, type RandomStream } from '../../../../base/prng.ts';
@@ -12,8 +13,6 @@ import { ZERO_FAULT_COUNTS, type ModelCheckerFault } from '../../model/search/bo
 import type { AnyEventRecord, AnyInFlightMessage } from '../../../../core/sim/events.ts';
 import type { SimulationInput } from '../../../../core/sim/inputs.ts';
 import type { AnyWorld } from '../../../../core/sim/world.ts';
-import { formatMembers } from '../../../../base/format.ts';
-import { formatAddress } from '../../../../base/units.ts';
 import { formatBallot } from '../../../../consensus/ballot.ts';
 import { exploreStates } from './explore.ts';
 import { ReachabilityQuery } from './reachability-query.ts';

@@ -1,5 +1,5 @@
 // Finds the harm of a broken rule in Paxos for one value: two different values are learned as the decision.
-import type { NodeId } from '../../../../base/index.ts';
+import { nodeName, type NodeId } from '../../../../base/index.ts';
 import { formatEntry, sameEntry, type Entry } from '../../../../consensus/index.ts';
 import { nodeStateReaderOf } from '../../../../core/sim/protocol/reader.ts';
 import type { AnyEventRecord, AnyWorld, Violation } from '../../../../core/sim/types.ts';
@@ -18,8 +18,8 @@ export class DisagreementChecker {
     const first = (this.first ??= { node, entry: learned.entry });
     if (sameEntry(first.entry, learned.entry)) return null;
     const facts = [
-      `n${first.node} concludes that ${formatEntry(first.entry)} is chosen.`,
-      `Later, n${node} concludes that ${formatEntry(learned.entry)} is chosen.`,
+      `${nodeName(first.node)} concludes that ${formatEntry(first.entry)} is chosen.`,
+      `Later, ${nodeName(node)} concludes that ${formatEntry(learned.entry)} is chosen.`,
     ] as const;
     this.found = { invariant: 'I1', event, nodes: [first.node, node], slot: null, says: 'Two different values are learned.', facts };
     return this.found;

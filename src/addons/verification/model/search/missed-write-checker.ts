@@ -1,6 +1,6 @@
 // Finds harm that a client can see: a read that misses a write that was acknowledged before the read was sent. It uses only the clients'
 // requests and replies, and compares values, so a reader can confirm its finding without knowing about versions or logs.
-import { formatAddress, USER_CLIENT_ID, verbatim, type ClientId, type EventNumber, type SessionId } from '../../../../base/index.ts';
+import { formatAddress, USER_CLIENT_ID, type ClientId, type EventNumber, type SessionId } from '../../../../base/index.ts';
 import { formatOperation, type Operation, type OperationResult } from '../../../../consensus/index.ts';
 import type { AnyEventRecord, Violation } from '../../../../core/sim/types.ts';
 
@@ -91,7 +91,7 @@ export class MissedWriteChecker {
     const writer = write.client === USER_CLIENT_ID ? 'You are' : `${formatAddress(write.client)} is`;
     const facts = [
       `${writer} told that ${formatOperation(write.operation)} is done.`,
-      `Later, a read finds that ${verbatim(key)} is ${value === undefined ? 'absent' : verbatim(value)}.`,
+      `Later, a read finds that ${key} is ${value === undefined ? 'absent' : value}.`,
     ] as const;
     return { invariant: 'I10', event, nodes: [], slot: null, says: 'A read misses an acknowledged write.', facts };
   }

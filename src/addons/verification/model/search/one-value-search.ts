@@ -1,6 +1,14 @@
 // The random search of Paxos for one value. A run ends with its decision, so a seed has many short runs: proposers compete while nodes crash
 // and messages are lost or delayed. Then the faults end, and every proposer must learn the decision.
-import { makeRandomStream, pickRandom, randomBelow, randomBetween, randomChance, type RandomStream } from '../../../../base/index.ts';
+import {
+  makeRandomStream,
+  nodeName,
+  pickRandom,
+  randomBelow,
+  randomBetween,
+  randomChance,
+  type RandomStream,
+} from '../../../../base/index.ts';
 import { nodesWithRole, ONE_VALUE_SLOT } from '../../../../consensus/index.ts';
 import {
   DEFAULT_CONFIG,
@@ -101,5 +109,5 @@ function findStall(run: CheckedRun, s: RandomStream): string | null {
   for (let left = MAX_RECOVERY_EVENTS; run.step() !== null; left--)
     if (left === 0) return 'the proposers keep competing despite their backoff';
   const uninformed = proposers.find((id) => nodeStateReaderOf(world).chosen(world.node(id).node, ONE_VALUE_SLOT) === undefined);
-  return uninformed === undefined ? null : `n${uninformed} has stopped without learning the decision`;
+  return uninformed === undefined ? null : `${nodeName(uninformed)} has stopped without learning the decision`;
 }

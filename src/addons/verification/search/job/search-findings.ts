@@ -1,6 +1,6 @@
 // Summarizes a failing seed for the UI and converts it to a form that the simulator can open: a scenario of the minimized run or, as a
 // fallback, a trace of the original run.
-import { capitalize, verbatim, type Micros } from '../../../../base/index.ts';
+import { capitalize, type Micros } from '../../../../base/index.ts';
 import type { Run } from '../../../../core/history/run.ts';
 import { formatFailure } from '../../../../core/rule-code/format-call.ts';
 import { loadAndSetUpScenario } from '../../../../core/scenario/open-scenario.ts';
@@ -60,7 +60,7 @@ export function summarizeFailingSeed(o: FuzzSeedOutcome): FailingSeedSummary {
     seed,
     kind: codeFailure === undefined ? kind : 'code-error',
     invariant: violation?.invariant ?? '',
-    message: violation?.says ?? (codeFailure === undefined ? `${capitalize(o.why)}.` : verbatim(formatFailure(codeFailure))),
+    message: violation?.says ?? (codeFailure === undefined ? `${capitalize(o.why)}.` : formatFailure(codeFailure)),
     facts: violation?.facts ?? [],
     // Safe rule code may take actions that the specification lacks (rule U6).
     illegalAction: header.config.rules === undefined ? describeIllegalAction(illegalAction) : '',

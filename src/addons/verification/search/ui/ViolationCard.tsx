@@ -1,7 +1,7 @@
 // Result cards of a violation search: the violation with its facts, minimized size and actions, or a report that nothing was found.
 import { CircleCheck, Copy, Download, OctagonAlert, Play, SkipBack } from 'lucide-react';
 import { useState } from 'react';
-import { formatInteger, verbatim } from '../../../../base/index.ts';
+import { formatInteger } from '../../../../base/index.ts';
 import { Button } from '../../../../ui/kit/Button.tsx';
 import { reveal } from '../../../../ui/kit/focus.ts';
 import { closeDrawerOnPhone } from '../../../../ui/kit/layout-mode.ts';
@@ -91,7 +91,7 @@ function ViolationActions({ play, found }: { readonly play: ReplayableRun; reado
         <details className="search-text">
           <summary>Scenario</summary>
           <pre tabIndex={0} aria-label="The scenario">
-            {verbatim(play.scenario)}
+            {play.scenario}
           </pre>
         </details>
       )}

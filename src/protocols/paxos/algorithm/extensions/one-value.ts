@@ -1,6 +1,6 @@
 // Paxos for one value (rules V1–V5). The acceptor, Phase 1 and the choice of a value are those of Multi-Paxos, applied to a single slot.
 // A proposer has the role `candidate` in Phase 1 and `leader` in Phase 2. The commit index stays 0, so every promise reports the vote.
-import { assert, phrase, type Micros, type NodeId } from '../../../../base/index.ts';
+import { assert, nodeName, phrase, type Micros, type NodeId } from '../../../../base/index.ts';
 import {
   compareBallots,
   countMembersInMask,
@@ -189,7 +189,7 @@ export function explainRefusedProposerInput(node: PaxosNode, input: ProposerInpu
   if (input.kind === 'send' && input.message === 'Decided') return node.oneValue.decision === null ? 'it does not know the decision' : null;
   if (oneValueRoleOf(settings, id) === 'learner') return 'it is a learner';
   const outsider = input.to?.find((to) => !settings.members.includes(to));
-  if (outsider !== undefined) return `n${outsider} is not an acceptor`;
+  if (outsider !== undefined) return `${nodeName(outsider)} is not an acceptor`;
   if (input.kind === 'propose') {
     const isTooLow = input.round !== undefined && compareBallots({ round: input.round, node: id }, promised) <= 0;
     return isTooLow ? `its ${phrase('ballot')} must be higher than ${formatBallot(promised)}` : null;

@@ -1,5 +1,5 @@
 // The sentence for each action, with or without rule code. The wording of a claim adds the built-in reason, if it has one.
-import { formatDuration, phrase, type NodeId } from '../../../../base/index.ts';
+import { formatDuration, nodeName, phrase, type NodeId } from '../../../../base/index.ts';
 import { nameWantedValue, type Ballot, type Vote } from '../../../../consensus/index.ts';
 import type { ClaimFields } from '../../../../core/claims/claim.ts';
 import {
@@ -29,13 +29,13 @@ export function wordBallotStart(
   const start = isRetry ? 'knows of no decision, so it tries again' : first;
   return {
     label: wanted === null ? 'Prepare' : isRetry ? 'Retry' : 'Attempt',
-    text: `n${node} ${start} with ${nameBallot(ballot, t)}${isAcceptor ? ', which it promises as an acceptor' : ''}.`,
+    text: `${nodeName(node)} ${start} with ${nameBallot(ballot, t)}${isAcceptor ? ', which it promises as an acceptor' : ''}.`,
     nodes: [node],
   };
 }
 
 export const describeBallotEnd = (node: NodeId, ballot: Ballot, reason: string | null, t: Vocabulary): string =>
-  `n${node} abandons ${t.hidesBallots ? 'its attempt' : nameBallot(ballot, t)}${reason === null ? '' : `, because ${reason}`}.`;
+  `${nodeName(node)} abandons ${t.hidesBallots ? 'its attempt' : nameBallot(ballot, t)}${reason === null ? '' : `, because ${reason}`}.`;
 
 /** `message` is the one that has told the node of the ballot. */
 export const describeHigherBallot = (seen: Ballot, message: MessageRef | null, t: Vocabulary): string =>

@@ -6,6 +6,7 @@ import {
   formatExactDuration,
   groupBy,
   majorityOf,
+  nodeName,
   phrase,
   pluralize,
   type NodeId,
@@ -65,11 +66,11 @@ function describeReports(reports: readonly VoteReport[], t: Vocabulary, sharedSu
 
 function describeSelection({ node, entry, wanted, reports, basis }: OneValueEventClaims['value-selected'], t: Vocabulary): string[] {
   const value = nameEntry(entry);
-  if (reports.length === 0) return [`n${node} proposes its own value, ${value}, without any promise.`];
+  if (reports.length === 0) return [`${nodeName(node)} proposes its own value, ${value}, without any promise.`];
   const promises = `It has ${agree(reports, 'a promise', 'promises')} from ${formatNodeNames(nodesOf(reports))}`;
   if (basis === 'free')
     return [
-      `n${node} is free to propose its own value, ${value}.`,
+      `${nodeName(node)} is free to propose its own value, ${value}.`,
       `${promises}, ${agree(reports, `which reports no ${phrase('vote')}`, `and none of them reports ${phrase('a vote')}`)}.`,
     ];
   const votes = reports.flatMap(({ vote }) => vote ?? []).sort((a, b) => compareBallots(b.ballot, a.ballot));
@@ -83,10 +84,11 @@ function describeSelection({ node, entry, wanted, reports, basis }: OneValueEven
       ? `and ${describeReports(reporters, t)}`
       : `which ${agree(reports, 'reports', 'report')} ${nameReport(highest, t)}`;
   const evidence = `${promises}, ${report}${rank}.`;
-  if (basis === 'broken-rule') return [`n${node} proposes ${value}, although Paxos requires ${nameEntry(highest.entry)}.`, evidence];
-  if (sameEntry(entry, wanted)) return [`n${node} must propose ${value}, which is also its own value.`, evidence];
+  if (basis === 'broken-rule')
+    return [`${nodeName(node)} proposes ${value}, although Paxos requires ${nameEntry(highest.entry)}.`, evidence];
+  if (sameEntry(entry, wanted)) return [`${nodeName(node)} must propose ${value}, which is also its own value.`, evidence];
   return [
-    `n${node} must give up ${nameWantedValue(wanted, nameEntry)} and propose ${value}, in case ${value} is already chosen.`,
+    `${nodeName(node)} must give up ${nameWantedValue(wanted, nameEntry)} and propose ${value}, in case ${value} is already chosen.`,
     evidence,
   ];
 }
@@ -120,14 +122,14 @@ function describeUnusedMessage({ message, reason }: OneValueEventClaims['message
   const { to, type } = message;
   const name = nameReceivedMessage(message);
   const ballot = nameBallot(message.ballot!, t);
-  const ignores = `n${to} ignores ${name}.`;
-  if (reason === 'queued') return [`n${to} is paused, so ${name} waits in the network, where it can still be lost.`];
-  if (reason === 'directed') return [`n${to} receives ${name}.`, `In this example, it continues with ${ballot}.`];
+  const ignores = `${nodeName(to)} ignores ${name}.`;
+  if (reason === 'queued') return [`${nodeName(to)} is paused, so ${name} waits in the network, where it can still be lost.`];
+  if (reason === 'directed') return [`${nodeName(to)} receives ${name}.`, `In this example, it continues with ${ballot}.`];
   if (reason === 'damaged') return [ignores, 'It takes no part, because of its disk.'];
   if (reason === 'stale') return [ignores, `It is no longer ${type === 'Promise' ? 'collecting promises for' : 'using'} ${ballot}.`];
-  if (type === 'Prepare') return [`n${to} answers ${name} with Promise.`, `It has already promised ${ballot}.`];
+  if (type === 'Prepare') return [`${nodeName(to)} answers ${name} with Promise.`, `It has already promised ${ballot}.`];
   if (type === 'Accept')
-    return [`n${to} answers ${name} with Accepted.`, `It has already ${phrase('voted')} ${inBallot(message.ballot!, t)}.`];
+    return [`${nodeName(to)} answers ${name} with Accepted.`, `It has already ${phrase('voted')} ${inBallot(message.ballot!, t)}.`];
   return [ignores, type === 'Decided' ? 'It already has a decision.' : 'It counts each acceptor only once.'];
 }
 
@@ -139,7 +141,7 @@ export const EVENT_WORDINGS: Wordings<OneValueEventClaims> = {
     const content = entry === null ? nameBallot(ballot, t) : type === 'Accept' ? nameVote({ ballot, entry }, t) : nameEntry(entry);
     return {
       label: type,
-      text: `n${from} sends ${type} for ${content} to ${formatNodeNames(receiversOf(messages))}.`,
+      text: `${nodeName(from)} sends ${type} for ${content} to ${formatNodeNames(receiversOf(messages))}.`,
       nodes: [from],
       messages: draw(messages, 'sent'),
     };
@@ -147,7 +149,7 @@ export const EVENT_WORDINGS: Wordings<OneValueEventClaims> = {
   'promises-made': ({ ballot, reports, messages }, t) => ({
     label: 'Promise',
     text: [
-      `${nodesAndVerb(nodesOf(reports), 'promises', 'promise')} to reject anything below ${t.hidesBallots ? `the attempt of n${ballot.node}` : nameBallot(ballot, t)}.`,
+      `${nodesAndVerb(nodesOf(reports), 'promises', 'promise')} to reject anything below ${t.hidesBallots ? `the attempt of ${nodeName(ballot.node)}` : nameBallot(ballot, t)}.`,
       `${describeReports(reports, t, agree(reports, 'It reports', 'They report'))}.`,
     ],
     nodes: nodesOf(reports),
@@ -221,7 +223,7 @@ export const EVENT_WORDINGS: Wordings<OneValueEventClaims> = {
     return {
       label: message.type,
       text: [
-        `n${message.to} counts ${nameReceivedMessage(message)}${mistake}.`,
+        `${nodeName(message.to)} counts ${nameReceivedMessage(message)}${mistake}.`,
         `It has counted ${replies} for ${nameBallot(ballot, t)}, and it needs ${needed}.`,
       ],
       nodes: [message.to],

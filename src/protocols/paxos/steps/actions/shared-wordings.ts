@@ -1,5 +1,5 @@
 // Rewords the claims that Paxos for one value shares with Multi-Paxos, whose sentences mention a leader or a log.
-import { formatWordList, phrase, pluralize } from '../../../../base/index.ts';
+import { formatWordList, nodeName, phrase, pluralize } from '../../../../base/index.ts';
 import type { ClaimWordingOverrides } from '../../../../core/claims/claim.ts';
 import {
   DISK_WORDINGS,
@@ -51,7 +51,9 @@ export const SHARED_CLAIM_WORDINGS: ClaimWordingOverrides = {
   input(claim, t) {
     const { input } = claim;
     const wording = FAULT_WORDINGS.input(claim, t);
-    return input.kind === 'damage' ? { ...wording, text: `Record ${input.lsn} on the disk of n${input.node} is corrupted.` } : wording;
+    return input.kind === 'damage'
+      ? { ...wording, text: `Record ${input.lsn} on the disk of ${nodeName(input.node)} is corrupted.` }
+      : wording;
   },
   crash(claim, t) {
     const wording = DISK_WORDINGS.crash({ ...claim, lostRecords: 0 }, t);
@@ -60,23 +62,23 @@ export const SHARED_CLAIM_WORDINGS: ClaimWordingOverrides = {
   'records-lost': ({ nodes, lost }, t) => ({
     text:
       nodes.length === 1
-        ? describeLoss(`n${nodes[0]}`, lost, t)
+        ? describeLoss(nodeName(nodes[0]!), lost, t)
         : `${formatNodeNames(nodes)} lose records${lost.includesSynced ? `, ${SYNCED_LOSS_CLAUSE}` : ' that they had not synced'}.`,
     nodes,
   }),
   'sync-retried': (claim, t) => ({
     ...DISK_WORDINGS['sync-retried'](claim, t),
     text: [
-      `The fsync of n${claim.node} returns an error, and n${claim.node} tries again.`,
+      `The fsync of ${nodeName(claim.node)} returns an error, and ${nodeName(claim.node)} tries again.`,
       `The second fsync reports success, but ${nameRecords(claim.records, t)} never reached the disk.`,
     ],
   }),
   restart: ({ node, isDamaged, wasProposer }) => ({
     label: 'Restart',
     text: isDamaged
-      ? [`n${node} has restarted, but cannot trust its disk.`, `It may have forgotten what it has sent, so it takes no part.`]
+      ? [`${nodeName(node)} has restarted, but cannot trust its disk.`, `It may have forgotten what it has sent, so it takes no part.`]
       : [
-          `n${node} has restarted from its disk.`,
+          `${nodeName(node)} has restarted from its disk.`,
           `It does not know ${wasProposer ? 'which value it wanted, or ' : ''}whether a value is chosen.`,
         ],
     nodes: [node],

@@ -1,5 +1,5 @@
 // The sentences for the state of a run for one value.
-import { byVocabulary, phrase, pluralize, type NodeId } from '../../../../base/index.ts';
+import { byVocabulary, nodeName, phrase, pluralize, type NodeId } from '../../../../base/index.ts';
 import { nameWantedValue, ONE_VALUE_SLOT } from '../../../../consensus/index.ts';
 import type { OneValueStateClaims } from '../../../../core/claims/one-value-claims.ts';
 import { agree, inBallot, joinClauses, nameBallot, nodesAndVerb, type Wordings } from '../../../../core/claims/parts.ts';
@@ -59,26 +59,26 @@ export const STATE_WORDINGS: Wordings<OneValueStateClaims> = {
     const available =
       node === null
         ? `${pluralize(nodes.length, 'acceptor is', 'acceptors are')} running`
-        : `n${node} is connected to ${pluralize(nodes.length, 'running acceptor')}`;
+        : `${nodeName(node)} is connected to ${pluralize(nodes.length, 'running acceptor')}`;
     return {
       text: `${available}${node !== null && nodes.includes(node) ? ', counting itself' : ''}, ${nodes.length < needed ? 'but' : 'and'} a quorum is ${needed}.`,
     };
   },
   'node-status': ({ node, role, status }) => ({
-    text: `n${node} is ${role === 'acceptor' ? 'an' : 'a'} ${role}${STATUS_CLAUSES[status]}.`,
+    text: `${nodeName(node)} is ${role === 'acceptor' ? 'an' : 'a'} ${role}${STATUS_CLAUSES[status]}.`,
     nodes: [node],
   }),
   'acceptor-state'({ node, promised, vote, isFromDisk }, t) {
     const promise = promised === null ? 'no promise' : `a promise for ${nameBallot(promised, t)}`;
     const lastVote = vote === null ? `no ${phrase('vote')}` : `${byVocabulary('a vote for', 'the accepted value')} ${nameVote(vote, t)}`;
     return {
-      text: `${isFromDisk ? 'The disk of ' : ''}n${node} holds ${promise}, and ${lastVote}.`,
+      text: `${isFromDisk ? 'The disk of ' : ''}${nodeName(node)} holds ${promise}, and ${lastVote}.`,
       nodes: [node],
       slots: [ONE_VALUE_SLOT],
     };
   },
   'proposer-state'({ node, wanted, attempt }, t) {
-    const wants = `n${node} wants ${nameWantedValue(wanted, nameEntry)}`;
+    const wants = `${nodeName(node)} wants ${nameWantedValue(wanted, nameEntry)}`;
     if (attempt === null) return { text: `${wants}, and has no attempt in progress.` };
     const { ballot, entry, nodes, needed } = attempt;
     const activity = entry === null ? `is preparing ${nameBallot(ballot, t)}` : `has proposed ${nameVote({ ballot, entry }, t)}`;
@@ -88,6 +88,8 @@ export const STATE_WORDINGS: Wordings<OneValueStateClaims> = {
   },
   'node-decision': ({ node, entry, isChosen }) => ({
     text:
-      entry === null ? `n${node} knows of no decision.` : `n${node} ${isChosen ? 'knows' : 'believes'} that ${nameEntry(entry)} is chosen.`,
+      entry === null
+        ? `${nodeName(node)} knows of no decision.`
+        : `${nodeName(node)} ${isChosen ? 'knows' : 'believes'} that ${nameEntry(entry)} is chosen.`,
   }),
 };

@@ -1,5 +1,5 @@
 // Turns drafts into steps: merges those of one group, folds what a later step covers, and names the episodes.
-import type { NodeId } from '../../../../base/index.ts';
+import { nodeName, type NodeId } from '../../../../base/index.ts';
 import { sameBallot } from '../../../../consensus/index.ts';
 import type { Vocabulary } from '../../../../core/claims/parts.ts';
 import { episodeOf, NORMAL_OPERATION_EPISODE } from '../../../../core/steps/display/episodes.ts';
@@ -153,8 +153,8 @@ export class StepList {
     const action = claims.flatMap(actionsOf).find(({ type }) => type === 'start') ?? actionsOf(headline)[0];
     if (action === undefined) return headline.kind === 'stalled' ? 'Summary' : episodeOf(headline, this.episode, this.vocabulary);
     if (!oneValue) return action.type === 'start' ? 'Election' : this.episode;
-    if (action.type === 'start') return `n${action.node} prepares`;
-    if (action.type === 'propose') return `n${action.node} proposes`;
+    if (action.type === 'start') return `${nodeName(action.node!)} prepares`;
+    if (action.type === 'propose') return `${nodeName(action.node!)} proposes`;
     return action.type === 'learn' ? 'Decision' : isAnswer(action) ? this.attemptEpisode : this.episode;
   }
 }

@@ -1,5 +1,5 @@
 // The sentences of a run with rule code.
-import { formatEventNumber, formatWordList, groupBy, phrase, pluralize, verbatim, type NodeId } from '../../../../base/index.ts';
+import { formatEventNumber, formatWordList, groupBy, nodeName, phrase, pluralize, type NodeId } from '../../../../base/index.ts';
 import { RULE_FUNCTION_NAMES } from '../../../../consensus/rule-code.ts';
 import type { ClaimWordingOverrides } from '../../../../core/claims/claim.ts';
 import { nameCommand } from '../../../../core/claims/client-claims.ts';
@@ -91,18 +91,18 @@ const OWN_WORDINGS: Wordings<RuleCodeClaims> = {
     const { input, action } = describeCall({ ...claim, oneValue });
     return {
       label: RULE_PROPERTIES[property].isSynodSpecific ? 'Textbook rule' : 'Mistake',
-      text: [`Your ${call.name} ${verdictOn(property)} at n${node}: it ${action}.`, `It was given ${input}.`, ...rule],
+      text: [`Your ${call.name} ${verdictOn(property)} at ${nodeName(node)}: it ${action}.`, `It was given ${input}.`, ...rule],
       nodes: [node],
       slots: slot === null ? [] : [slot],
       captions: { [node]: RULE_PROPERTIES[property].isSynodSpecific ? 'does not accept' : 'goes wrong' },
     };
   },
   'rule-broken-again': (claim, { oneValue = false }) => ({
-    text: `Your ${claim.call.name} ${verdictOn(claim.property)} again at n${claim.node}: it ${describeCall({ ...claim, oneValue }).action}.`,
+    text: `Your ${claim.call.name} ${verdictOn(claim.property)} again at ${nodeName(claim.node)}: it ${describeCall({ ...claim, oneValue }).action}.`,
   }),
   'code-failed': ({ failure: { message, line, input } }) => ({
     label: 'Error',
-    text: [`The run stops here, because your ${input?.name ?? 'code'} fails${line === null ? '' : ` in line ${line}`}.`, verbatim(message)],
+    text: [`The run stops here, because your ${input?.name ?? 'code'} fails${line === null ? '' : ` in line ${line}`}.`, message],
   }),
   'ballot-started': wordBallotStart,
   'ballot-abandoned': ({ node, ballot, seen, isTimeout }, t) => ({
@@ -123,21 +123,21 @@ const OWN_WORDINGS: Wordings<RuleCodeClaims> = {
   },
   'message-received': ({ message }, t) => ({
     label: message.type,
-    text: `n${message.to} receives ${nameReceivedMessage(message)}${message.ballot === null ? '' : ` for ${nameBallot(message.ballot, t)}`}.`,
+    text: `${nodeName(message.to)} receives ${nameReceivedMessage(message)}${message.ballot === null ? '' : ` for ${nameBallot(message.ballot, t)}`}.`,
     nodes: [message.to],
     messages: draw([message], 'arrived'),
   }),
   'phase-1-ended': ({ node, ballot, senders }, t) => ({
     label: t.oneValue ? 'Phase 2' : 'Elected',
     text: [
-      `n${node} ${t.oneValue ? 'moves on to Phase 2' : 'becomes the leader'} ${inBallot(ballot, t)}.`,
+      `${nodeName(node)} ${t.oneValue ? 'moves on to Phase 2' : 'becomes the leader'} ${inBallot(ballot, t)}.`,
       `It uses the ${agree(senders, 'promise', 'promises')} of ${formatNodeNames(senders)}.`,
     ],
     nodes: [node],
   }),
   'entries-proposed': ({ node, entries, messages }, t) => ({
     label: 'Accept',
-    text: `n${node} proposes ${nameEntries(entries)}${inSlotsOf(entries, t)}${messages.length === 0 ? '' : `, and sends Accept to ${formatNodeNames(messages.map(({ to }) => to))}`}.`,
+    text: `${nodeName(node)} proposes ${nameEntries(entries)}${inSlotsOf(entries, t)}${messages.length === 0 ? '' : `, and sends Accept to ${formatNodeNames(messages.map(({ to }) => to))}`}.`,
     nodes: [node],
     slots: slotsOf(entries),
     messages: draw(messages, 'sent'),
@@ -170,10 +170,10 @@ const OWN_WORDINGS: Wordings<RuleCodeClaims> = {
           ]),
       ...(replies.length === 0 ? [] : [`replies to ${formatNodeNames(replies.map(({ to }) => to))}`]),
     ];
-    return { text: `n${node} ${formatWordList(actions)}.`, slots: slotsOf(entries), messages: draw(replies, 'sent') };
+    return { text: `${nodeName(node)} ${formatWordList(actions)}.`, slots: slotsOf(entries), messages: draw(replies, 'sent') };
   },
   unapplied: ({ node, slot }) => ({
-    text: `n${node} has not applied slot ${slot}, which it treats as chosen.`,
+    text: `${nodeName(node)} has not applied slot ${slot}, which it treats as chosen.`,
     nodes: [node],
     slots: [slot],
   }),
@@ -221,6 +221,6 @@ export const RULE_CODE_WORDINGS: ClaimWordingOverrides = {
   restart(claim, t) {
     const wording = (t.oneValue ? SHARED_CLAIM_WORDINGS.restart! : DISK_WORDINGS.restart)(claim, t);
     const checkpoint = claim.checkpoint === 0 ? '' : `, which has a checkpoint of slot ${claim.checkpoint}`;
-    return claim.isDamaged ? wording : { ...wording, text: `n${claim.node} has restarted from its disk${checkpoint}.` };
+    return claim.isDamaged ? wording : { ...wording, text: `${nodeName(claim.node)} has restarted from its disk${checkpoint}.` };
   },
 };

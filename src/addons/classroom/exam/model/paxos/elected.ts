@@ -3,6 +3,7 @@ import {
   maxOf,
   formatNodeList,
   majorityOf,
+  nodeName,
   randomBetween,
   phrase,
   perVocabulary,
@@ -92,7 +93,7 @@ export const electedTemplate = perVocabulary(() =>
       return {
         setup: `A Multi-Paxos cluster has ${nodes} acceptors. The table shows their promises and their latest ${phrase('votes')}. ${describeBallotOrder()}`,
         table,
-        prompt: `n${node} sends Prepare to every acceptor, including itself, and no other election starts. Which is the lowest ${phrase('ballot')} with which n${node} can complete Phase 1?`,
+        prompt: `${nodeName(node)} sends Prepare to every acceptor, including itself, and no other election starts. Which is the lowest ${phrase('ballot')} with which ${nodeName(node)} can complete Phase 1?`,
         items: rounds.map((round) => ({
           label: `${phrase('Ballot')} ${ballotOf(round)}`,
           claim: { kind: 'elected', node, round },

@@ -2,6 +2,7 @@
 import {
   formatNodeList,
   majorityOf,
+  nodeName,
   perVocabulary,
   phrase,
   randomBetween,
@@ -85,7 +86,7 @@ export const gapsTemplate = perVocabulary(() =>
       return {
         setup: `${describeVotes(size.nodes)} ${NO_LEADER_MESSAGE} ${GAP_ASSUMPTIONS_MESSAGE}`,
         table: { protocol: 'multi-paxos', rows },
-        prompt: `n${leader} completes Phase 1 ${phrase('in:ballot')} a higher ${phrase('ballot')}. It receives promises from only ${formatNodeList(quorum)}. In which slots does it propose a no-op?`,
+        prompt: `${nodeName(leader)} completes Phase 1 ${phrase('in:ballot')} a higher ${phrase('ballot')}. It receives promises from only ${formatNodeList(quorum)}. In which slots does it propose a no-op?`,
         listOf: 'slots',
         items: slots.map((slot) => ({
           label: `Slot ${slot}`,

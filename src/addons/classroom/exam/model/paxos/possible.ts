@@ -5,6 +5,7 @@ import {
   byVocabulary,
   formatNodeList,
   majorityOf,
+  nodeName,
   perVocabulary,
   phrase,
   pickRandom,
@@ -128,9 +129,9 @@ export const possibleTemplate = perVocabulary(() =>
       });
       const distractors = options.filter((option) => option !== impossible);
       return {
-        setup: `A Multi-Paxos cluster has ${NODES} acceptors. The table shows the latest ${phrase('votes')} of all except n${NODES}. ${describeCells()}`,
+        setup: `A Multi-Paxos cluster has ${NODES} acceptors. The table shows the latest ${phrase('votes')} of all except ${nodeName(NODES)}. ${describeCells()}`,
         table,
-        prompt: `n${NODES} has exactly one ${phrase('vote:numbered')}. Which of these ${byVocabulary('votes', 'proposals')} is impossible?`,
+        prompt: `${nodeName(NODES)} has exactly one ${phrase('vote:numbered')}. Which of these ${byVocabulary('votes', 'proposals')} is impossible?`,
         ...draftExceptionOptions(impossible, distractors, toItem, ({ slot }) => roles[slot - 1]!.misconception ?? null),
       };
     },

@@ -1,6 +1,7 @@
 // The Multi-Paxos question templates.
 import {
   majorityOf,
+  nodeName,
   pickRandom,
   maxOf,
   pluralize,
@@ -199,7 +200,7 @@ const proposedTemplate = perVocabulary(() =>
       return {
         setup: `${describeVotes(rows.length)} ${NO_LEADER_MESSAGE}`,
         table,
-        prompt: `${articleAOr('Some')} new leader completes Phase 1 ${phrase('in:ballot')} a higher ${phrase('ballot')}, ${byVocabulary('with', 'using')} promises from some majority. In which slots is there a majority that makes it propose n${node}’s value?`,
+        prompt: `${articleAOr('Some')} new leader completes Phase 1 ${phrase('in:ballot')} a higher ${phrase('ballot')}, ${byVocabulary('with', 'using')} promises from some majority. In which slots is there a majority that makes it propose ${nodeName(node)}’s value?`,
         listOf: 'slots',
         items: slots.map((slot) => ({
           label: `Slot ${slot}`,
@@ -274,7 +275,7 @@ const lostTemplate = perVocabulary(() =>
       return {
         setup: `${describeVotes(size.nodes)} ${NO_LEADER_MESSAGE}`,
         table,
-        prompt: `In which slots can a value other than n${node}’s ${phrase('vote')} end up chosen?`,
+        prompt: `In which slots can a value other than ${nodeName(node)}’s ${phrase('vote')} end up chosen?`,
         listOf: 'slots',
         items: slots.map((slot) => ({
           label: `Slot ${slot}`,

@@ -1,5 +1,5 @@
 // The Raft questions about commitment: a leader's commitIndex, and the entries that can still be lost.
-import { majorityOf, maxOf, randomBetween } from '../../../../../base/index.ts';
+import { majorityOf, maxOf, nodeName, randomBetween } from '../../../../../base/index.ts';
 import { countItems, defineTemplate, firstItems, itemSetWhere, itemsIn, type ItemSet } from '../question-template.ts';
 import type { QuestionDifficulty } from '../question.ts';
 import { integersBetween } from '../sampling.ts';
@@ -98,7 +98,7 @@ const COMMITTED = defineTemplate({
     return {
       setup: describeLogs(size.nodes),
       table: toRaftTable(cluster.servers),
-      prompt: `n${node} became the leader of term ${term} with commitIndex ${committedBefore}. Assume that it knows which of its entries each follower now stores. What is its commitIndex after it applies the commit rule?`,
+      prompt: `${nodeName(node)} became the leader of term ${term} with commitIndex ${committedBefore}. Assume that it knows which of its entries each follower now stores. What is its commitIndex after it applies the commit rule?`,
       items: indexes.map((index) => ({
         label: `Index ${index}`,
         claim: { kind: 'chosen', node, slot: index },
@@ -146,16 +146,16 @@ const NEXT_COMMIT = defineTemplate({
     return {
       setup: describeLogs(size.nodes),
       table: toRaftTable(servers),
-      prompt: `n${node} is the leader of term ${term}, has commitIndex ${commitIndex}, and knows which of its entries each follower stores. It now replicates its log to n${follower} alone, one entry at a time, and applies the commit rule after each reply. What is the next value of its commitIndex?`,
+      prompt: `${nodeName(node)} is the leader of term ${term}, has commitIndex ${commitIndex}, and knows which of its entries each follower stores. It now replicates its log to ${nodeName(follower)} alone, one entry at a time, and applies the commit rule after each reply. What is the next value of its commitIndex?`,
       items: indexes.map((index) => ({
-        label: `n${follower} gets index ${index}`,
+        label: `${nodeName(follower)} gets index ${index}`,
         isBeyondAnswer: index > firstOwn,
         table: toRaftTable(serversAt(index)),
         claim: { kind: 'chosen', node, slot: Math.min(index, firstOwn) },
         counterclaim: { kind: 'lost', node, slot: index },
         explain: () => explainCommitRule(logsAt(index), log, term, index),
       })),
-      ranges: { positions: indexes, format: (first, last) => `n${follower} gets ${formatIndexRange(first, last).toLowerCase()}` },
+      ranges: { positions: indexes, format: (first, last) => `${nodeName(follower)} gets ${formatIndexRange(first, last).toLowerCase()}` },
       mistakes: { oldTermMajority: firstItems(indexes.length) },
       formatAnswer: (answer) => `commitIndex ${indexes[0]! + 1 - countItems(answer)}`,
     };
@@ -213,7 +213,7 @@ export const RAFT_LOST = defineTemplate({
     const latestTerm = maxOf(logs.map(lastTermOf));
     return {
       ...presentWithoutLeader(cluster),
-      prompt: `Which entries in the log of n${node} can still be overwritten?`,
+      prompt: `Which entries in the log of ${nodeName(node)} can still be overwritten?`,
       listOf: 'entries',
       items: indexes.map((index) => ({
         label: `Index ${index}`,

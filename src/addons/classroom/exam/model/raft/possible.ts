@@ -1,7 +1,7 @@
 // “Which log is impossible?” The table omits the last server, and each option gives that server a log. Three leaders have each appended a
 // branch to the entries of term 1, and each branch has one option. The options are drawn first, and then one branch of the table is moved,
 // so only the table shows which option is impossible.
-import { pickRandom, randomBetween, shuffled } from '../../../../../base/index.ts';
+import { nodeName, pickRandom, randomBetween, shuffled } from '../../../../../base/index.ts';
 import { draftExceptionOptions } from '../exception-draft.ts';
 import { defineTemplate, type DraftItem } from '../question-template.ts';
 import { integersBetween, percentChance } from '../sampling.ts';
@@ -84,7 +84,7 @@ export const RAFT_POSSIBLE = defineTemplate<MisconceptionId>({
     const servers = shuffled(random, [...leaders, ...voters]).map((server) => (term > lastTerm ? { ...server, term } : server));
     const logs = servers.map((server) => server.log);
     const trunk = integersBetween(1, minLength).map(() => 1);
-    const reason = `n${HIDDEN_NODE} may have been the leader of term 1, and received no entries since.`;
+    const reason = `${nodeName(HIDDEN_NODE)} may have been the leader of term 1, and received no entries since.`;
     const distractors = offered
       .filter((branch) => branch !== key)
       .map((branch): Distractor => {
@@ -100,23 +100,23 @@ export const RAFT_POSSIBLE = defineTemplate<MisconceptionId>({
       explain: () => option.reason,
     });
     return {
-      setup: `A Raft cluster has ${HIDDEN_NODE} servers. The table shows the current terms and the logs of all except n${HIDDEN_NODE}. ${CELL_LEGEND_MESSAGE}`,
+      setup: `A Raft cluster has ${HIDDEN_NODE} servers. The table shows the current terms and the logs of all except ${nodeName(HIDDEN_NODE)}. ${CELL_LEGEND_MESSAGE}`,
       table: toRaftTable(servers),
-      prompt: `n${HIDDEN_NODE} is in term ${term}. Each option lists the terms of its entries, starting at index 1. Which log is impossible?`,
+      prompt: `${nodeName(HIDDEN_NODE)} is in term ${term}. Each option lists the terms of its entries, starting at index 1. Which log is impossible?`,
       ...draftExceptionOptions(findLogMismatch(toLog(key), logs)!, [first, ...distractors], toItem, ({ misconception }) => misconception),
     };
   },
 });
 
 const explainFollowerLog = (term: number): string =>
-  `n${HIDDEN_NODE} may have received this log from the leader of term ${term}, and nothing since.`;
+  `${nodeName(HIDDEN_NODE)} may have received this log from the leader of term ${term}, and nothing since.`;
 
 /** Returns the log of the hidden server after it won `term` with `log`. The three voters elect it, and the three leaders do not. */
 function toLeaderDistractor(log: TermLog, logs: readonly TermLog[], term: number): Distractor {
   const voters = votersFor([...logs, log], log);
   return {
     log: [...log, term],
-    reason: `With the log ${log.join(' ')}, n${HIDDEN_NODE} may have won term ${term}: ${describeShare(voters, HIDDEN_NODE)} could vote for it.`,
+    reason: `With the log ${log.join(' ')}, ${nodeName(HIDDEN_NODE)} may have won term ${term}: ${describeShare(voters, HIDDEN_NODE)} could vote for it.`,
     misconception: 'bestLogOnly',
   };
 }
@@ -129,7 +129,7 @@ function findLogMismatch(log: TermLog, logs: readonly TermLog[]): OptionLog | nu
     if (match >= 0)
       return {
         log,
-        reason: `This log and the log of n${server + 1} have the same term at index ${match + 1}, but differ at index ${shared + 1}.`,
+        reason: `This log and the log of ${nodeName(server + 1)} have the same term at index ${match + 1}, but differ at index ${shared + 1}.`,
       };
   }
   return null;

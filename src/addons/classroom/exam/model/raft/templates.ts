@@ -1,5 +1,5 @@
 // The Raft question templates.
-import { maxOf, formatNodeList, majorityOf, randomBetween, type NodeId } from '../../../../../base/index.ts';
+import { maxOf, formatNodeList, majorityOf, nodeName, randomBetween, type NodeId } from '../../../../../base/index.ts';
 import {
   countItems,
   defineTemplate,
@@ -102,7 +102,7 @@ const ELECTED = defineTemplate({
       prompt: 'Which servers can become the next leader?',
       listOf: 'servers',
       items: nodes.map((node) => ({
-        label: `n${node}`,
+        label: nodeName(node),
         claim: { kind: 'elected', node },
         explain: () => explainElection(logs, logs[node - 1]!),
       })),
@@ -152,7 +152,7 @@ const KEPT = defineTemplate({
       logs.every((other) => other.length < index || countCopies(logs, other, index) <= countCopies(logs, log, index));
     return {
       ...presentWithoutLeader(cluster),
-      prompt: `What is the highest index at which the next leader can have the same entry as n${node}, at the moment of its election?`,
+      prompt: `What is the highest index at which the next leader can have the same entry as ${nodeName(node)}, at the moment of its election?`,
       items: indexes.map((index) => {
         const holders = serversWhere(logs, (other) => other[index - 1] === log[index - 1]);
         return {

@@ -1,8 +1,8 @@
 // @module-tag slow
 // Checks every statement and figure in the lesson "The fsync bottleneck" against the simulation.
 import { describe, expect, it } from 'vitest';
-import { formatAddress } from '../../../../../base/units.ts';
 
+import { formatAddress } from '../../../../../base/index.ts';
 import { predictCapacity } from '../../../../../core/metrics/performance-model.ts';
 import type { World } from '../../../../../core/sim/world.ts';
 import { getCourseLesson } from '../course-testing.ts';

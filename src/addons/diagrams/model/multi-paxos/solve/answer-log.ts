@@ -1,5 +1,5 @@
 // Answers the questions about a Multi-Paxos diagram: whether it is possible, and which entries are chosen.
-import { phrase, verbatim, type Slot } from '../../../../../base/index.ts';
+import { phrase, type Slot } from '../../../../../base/index.ts';
 import { dependsOnHistory, no, undecided, yes } from '../../../../../core/table/table-solver.ts';
 import { describeCoverage } from '../../solve/caveats.ts';
 import { answerPossible, summarizeOutcomes, type MessageAnswer, type MessageFinding } from '../../solve/message-answer.ts';
@@ -111,7 +111,7 @@ function decideSlot(slot: Slot, history: VotingHistory): MessageFinding {
   const nodes = voters.map((actor) => actor + 1);
   const stated = [...listMessages(log.events, 'Accept').map(({ message }) => message), ...log.earlierVotes];
   const shown = { ...proposal, value: stated.some(({ value }) => value === proposal.value) ? proposal.value : null };
-  const subject = `${nameSlot(log, slot)} (${verbatim(shown.value ?? 'value not stated')})`;
+  const subject = `${nameSlot(log, slot)} (${shown.value ?? 'value not stated'})`;
   const finding = { claim: { kind: 'chosen', node: nodes[0] ?? 0, slot }, subject, scenario: null } as const;
   const votes = `${voters.length === 0 ? 'No acceptor' : nameActors(log, ...voters)} ${phrase('voted for')} ${nameEntry(log, shown)}.`;
   const isAnnounced = log.events.some((event) =>

@@ -1,5 +1,5 @@
 // Adds the requests that a Multi-Paxos diagram omits: elections, a server's requests to itself, and those that a reply proves.
-import { phrase, verbatim } from '../../../../../base/index.ts';
+import { phrase } from '../../../../../base/index.ts';
 import type { ActorIndex, BallotIndex } from '../../sequence.ts';
 import { nameActors, nameBallot } from '../../solve/wording.ts';
 import { describeLogMessage, nameSlot } from '../describe-log-sequence.ts';
@@ -103,7 +103,7 @@ class LogCompleter {
     const index = drawn.length > 0 ? events.indexOf(reply) : events.indexOf(copies.at(-1)!) + 1;
     if (!this.isUp(reply.from, index)) return;
     this.insert(index, request, reply.from);
-    const message = verbatim(describeLogMessage(sequence, request.message));
+    const message = describeLogMessage(sequence, request.message);
     this.inferences.add(`${message} reaches ${nameActors(sequence, reply.from)} before line ${reply.line}.`);
   }
 
@@ -117,7 +117,7 @@ class LogCompleter {
     const isEarlier = this.listRequests().every(({ message }) => message.ballot > (ballot ?? -1));
     if (!isEarlier || value === null || earlierVotes.some((vote) => vote.acceptor === acceptor && vote.slot === slot)) return;
     earlierVotes.push({ acceptor, slot, ballot, value, line });
-    const entry = verbatim(`${value} in ${nameSlot(sequence, slot)}`);
+    const entry = `${value} in ${nameSlot(sequence, slot)}`;
     this.inferences.add(`${nameActors(sequence, acceptor)} ${phrase('voted for')} ${entry} before the first line.`);
   }
 }

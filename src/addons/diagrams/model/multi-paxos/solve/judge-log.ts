@@ -1,5 +1,5 @@
 // Finds the first line of a Multi-Paxos diagram that the specification does not allow.
-import { phrase, pluralize, verbatim } from '../../../../../base/index.ts';
+import { phrase, pluralize } from '../../../../../base/index.ts';
 import type { ActorIndex } from '../../sequence.ts';
 import { describeBorrowedBallot, describeChoiceRule, describeProposalRule, nameActors, nameBallot } from '../../solve/wording.ts';
 import {
@@ -91,7 +91,7 @@ function judgeProposal(accept: LogMessageEvent<'Accept'>, history: VotingHistory
   const earlier = history.findProposal(ballot, slot);
   if (earlier !== undefined) {
     if ((value ?? earlier.value) === earlier.value) return null;
-    const reason = `${leader} has proposed ${nameEntry(log, earlier)} (line ${earlier.line}), so it cannot also propose ${verbatim(value!)} there.`;
+    const reason = `${leader} has proposed ${nameEntry(log, earlier)} (line ${earlier.line}), so it cannot also propose ${value!} there.`;
     return { rule: 'L5', reason, isContradiction: true };
   }
   const prepares = listMessages(log.events, 'Prepare').filter(({ message }) => message.ballot === ballot);
@@ -124,7 +124,7 @@ function judgeProposal(accept: LogMessageEvent<'Accept'>, history: VotingHistory
   return {
     rule: 'L3',
     requiredValue: vote.value,
-    reason: `${nameActors(log, vote.acceptor)} ${phrase('voted for')} ${nameEntry(log, vote)} (line ${vote.line}), but ${leader} proposes ${verbatim(proposal.value)}. ${describeProposalRule()}`,
+    reason: `${nameActors(log, vote.acceptor)} ${phrase('voted for')} ${nameEntry(log, vote)} (line ${vote.line}), but ${leader} proposes ${proposal.value}. ${describeProposalRule()}`,
     isContradiction: hasDrawnElection && !mayKnowMore,
     premises: isReported ? [] : [vote.request],
   };
@@ -140,7 +140,7 @@ function judgeChoice({ slot, value }: SlotValue, now: LogEvent, history: VotingH
   const chosen = history.chosenValueOf(slot);
   if (chosen !== undefined && (value ?? chosen) === chosen) return null;
   if (chosen !== undefined) {
-    const reason = `A majority ${phrase('voted for')} ${nameEntry(log, { slot, ballot: null, value: chosen })}, so ${verbatim(value!)} cannot be chosen there.`;
+    const reason = `A majority ${phrase('voted for')} ${nameEntry(log, { slot, ballot: null, value: chosen })}, so ${value!} cannot be chosen there.`;
     return { rule: 'R1', reason, isContradiction: true };
   }
   const slotAccepts = listMessages(log.events, 'Accept').filter(({ message }) => message.slot === slot);

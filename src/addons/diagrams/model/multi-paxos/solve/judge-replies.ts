@@ -1,5 +1,5 @@
 // Compares the drawn replies with those that the acceptors must give.
-import { phrase, verbatim } from '../../../../../base/index.ts';
+import { phrase } from '../../../../../base/index.ts';
 import { nameActors, nameBallot } from '../../solve/wording.ts';
 import { describeLogMessage } from '../describe-log-sequence.ts';
 import { isMessage, isSameExchange, listGrants, listMessages, type LogMessageEvent } from '../log-sequence.ts';
@@ -22,7 +22,7 @@ export function judgeGrant(reply: LogMessageEvent<'Promise' | 'Accepted'>, histo
   if (message.type !== 'Accepted' || message.value === null) return null;
   const proposal = history.findProposal(message.ballot, message.slot)!;
   if (proposal.value === message.value) return null;
-  const reason = `${nameActors(log, from)} confirms ${verbatim(message.value)}, but line ${proposal.line} proposes ${nameEntry(log, proposal)}.`;
+  const reason = `${nameActors(log, from)} confirms ${message.value}, but line ${proposal.line} proposes ${nameEntry(log, proposal)}.`;
   return { rule: 'A3', reason, isContradiction: true };
 }
 
@@ -36,7 +36,7 @@ function explainMissingGrant(
   const name = nameActors(log, reply.from);
   if (arrival === undefined) return { rule, reason: `${name} answers a request that has not reached it.`, isContradiction: false };
   const obstacle = arrival.obstacle!;
-  const request = verbatim(describeLogMessage(log, arrival.request.message));
+  const request = describeLogMessage(log, arrival.request.message);
   // Some systems run a separate Paxos, with its own promise, in each slot.
   const preparedSlots = new Set(listMessages(log.events, 'Prepare').flatMap(({ message }) => message.firstSlot ?? []));
   const [slot, promisedSlot] = [arrival.request, obstacle].map(({ message }) => ('slot' in message ? message.slot : message.firstSlot));

@@ -1,5 +1,5 @@
 // Maps the actors, ballots, slots and values of a Multi-Paxos diagram to those of a run.
-import { verbatim, type Notation, type Slot } from '../../../../../base/index.ts';
+import type { Notation, Slot } from '../../../../../base/index.ts';
 import { NO_BALLOT, type Ballot } from '../../../../../consensus/index.ts';
 import { entryCommandText, normalizeValue } from '../../../../../core/table/table-value.ts';
 import type { BallotIndex } from '../../sequence.ts';
@@ -34,7 +34,7 @@ export function planLog({ log, proposals }: VotingHistory): LogPlan {
   const cluster = planNodes(example, new Map(), used);
   const notes = [...cluster.notes];
   const firstSlot = proposals.length === 0 ? 1 : Math.min(...proposals.map(({ slot }) => slot));
-  if (nameSlot(log, firstSlot) !== 'slot 1') notes.push(`In the run, ${verbatim(nameSlot(log, firstSlot))} is slot 1, and so on.`);
+  if (nameSlot(log, firstSlot) !== 'slot 1') notes.push(`In the run, ${nameSlot(log, firstSlot)} is slot 1, and so on.`);
   const learners = [...log.actors.keys()].slice(actors.length);
   if (learners.length > 0) notes.push(`The run omits ${nameActors(log, ...learners)}, because every server learns.`);
   return {

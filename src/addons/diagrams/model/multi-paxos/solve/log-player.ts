@@ -1,6 +1,6 @@
 // Plays a legal Multi-Paxos diagram on the engine, and checks each proposal and each chosen entry against the diagram.
-import { formatWordList, verbatim } from '../../../../../base/index.ts';
-import { sameBallot } from '../../../../../consensus/index.ts';
+import { formatWordList, spellNode } from '../../../../../base/index.ts';
+import { sameBallot, spellBallot } from '../../../../../consensus/index.ts';
 import type { AnyInFlightMessage } from '../../../../../core/sim/index.ts';
 import { messageBallotOf } from '../../../../../core/sim/messages/table.ts';
 import { NO_OP_KEYWORD } from '../../../../../core/syntax/token-reader.ts';
@@ -29,14 +29,14 @@ type SentEvent = LogMessageEvent<'Prepare' | 'Promise' | 'Accept' | 'Accepted' |
 
 function printBallot(plan: LogPlan, ballot: BallotIndex | null): string {
   const { round, node } = plan.ballotOf(ballot);
-  return `${round}.n${node}`;
+  return spellBallot({ round, node });
 }
 
 function printSetup({ log, acceptors }: VotingHistory, plan: LogPlan): string {
   const holds = acceptors.flatMap((actor) => {
     const votes = log.earlierVotes.filter(({ acceptor }) => acceptor === actor);
     const clauses = votes.map(({ slot, ballot, value }) => `voted ${plan.slotOf(slot)} ${printBallot(plan, ballot)} ${toCommand(value)}`);
-    return clauses.length === 0 ? [] : `holds n${actor + 1} ${clauses.join(', ')}`;
+    return clauses.length === 0 ? [] : `holds ${spellNode(actor + 1)} ${clauses.join(', ')}`;
   });
   return [`cluster ${acceptors.length} ${OPTIONS}`, ...holds].join('\n');
 }
@@ -77,10 +77,10 @@ export class LogPlayer {
 
   private playEvent(event: LogEvent, later: readonly LogEvent[]): void {
     const accepts = listMessages(this.history.log.events, 'Accept');
-    if ('actor' in event && event.actor < this.plan.nodeCount) this.scenario.writeAndSync(`${event.kind} n${event.actor + 1}`);
+    if ('actor' in event && event.actor < this.plan.nodeCount) this.scenario.writeAndSync(`${event.kind} ${spellNode(event.actor + 1)}`);
     if (isMessage(event, 'Decided')) {
       this.notes.add('Synod has no Commit message. Its followers learn from the next Accept or heartbeat that an entry is chosen.');
-      if (!this.scenario.holds(`chosen ${this.plan.slotOf(event.message.slot)} on n${event.from + 1}`))
+      if (!this.scenario.holds(`chosen ${this.plan.slotOf(event.message.slot)} on ${spellNode(event.from + 1)}`))
         this.deliverOmittedReplies(accepts.filter(({ from, message }) => from === event.from && message.slot === event.message.slot));
     }
     if (isMessage(event, 'Prepare')) this.startElection(event);
@@ -96,9 +96,10 @@ export class LogPlayer {
   private startElection({ from, message }: LogMessageEvent<'Prepare'>): void {
     if (this.startedBallots.has(message.ballot)) return;
     this.startedBallots.add(message.ballot);
-    if (this.scenario.holds(`leader n${from + 1}`)) throw new PlaybackError('Synod’s leader starts no election while it still leads.');
+    if (this.scenario.holds(`leader ${spellNode(from + 1)}`))
+      throw new PlaybackError('Synod’s leader starts no election while it still leads.');
     const role = this.history.acceptors.includes(from) ? '' : ' as proposer';
-    this.scenario.writeAndSync(`timeout n${from + 1} ballot ${this.plan.ballotOf(message.ballot).round}${role}`);
+    this.scenario.writeAndSync(`timeout ${spellNode(from + 1)} ballot ${this.plan.ballotOf(message.ballot).round}${role}`);
   }
 
   private propose({ from, message }: LogMessageEvent<'Accept'>): void {
@@ -120,22 +121,22 @@ export class LogPlayer {
     const slot = plan.slotOf(proposal.slot);
     const ballot = printBallot(plan, proposal.ballot);
     const command = toCommand(proposal.value);
-    const hasProposed = (entry = ''): boolean => scenario.holds(`voted ${slot} ${ballot} ${entry} on n${leader + 1}`);
+    const hasProposed = (entry = ''): boolean => scenario.holds(`voted ${slot} ${ballot} ${entry} on ${spellNode(leader + 1)}`);
     const toError = (reason: string): PlaybackError => new PlaybackError(`${name} does not propose ${nameEntry(log, proposal)}${reason}.`);
     if (hasProposed(command)) return;
     if (!scenario.holds(`ballot ${ballot}`)) throw toError(', because it is not the leader at that point of the run');
     if (hasProposed(NO_OP_KEYWORD)) throw toError(', because it has filled that slot with a no-op');
     if (hasProposed()) throw toError(', because it has adopted another value from its first majority of promises');
-    if (scenario.holds(`chosen ${slot} ${command} on n${leader + 1}`)) {
+    if (scenario.holds(`chosen ${slot} ${command} on ${spellNode(leader + 1)}`)) {
       this.omittedProposals.add(proposal);
       this.notes.add(
-        `The run omits the proposal on line ${proposal.line} and its replies, because ${name} knows that ${verbatim(nameSlot(log, proposal.slot))} is chosen.`,
+        `The run omits the proposal on line ${proposal.line} and its replies, because ${name} knows that ${nameSlot(log, proposal.slot)} is chosen.`,
       );
       return;
     }
     if (command === NO_OP_KEYWORD) throw toError(', because Synod’s leader proposes a no-op only in a gap');
     const earlierIds = new Set(scenario.listFlights().map(({ id }) => id));
-    for (const request of scenario.write(`command ${command} to n${leader + 1}`)) scenario.awaitArrival(request);
+    for (const request of scenario.write(`command ${command} to ${spellNode(leader + 1)}`)) scenario.awaitArrival(request);
     if (hasProposed(command)) return;
     const usesOtherSlot = scenario.listFlights().some(({ id, message }) => !earlierIds.has(id) && message.type === 'Accept');
     throw toError(usesOtherSlot ? ', because Synod’s leader gives a command the next free slot' : '');
@@ -150,7 +151,7 @@ export class LogPlayer {
   }
 
   private listDeliverable(): AnyInFlightMessage[] {
-    return this.scenario.listFlights().filter(({ to, waits }) => waits === true && this.scenario.holds(`up n${to}`));
+    return this.scenario.listFlights().filter(({ to, waits }) => waits === true && this.scenario.holds(`up ${spellNode(to)}`));
   }
 
   private findFlight(
@@ -175,7 +176,7 @@ export class LogPlayer {
     const flight = this.findFlight(event);
     if (flight === undefined) {
       if (delivery === 'lost') return;
-      const label = verbatim(describeLogMessage(history.log, message));
+      const label = describeLogMessage(history.log, message);
       if (isMessage(event, 'Prepare', 'Accept')) throw new PlaybackError(`It has no ${label} to deliver there.`);
       this.notes.add(`The run omits ${label} on line ${event.line}, which Synod’s acceptor does not send.`);
       return;

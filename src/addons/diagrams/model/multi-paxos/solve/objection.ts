@@ -1,4 +1,4 @@
-import { phrase, verbatim } from '../../../../../base/index.ts';
+import { phrase } from '../../../../../base/index.ts';
 import { nameBallot } from '../../solve/wording.ts';
 import { nameSlot } from '../describe-log-sequence.ts';
 import type { LogSequence, RequestEvent, SlotVote } from '../log-sequence.ts';
@@ -18,6 +18,6 @@ export interface Objection {
 
 /** Returns, for example, `red in slot 2 in ballot 1`. */
 export function nameEntry(sequence: LogSequence, { slot, ballot, value }: SlotVote): string {
-  const entry = verbatim(`${value ?? 'an entry'} in ${nameSlot(sequence, slot)}`);
+  const entry = `${value ?? 'an entry'} in ${nameSlot(sequence, slot)}`;
   return ballot === null ? entry : `${entry} ${phrase('in:ballot')} ${nameBallot(sequence, ballot)}`;
 }

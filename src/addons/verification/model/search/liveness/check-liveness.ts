@@ -2,6 +2,7 @@
 // other nodes keep or get permanent faults, and the cluster must make progress under load, also after each further disturbance.
 import {
   makeRandomStream,
+  nodeName,
   pickRandom,
   randomBelow,
   randomChance,
@@ -100,7 +101,7 @@ class LivenessCheck {
   private transferLeadership(mayInterrupt = true): string | null {
     const to = pickRandom(this.stream, newestAppliedConfiguration(this.world).members);
     this.run.apply({ kind: 'transfer', to });
-    return this.requireProgress(`a transfer to n${to}${mayInterrupt ? this.maybeInterrupt([to]) : ''}`);
+    return this.requireProgress(`a transfer to ${nodeName(to)}${mayInterrupt ? this.maybeInterrupt([to]) : ''}`);
   }
 
   private changeMembers(): string | null {
@@ -138,7 +139,7 @@ class LivenessCheck {
     const hubs = replicasOf(world, this.configurations[0]!).filter((id) => this.core.includes(id));
     const hub = pickRandom(this.stream, hubs);
     this.run.applyAll(hubCutInputs(world, hub, this.stream));
-    return this.requireProgress(`cutting links other than those of n${hub}`);
+    return this.requireProgress(`cutting links other than those of ${nodeName(hub)}`);
   }
 
   // Rule F1: a leader needs only a Phase 2 quorum. If that quorum is too small to elect a leader, a transfer must not depose the leader.

@@ -1,5 +1,5 @@
 // Requires that checkpoints keep coming. A cluster that has stopped taking them still answers its clients, while its logs grow forever.
-import type { NodeId, Slot } from '../../../../../base/index.ts';
+import { nodeName, type NodeId, type Slot } from '../../../../../base/index.ts';
 import { nodeStateReaderOf, type AnyWorld } from '../../../../../core/sim/index.ts';
 import { termsOf } from '../../../../../core/sim/protocol/protocol-catalog.ts';
 import type { CheckedRun } from '../checked-run.ts';
@@ -29,7 +29,7 @@ function findMissingCheckpoint(world: AnyWorld, core: readonly NodeId[], slot: S
     if (node.log.floor >= slot) continue;
     const isCovered = (nodeStateReaderOf(world).checkpoint(node)?.index ?? 0) >= slot;
     const problem = isCovered ? 'has not truncated' : `has no ${terms.checkpoint.singular} that covers`;
-    return `n${id}, with commit index ${node.commitIndex}, ${problem} ${terms.slot.singular} ${slot}`;
+    return `${nodeName(id)}, with commit index ${node.commitIndex}, ${problem} ${terms.slot.singular} ${slot}`;
   }
   return null;
 }

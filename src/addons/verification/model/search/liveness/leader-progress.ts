@@ -1,6 +1,6 @@
 // A check that runs throughout every run: a leader with waiting commands and a responsive quorum must commit or step down within a bound.
 // It judges by the simulator's state, never by what the leader has heard.
-import { isClient, type Micros, type NodeId } from '../../../../../base/index.ts';
+import { isClient, nodeName, type Micros, type NodeId } from '../../../../../base/index.ts';
 import { bugSearchAdapterOf } from '../protocol-search.ts';
 import {
   configuredQuorumSize,
@@ -54,7 +54,9 @@ export class LeaderProgressCheck {
     for (const [id, { since }] of this.waits) {
       if (world.now - since <= this.boundMicros) continue;
       const timeouts = Math.floor((world.now - since) / world.config.electionTimeoutMicros);
-      throw new StallError(`n${id} leads a responsive quorum, but has committed no waiting command for ${timeouts} election timeouts`);
+      throw new StallError(
+        `${nodeName(id)} leads a responsive quorum, but has committed no waiting command for ${timeouts} election timeouts`,
+      );
     }
   }
 }

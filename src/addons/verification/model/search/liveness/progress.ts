@@ -1,6 +1,7 @@
 // Runs a cluster until it has shown progress, or until a deadline. docs/development/random-search.md explains the conditions and bounds.
 import {
   makeRandomStream,
+  nodeName,
   randomBelow,
   formatAddress,
   USER_CLIENT_ID,
@@ -131,7 +132,7 @@ class ProgressMonitor {
     const { world } = this;
     if (leader === undefined) return 'there is no leader';
     const { members } = newestAppliedConfiguration(world);
-    if (!members.includes(leader.id)) return `the removed leader n${leader.id} has not handed over`;
+    if (!members.includes(leader.id)) return `the removed leader ${nodeName(leader.id)} has not handed over`;
     const nodes = [leader, ...this.core.filter((id) => members.includes(id)).map((id) => world.node(id))];
     const previous = this.ballots;
     this.ballots = nodes.map((n) => `${n.id} ${formatBallot(nodeStateReaderOf(world).promised(n.node))}`).join();
@@ -160,7 +161,10 @@ function openOperationsOf(world: AnyWorld, core: readonly NodeId[], nodes: reado
   return nodes.flatMap(({ id, node }) => {
     const operation = bugSearchAdapterOf(world.config).liveness.openOperation(node);
     if (operation === null) return [];
-    const name = operation.kind === 'transfer' ? `leadership transfer from n${id} to n${operation.to}` : `membership change on n${id}`;
+    const name =
+      operation.kind === 'transfer'
+        ? `leadership transfer from ${nodeName(id)} to ${nodeName(operation.to)}`
+        : `membership change on ${nodeName(id)}`;
     const mayWait = operation.kind === 'requested' && !operation.members.every((m) => core.includes(m) && areConnected(world, m, id));
     return { problem: `the ${name} has not ended`, mayWait };
   });
@@ -213,7 +217,9 @@ const memberReplicas = (world: AnyWorld, core: readonly NodeId[]): readonly AnyS
 
 function findLaggingReplica(replicas: readonly AnySimNode[], committed: Slot): string | null {
   const lagging = replicas.find((n) => n.node.appliedIndex < committed);
-  return lagging === undefined ? null : `n${lagging.id} has applied only ${lagging.node.appliedIndex} of ${committed} committed entries`;
+  return lagging === undefined
+    ? null
+    : `${nodeName(lagging.id)} has applied only ${lagging.node.appliedIndex} of ${committed} committed entries`;
 }
 
 function findUnansweredRequest(world: AnyWorld, sentBy: Micros): string | null {
@@ -245,7 +251,7 @@ export function requireSolved(run: CheckedRun, core: readonly NodeId[], findProb
   // A change that was already under way may take the quorum away.
   const problem = waitUntilSolved(run, core, RECOVERY_TIMEOUTS, () => (hasQuorums(world, core) ? findProblem() : null));
   if (problem !== null && findCore(world) !== null)
-    throw new StallError(`${problem} without further repairs (healthy nodes: n${core.join(' n')})`);
+    throw new StallError(`${problem} without further repairs (healthy nodes: ${core.map(nodeName).join(' ')})`);
 }
 
 /** Restores the links, resumes nodes, and then restarts nodes in random order. Returns the core as soon as there is one, or null if there is none. */
