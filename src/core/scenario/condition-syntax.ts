@@ -11,7 +11,7 @@ import {
   type Slot,
   type Notation,
 } from '../../base/index.ts';
-import { nearestWord } from '../../base/nearest-word.ts';
+import { describeExpectedWord } from '../syntax/expected-word.ts';
 import { protectEntryText, formatBallot, spellOperation, BARE_VALUE_KEY } from '../../consensus/index.ts';
 import type { ScenarioCondition, ConditionNodeSelector } from './condition.ts';
 import { EVENT_CONDITIONS, type EventCondition, type EventConditionName } from './occurrences.ts';
@@ -64,12 +64,10 @@ function consumeJoined(words: TokenReader, connective: string, kind: 'all' | 'an
 const STATE_KEYWORDS =
   'leader, no leader, ballot, candidate, promised, voted, synced, log, chosen, applied, no-op, gap, open, in flight, unsynced, up, crashed, paused, damaged, torn, acknowledged, unknown, checkpoint, truncated, configuration, member, learner, removed, lease, full, event or violation';
 
-/** Returns the "expected" part of an error message: the closest keyword, or the full list. */
 function describeExpected(found: string): string {
-  const near = nearestWord(found, [...STATE_KEYWORDS.split(/, | or /), ...Object.keys(EVENT_CONDITIONS)]);
-  return near === null
-    ? `a condition: ${STATE_KEYWORDS}, or an event: ${Object.keys(EVENT_CONDITIONS).join(', ')}`
-    : `a condition, perhaps “${near}”`;
+  const events = Object.keys(EVENT_CONDITIONS);
+  const keywords = [...STATE_KEYWORDS.split(/, | or /), ...events];
+  return describeExpectedWord(found, 'a condition', keywords, `${STATE_KEYWORDS}, or an event: ${events.join(', ')}`);
 }
 
 const RAFT_ALIASES: ReadonlyMap<string, string> = new Map([

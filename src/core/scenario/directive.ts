@@ -39,6 +39,8 @@ import {
   throwUnexpectedToken,
   TokenReader,
 } from '../syntax/token-reader.ts';
+import { describeExpectedWord } from '../syntax/expected-word.ts';
+import { nearestWord } from '../../base/nearest-word.ts';
 import { takeCodeText, takeRulesOptions } from './code-lines.ts';
 import { RUN_SUBJECTS, STORY_IDS } from '../sim/story-id.ts';
 
@@ -79,7 +81,7 @@ export const MAX_INPUT_REPEATS = 1_000;
 export function parseDirective(words: TokenReader, nodes: number): ScenarioDirective {
   const word = words.take('a directive');
   const read = Object.hasOwn(DIRECTIVE_PARSERS, word) ? DIRECTIVE_PARSERS[word] : undefined;
-  if (read === undefined) return throwUnexpectedToken(word, `a directive: ${Object.keys(DIRECTIVE_PARSERS).join(', ')}`);
+  if (read === undefined) return throwUnexpectedToken(word, describeExpectedWord(word, 'a directive', Object.keys(DIRECTIVE_PARSERS)));
   const directive = read(words, nodes);
   const repeated = directive.kind === 'input' && words.peek(1) === 'times' ? { ...directive, times: takeTimes(words) } : directive;
   words.end();
@@ -90,6 +92,9 @@ export function isDirective(line: string, nodes: number): boolean {
   const words = new TokenReader(line, nodes);
   return Object.hasOwn(DIRECTIVE_PARSERS, words.peek() ?? '') && tryParse('', () => parseDirective(words, nodes)).ok;
 }
+
+/** Whether the line's first word is the name of a directive, or a misspelling of one. */
+export const resemblesDirective = (line: string): boolean => nearestWord(line.split(/\s/, 1)[0]!, Object.keys(DIRECTIVE_PARSERS)) !== null;
 
 function takeTimes(words: TokenReader): number {
   const times = words.count(`a repeat count, up to ${MAX_INPUT_REPEATS}`, 1, MAX_INPUT_REPEATS);

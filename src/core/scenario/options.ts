@@ -20,6 +20,7 @@ import {
   ParseError,
   throwUnexpectedToken,
 } from '../syntax/token-reader.ts';
+import { describeExpectedWord } from '../syntax/expected-word.ts';
 import { isOldEngine } from '../sim/engines.ts';
 import type { AnyRuleSwitch } from '../sim/protocol/protocol-registry.ts';
 import { initialNodeCount } from '../../consensus/index.ts';
@@ -35,6 +36,7 @@ export type ConfigOption =
   | { readonly kind: 'node-sync'; readonly node: NodeId; readonly micros: Micros | null }
   | { readonly kind: 'break'; readonly switches: readonly AnyRuleSwitch[] };
 
+const OPTION_NAMES = [...Object.values(CONFIG_OPTION_NAMES), 'break'];
 const OPTION_LIST = [...Object.values(CONFIG_OPTION_NAMES), 'sync.n1', 'break'].join('=, ');
 
 /** Parses one `name=value` option. */
@@ -47,7 +49,7 @@ export function parseConfigOption(word: string, nodes: number, notation: Notatio
   const node = nodeSync?.[1] ?? parseNodeName(nodeSync?.[2] ?? '', notation);
   if (node !== null) return readNodeSync(Number(node), value, nodes);
   const field = CONFIG_FIELD_NAMES.find((f) => f !== 'nodes' && CONFIG_OPTION_NAMES[f] === name);
-  if (field === undefined) return throwUnexpectedToken(name, `an option: ${OPTION_LIST}=`);
+  if (field === undefined) return throwUnexpectedToken(name, describeExpectedWord(name, 'an option', OPTION_NAMES, `${OPTION_LIST}=`));
   if (field === 'roundTrips') rejectConflictingRoundTrips(value);
   return { kind: 'field', field, value: validateValue(field, word, readValue(field, value)) };
 }
@@ -63,7 +65,7 @@ function rejectConflictingRoundTrips(list: string): void {
 const readSwitch = (word: string): AnyRuleSwitch =>
   (allRuleSwitches() as readonly string[]).includes(word)
     ? (word as AnyRuleSwitch)
-    : throwUnexpectedToken(word, `a switch: ${allRuleSwitches().join(', ')}`);
+    : throwUnexpectedToken(word, describeExpectedWord(word, 'a switch', allRuleSwitches()));
 
 function readNodeSync(node: NodeId, value: string, nodes: number): ConfigOption {
   if (node < 1 || node > nodes) return throwUnexpectedToken(`sync.${spellNode(node)}`, `a node from n1 to ${spellNode(nodes)}`);

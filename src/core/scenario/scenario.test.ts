@@ -16,7 +16,11 @@ const parseErrorOf = (text: string): string => {
 
 describe('scenario errors', () => {
   it.each([
-    ['clutser n1', 'Line 1: found “clutser”; expected a directive: title, about'],
+    ['clutser n1', 'Line 1: found “clutser”; expected a directive, perhaps “cluster”.'],
+    ['cluster 3\ncomand x=1', 'Line 2: found “comand”; expected a directive, perhaps “command”.'],
+    ['explode n1', 'Line 1: found “explode”; expected a directive: title, about'],
+    ['cluster 3 clinets=2', 'Line 1: found “clinets”; expected an option, perhaps “clients”.'],
+    ['cluster 3 break=own-valeu', 'Line 1: found “own-valeu”; expected a switch, perhaps “own-value”.'],
     ['cluster', 'Line 1: found nothing; expected a list of nodes, such as n1 n2 n3, or a number of nodes.'],
     ['cluster n1 n3', 'Line 1: found “n3”; expected n2: nodes are numbered from 1, in order.'],
     ['cluster 12', 'Line 1: found “12”; expected a number of nodes, 1 to 9.'],
