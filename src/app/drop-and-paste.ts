@@ -1,7 +1,7 @@
 // Handles dropped and pasted content. Opens a run, a lesson or a link, and reports any other input. Loaded on demand.
 import { findUrlFragments, type FragmentParams } from '../base/index.ts';
 import { SUPPORTED_FORMS_ADVICE } from '../core/syntax/detect-sequence.ts';
-import { classifyText, opensInTableEditor } from '../runtime/files/file-kinds.ts';
+import { classifyText, describeUntitledLesson, opensInTableEditor } from '../runtime/files/file-kinds.ts';
 import { OPENED_FILES_MESSAGE } from '../runtime/files/opened-files.ts';
 import { dismissImportError, openTraceFile, showImportError } from '../ui/state/runs/open-file.ts';
 import { useReplaceRunPrompt } from '../ui/state/runs/unsaved-changes.ts';
@@ -71,7 +71,8 @@ export function classifyImportedText(text: string): ImportedText {
       kind: 'refused',
       why: `“${trimmed}” is only the name of a file. Drop the file itself, or open it from the Scenarios menu.`,
     };
-  return trimmed === '' ? { kind: 'nothing' } : { kind: 'refused', why: UNRECOGNIZED_TEXT_MESSAGE };
+  if (trimmed === '') return { kind: 'nothing' };
+  return { kind: 'refused', why: describeUntitledLesson(trimmed, 'The pasted text') ?? UNRECOGNIZED_TEXT_MESSAGE };
 }
 
 // Imports are ignored while a confirmation dialog is open, so that the data being confirmed cannot change.

@@ -48,11 +48,12 @@ export function* readInputLines(path: string): Generator<string> {
     const lines = text.slice(endedInCr && text.startsWith('\n') ? 1 : 0).split(/\r\n?|\n/);
     endedInCr = text.endsWith('\r');
     lines[0] = rest + lines[0]!;
-    rest = lines.pop()!;
-    if (rest.length > MAX_TEXT_FILE_BYTES)
+    // Only the line that continues from an earlier chunk can be longer than a chunk.
+    if (lines[0].length > MAX_TEXT_FILE_BYTES)
       throw new UserFacingError(
         `${displayNameOf(path)} has a line longer than the limit of ${formatInteger(MAX_TEXT_FILE_BYTES)} characters.`,
       );
+    rest = lines.pop()!;
     yield* lines;
   }
   if (rest !== '') yield rest;

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { MAX_TEXT_FILE_BYTES } from '../base/index.ts';
 import { runCli } from './testing.ts';
 
 const HISTORY = '{:process 0, :type :invoke, :f :read, :value nil}\n';
@@ -35,9 +36,16 @@ test.each([
   ['run -', `cluster 3\n${'run 1ms\n'.repeat(30_000)}`, 'expected at most 200,000 for a scenario.'],
   ['grade - world:calm', `from world:calm\n${'goal leader\n'.repeat(20_000)}`, 'expected at most 200,000 characters before “from below”.'],
   ['grade - world:calm', `from world:calm\n${'goal leader\n'.repeat(40_000)}`, 'expected at most 400,000 for an assignment'],
+  ['grade - world:calm', `${'hint Wait.\n'.repeat(20_000)}${CHALLENGE}`, 'expected at most 200,000 characters before “from below”.'],
+  ['grade - world:calm', `title A\n${'about B\n'.repeat(30_000)}${CHALLENGE}`, 'expected at most 200,000 characters before “from below”.'],
   ['show -', HISTORY.repeat(5_000), 'is a client history'],
 ])('%s refuses a long file, and names its limit or its kind: %#', async (command, input, message) => {
   expect(await runCli(command.split(' '), input)).toMatchObject({ code: 3, err: expect.stringContaining(message) as string });
+});
+
+test('check refuses a line that is just over its limit', { tags: ['slow'] }, async () => {
+  const result = await runCli(['check', '-'], `{"format":"synod-events","x":"${'a'.repeat(MAX_TEXT_FILE_BYTES)}"}\n`);
+  expect(result).toMatchObject({ code: 3, err: expect.stringContaining('a line longer than the limit of 64,000,000') as string });
 });
 
 test('lesson reports a file that is too long as an error in the lesson', { tags: ['slow'] }, async () => {

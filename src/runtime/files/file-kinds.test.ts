@@ -68,3 +68,20 @@ test('a trace whose notes quote the tag of a scenario is not run as one', () => 
   for (const notes of ['"format": "synod-scenario"', '“format”: “synod-scenario”'])
     expect(isScenarioFile(JSON.stringify({ format: 'synod-trace', notes }))).toBe(false);
 });
+
+test.each([
+  '### Ballots\n\nevery attempt has a number.',
+  'these are my notes.\n\n# Ballots\n\n## Promises',
+  '### Ballots\n\nset the number first.',
+  '{% include header.html %}\n\n## Ballots',
+  '[TOC]\n\n## Ballots',
+])('the notes %j are asked for a title', (text) => {
+  expect(describeWrongKind(text, 'x', ['trace', 'scenario'])).toMatch(/^x looks like a lesson that does not start with its title\./);
+});
+
+test('prose is not given to the parser of scenarios, but a scenario with a mistake in its first line is', () => {
+  expect(describeWrongKind('every attempt has a number.', 'x', ['scenario'])).toMatch(/^x was not recognized/);
+  for (const text of ['clustr 3', 'cluster five', '## setup\nclustr 3\nrun 1s', 'hello\ncluster 3'])
+    expect(describeWrongKind(text, 'x', ['scenario'])).toBeNull();
+  expect(classifyText('titel A\ncluster 3')).toBe('scenario');
+});

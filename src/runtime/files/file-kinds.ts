@@ -3,7 +3,7 @@
 import { MAX_SCENARIO_CHARACTERS } from '../../base/index.ts';
 import { isChallengeFileText } from '../../core/scenario/challenge.ts';
 import { normalizeImportedText, stripAnsiColors } from '../../core/scenario/clean-text.ts';
-import { isDirective } from '../../core/scenario/directive.ts';
+import { isDirective, resemblesDirective } from '../../core/scenario/directive.ts';
 import { findFormatTag, firstContentLine, isScenarioFile, looksLikeLesson, looksLikeScenario } from '../../core/syntax/detect-format.ts';
 import { surveyLines } from '../../core/syntax/detect-sequence.ts';
 import { looksLikeVectorClockLog } from '../../core/trace/external-log.ts';
@@ -44,6 +44,7 @@ const SCENARIO_FENCE = /^[ \t]*(`{3,9}|~{3,9}) ?scenario/im;
 /** The heading of a lesson's question, and an option below it. */
 const LESSON_QUESTION = /^[ \t]*### +(Predict|Question|Recall)\b[^#]{0,1000}\n[ \t]*[-*] \[[ x]\] /im;
 const RUN_DIRECTIVES = /^[ \t]*(cluster ([A-Za-z]*\d|A)\b(?! \w+ )|run (until \w|[\d.]+ ?[mµu]?s\b)|holds [A-Za-z]+\d |engine \d+\s*$)/gm;
+const MARKDOWN_SUBHEADING = /^#{2,6}[ \t\u00a0]+\S/m;
 const LEADING_COMMENTS = /^(?:\s*(?:# |;|\/\/).*\n)*\s*/;
 /** Fields of a trace or JSON scenario that has lost its format tag. */
 const SYNOD_FIELDS = /"synod-|"(steps|digest)"\s*:/;
@@ -68,9 +69,13 @@ export function classifyText(text: string): FileKind | null {
   if (looksLikeLesson(start) && (/^ *(```|~~~)/m.test(start) || !(isScenario || isChallengeFileText(cleaned)))) return 'lesson';
   const head = cleaned.replace(LEADING_COMMENTS, '');
   if (/^(\{|\[\s*\{)/.test(head)) return findFormatTag(text) ?? (HISTORY_INVOCATION_PATTERN.test(head) ? 'history' : null);
-  if (isChallengeFileText(head) || (isScenario && /^[^\S\n]*(from|goal|question) /m.test(head))) return 'challenge';
+  // The goal of a challenge that is too long may follow the inspected start.
+  const hasGoalAndStart = isChallengeFileText(text.length > MAX_SCENARIO_CHARACTERS ? text : head);
+  const hasChallengeLine = isScenario && /^[^\S\n]*(from|goal|question|hint) /m.test(head);
+  if (hasGoalAndStart || hasChallengeLine) return 'challenge';
   // A sentence can be a directive too, such as "try this", so only a heading is evidence.
   if (isScenario) return looksLikeScenario(head) ? 'scenario' : null;
+  if (resemblesDirective(firstContentLine(head)) && hasRunDirective(head)) return 'scenario';
   if (HISTORY_INVOCATION_PATTERN.test(head)) return 'history';
   if (/\\begin\{tabular/.test(head) || TABLE_LAYOUT.test(head)) return 'table';
   return GRADEBOOK_CELLS.test(head) ? 'gradebook' : null;
@@ -94,13 +99,28 @@ function classifyTextWithMessages(text: string, cleaned: string, isScenario: boo
 export const opensInTableEditor = (kind: FileKind | null): boolean => kind === 'table' || kind === 'sequence';
 
 /** Whether a text of no evident kind is worth giving to the parsers of scenarios and traces, which then name its first mistake. */
-export const mayBeRun = (text: string): boolean => isScenarioFile(text) || (/^\s*[{[]/.test(text) && SYNOD_FIELDS.test(text));
+export function mayBeRun(text: string): boolean {
+  if (!isScenarioFile(text)) return /^\s*[{[]/.test(text) && SYNOD_FIELDS.test(text);
+  const start = text.slice(0, MAX_SCENARIO_CHARACTERS);
+  const firstLine = firstContentLine(start);
+  if (looksLikeScenario(start) || isDirective(firstLine, ANY_NODE_COUNT) || hasRunDirective(start)) return true;
+  return resemblesDirective(firstLine) && !MARKDOWN_SUBHEADING.test(start);
+}
+
+const hasRunDirective = (text: string): boolean => text.search(RUN_DIRECTIVES) >= 0;
+
+/** For a text of no evident kind. Markdown that starts with a title would be a lesson, so the title is what such a text lacks. */
+export const describeUntitledLesson = (text: string, name: string): string | null =>
+  MARKDOWN_SUBHEADING.test(text.slice(0, MAX_SCENARIO_CHARACTERS))
+    ? `${name} looks like a lesson that does not start with its title. Start with a title, such as “# The leader dies”.`
+    : null;
 
 /** Completes a sentence about a file, such as “is a backup”. */
 export const describeFileKind = (kind: FileKind): string =>
   `${GUESSED_KINDS.includes(kind) ? 'looks like' : 'is'} ${FILE_KINDS[kind].label}`;
 
 export const describeUnknownText = (text: string, name: string): string =>
+  describeUntitledLesson(text, name) ??
   `${name} was not recognized; it begins with ${quoteForError(text.slice(0, 1_000))}. ${OPENED_FILES_MESSAGE}`;
 
 /** Returns an error message if the text is evidently of another kind than those in `accepted`, otherwise null. */

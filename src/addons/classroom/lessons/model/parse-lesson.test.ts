@@ -101,13 +101,15 @@ describe('parseLesson', () => {
     expect(scenarioUpToLessonStop(lesson!, 1)).toContain('run until sent Accept\n\ndrop Accept n1 -> n2\nrun 5ms');
   });
 
+  it.each([
+    SMALL.replace('# One vote is not enough', 'One vote'),
+    `Notes.\n\nMore notes.\n\n${SMALL}`,
+    '### Ballots\n\nEvery attempt has a number.\n\n```scenario\ncluster 3\n```\n\n### Question: Why?',
+  ])('asks once for a title at the start (%#)', (text) => {
+    expect(parseLesson(text).errors).toEqual([{ line: 1, message: expect.stringMatching(/^The lesson does not start with its title/) }]);
+  });
+
   it('reports each error with its line and the found and expected text', () => {
-    expect(errorsAfterEdit('# One vote is not enough', 'One vote')).toEqual([
-      expect.stringMatching(/^1: Found “One vote”; expected the lesson’s title first/),
-      ...parseLesson(SMALL.replace('# One vote is not enough', 'One vote'))
-        .errors.slice(1)
-        .map(() => expect.any(String)),
-    ]);
     expect(errorsAfterEdit('run until leader n1', 'run untl leader n1')).toEqual([
       '12: Found “untl”; expected a time, such as 150us, 3ms or 2s.',
     ]);

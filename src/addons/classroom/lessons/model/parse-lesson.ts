@@ -48,6 +48,7 @@ const MAX_STOPS = 100;
 const MAX_OPTIONS = 9;
 /** Virtual seconds per real second, if the lesson specifies no speed. */
 const DEFAULT_SPEED = 0.01;
+const TITLE_ADVICE = 'Start with a title, such as “# The leader dies”.';
 const NUMBER_FIELDS = {
   engine: { parse: parseEngineVersion, expected: 'an engine version, such as “Engine: 4”' },
   speed: { parse: parseLessonSpeed, expected: 'a playback speed in simulated time, such as “10 ms a second”' },
@@ -94,7 +95,10 @@ class LessonParser {
   private questionDraft: QuestionDraft | null = null;
 
   read(text: string): LessonParseResult {
-    for (const block of readLessonBlocks(text, this.diagnostics)) this.take(block);
+    const blocks = readLessonBlocks(text, this.diagnostics);
+    if (blocks[0] !== undefined && blocks[0].kind !== 'title')
+      this.reportError(blocks[0].line, `The lesson does not start with its title. ${TITLE_ADVICE}`);
+    for (const block of blocks) this.take(block);
     const lesson = this.lesson();
     const scenarios = lesson === null ? [] : this.scenarios(lesson, this.head!);
     return { lesson, ...this.diagnostics.result(), stopLines: this.stops.map((s) => s.line), scenarios };
@@ -126,11 +130,11 @@ class LessonParser {
 
   private take(block: LessonBlock): void {
     const { kind, line, text } = block;
-    if (kind === 'scenario') return this.takeScenario(block);
     if (kind === 'title' || kind === 'stop') return this.takeHeading(block, kind, block.id);
-    if (kind === 'question') return this.takeQuestion({ line, kind: block.type, ask: text, options: [] });
-    if (this.part === null)
-      return this.reportError(line, `Found ${quoted(text)}; expected the lesson’s title first, such as “# The leader dies”.`);
+    // The missing title has been reported, and one error covers all blocks before it.
+    if (this.part === null) return;
+    if (kind === 'scenario') return this.takeScenario(block, this.part);
+    if (kind === 'question') return this.takeQuestion({ line, kind: block.type, ask: text, options: [] }, this.part);
     if (kind === 'field') return this.takeField(block, block.field, this.part);
     if (kind === 'subheading' && this.questionDraft !== null) {
       this.diagnostics.warn(
@@ -147,11 +151,11 @@ class LessonParser {
     if (this.questionDraft !== null) this.part.questionDetails.push(text);
   }
 
-  private takeScenario({ line, text }: SourceLine): void {
-    if (this.part === null || this.part === this.head)
+  private takeScenario({ line, text }: SourceLine, part: SectionDraft): void {
+    if (part === this.head)
       return this.reportError(line, 'This scenario comes before the first step. Put it under a step heading, such as “## No leader yet”.');
     this.questionDraft = null;
-    text.split('\n').forEach((l, i) => this.part!.scenario.push({ line: line + i, text: l }));
+    text.split('\n').forEach((l, i) => part.scenario.push({ line: line + i, text: l }));
   }
 
   private takeHeading({ line, text }: SourceLine, kind: 'title' | 'stop', id: string): void {
@@ -175,23 +179,19 @@ class LessonParser {
       else this.head = part;
       return;
     }
-    if (this.head === null)
-      this.reportError(line, 'This step comes before the lesson’s title. Start with a title, such as “# The leader dies”.');
     const duplicate = this.stops.find((s) => s.id === part.id);
     if (duplicate !== undefined) this.reportError(line, `The ID “${part.id}” is already used by the step on line ${duplicate.line}.`);
     if (this.stops.length === MAX_STOPS) this.reportError(line, `A lesson can have at most ${MAX_STOPS} steps.`);
     if (this.stops.length < MAX_STOPS) this.stops.push(part);
   }
 
-  private takeQuestion(draft: QuestionDraft): void {
+  private takeQuestion(draft: QuestionDraft, part: SectionDraft): void {
     const { line } = draft;
     this.questionDraft = draft;
     if (draft.kind === 'recall') return void this.reviewDrafts.push(draft);
-    if (this.part === null || this.part === this.head)
-      return this.reportError(line, 'This question comes before the first step. Put it under a “## …” heading.');
-    if (this.part.questionDraft !== null)
-      return this.reportError(line, 'A step can have only one question. Start another step with “## …”.');
-    this.part.questionDraft = draft;
+    if (part === this.head) return this.reportError(line, 'This question comes before the first step. Put it under a “## …” heading.');
+    if (part.questionDraft !== null) return this.reportError(line, 'A step can have only one question. Start another step with “## …”.');
+    part.questionDraft = draft;
   }
 
   // Adds an answer option, or the feedback that follows an option, to the question being parsed.
@@ -220,8 +220,7 @@ class LessonParser {
 
   private lesson(): Lesson | null {
     const { head } = this;
-    if (head === null && this.diagnostics.errors.length === 0)
-      this.reportError(1, 'The lesson is empty. Start with a title, such as “# The leader dies”.');
+    if (head === null && this.diagnostics.errors.length === 0) this.reportError(1, `The lesson is empty. ${TITLE_ADVICE}`);
     if (head === null) return null;
     if (this.stops.length === 0) this.reportError(head.line, 'The lesson has no steps. Add a step heading, such as “## No leader yet”.');
     if (this.stops.length === 0) return null;
