@@ -2,7 +2,7 @@
 // it.
 
 /** Markdown ignores an underscore inside a word, and `&` or `<` before a space, so those are left unescaped for readability. */
-const INLINE_MARKS = /[\\`*[\]~{]|[<&](?! )|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])|(?<!\S)#|(?<=%)%/gu;
+const INLINE_MARKS = /[\\`*[\]~{$]|[<&](?! )|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])|(?<!\S)#|(?<=%)%/gu;
 
 export const escapeInlineMarkdown = (text: string): string =>
   text.replace(/\S+ ?/g, (word) => {

@@ -31,6 +31,21 @@ parser.normalizeLinkText = (url) => url;
 // Accept every URL here, because markup.ts validates URLs later and keeps the text of a rejected link.
 parser.validateLink = () => true;
 
+// The rule `text_join` merges escapes and entities into the text around them, so this is the last chance to tell them apart.
+parser.core.ruler.before('text_join', 'unescaped_text', ({ tokens }) => {
+  for (const token of tokens)
+    if (token.children !== null)
+      unescapedTexts.set(
+        token,
+        token.children.flatMap(({ type, content }) => (type === 'text' ? [content] : [])),
+      );
+});
+
+const unescapedTexts = new WeakMap<Token, readonly string[]>();
+
+/** Returns the pieces of plain text between the markup, escapes and entities of an inline token. Other tokens have none. */
+export const listUnescapedTexts = (token: Token): readonly string[] => unescapedTexts.get(token) ?? [];
+
 // markdown-it silently drops text that is nested too deeply. Report the limit instead.
 parser.block.State = class extends parser.block.State {
   private elements = 0;

@@ -14,6 +14,7 @@ import { titleToLessonId } from '../../../../base/index.ts';
 import { isScenarioCode } from './lesson-scenarios.ts';
 import { indentOf, outdent, prepareLessonSource } from './lesson-source.ts';
 import {
+  listUnescapedTexts,
   MarkdownLimitError,
   parseBlockTokens,
   appendLinkDefinitions,
@@ -246,6 +247,7 @@ class Classifier {
 /** The value of a field that is not Markdown, without enclosing backticks or the escapes that formatters add. */
 const literalValue = (value: string): string => /^`([^`]+)`$/.exec(value)?.[1] ?? value.replace(/\\([*_])/g, '$1').replaceAll('\n', ' ');
 
+/** An author who escapes such a mark wants it shown, so these apply only to unescaped text. */
 const TEXT_WARNINGS: readonly (readonly [pattern: RegExp, warning: string])[] = [
   [/%%/, 'Students will see the text between “%%” marks. To hide a note, write “<!-- note -->”.'],
   [/<!(?:[–—]|-(?!-))/, 'Students will see this comment. Start it with “<!--”, using two plain hyphens.'],
@@ -269,7 +271,7 @@ function warnAboutMarkup(nodes: readonly MarkdownTokenNode[], lines: readonly So
       );
     if (token.type === 'em_open' && /\d/.test(previous))
       warn('An asterisk after a number starts emphasis here. For multiplication, write “\\*” or use backticks.');
-    if (token.type === 'text') for (const [pattern, warning] of TEXT_WARNINGS) if (pattern.test(token.content)) warn(warning);
+    for (const [pattern, warning] of TEXT_WARNINGS) if (listUnescapedTexts(token).some((text) => pattern.test(text))) warn(warning);
     previous = token.type === 'text' ? token.content.slice(-1) : '';
   });
 }

@@ -11,6 +11,7 @@ import { withEngineVersionField } from './engine-field.ts';
 import { extractExampleLesson } from './guide.ts';
 import { rightAnswerOf, type Lesson } from './lesson.ts';
 import { blocksToPlainText, inlineToPlainText } from '../../../../core/markdown/markup.ts';
+import { escapeParagraph } from '../../../../core/markdown/escape-markdown.ts';
 import { parseLesson } from './parse-lesson.ts';
 import { scenarioUpToLessonStop } from './stop-scenario.ts';
 
@@ -129,6 +130,13 @@ it.each([
 ])('warns about %j', (body, line, message) => {
   expect(parseLesson(START + body)).toMatchObject({ errors: [], warnings: [{ line, message: expect.stringMatching(message) }] });
 });
+
+it.each(['<b>a</b>', 'a<br>b', '%%note%%', '$f+1$ and $$', '<!— note —>', '2*f and 2*k'])(
+  'has no warning for the escaped text %j',
+  (text) => {
+    expect(parseLesson(START + escapeParagraph(text))).toMatchObject({ errors: [], warnings: [] });
+  },
+);
 
 it('reads an item that starts with “Worksheet:” as text unless it has one of the field’s values', () =>
   expect(proseOf('- Worksheet: see page 3')).toContain('Worksheet: see page 3'));
