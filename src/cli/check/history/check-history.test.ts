@@ -94,6 +94,8 @@ describe('operations', () => {
     ['a failed cas proves nothing', `${done('write', '1')}; 1 invoke cas [1 2]; 1 fail cas [1 2]; ${done('read', 'nil', '1')}`, 0],
     ['a cas needs the old value', `${done('write', '1')}; ${done('cas', '[2 3]')}`, 1],
     ['tuples are independent keys', `${done('write', '[0 1]')}; ${done('cas', '[1 [nil 2]]')}; ${done('read', '[0 nil]', '[0 1]')}`, 0],
+    ['a cas can be a triple', `${done('write', '[0 1]')}; ${done('cas', '[0 1 2]')}; ${done('read', '[0 nil]', '[0 2]')}`, 0],
+    ['a triple needs the old value', `${done('write', '[0 1]')}; ${done('cas', '[0 3 2]')}`, 1],
     ['a tuple does not see another key', `${done('write', '[0 1]')}; ${done('read', '[1 nil]', '[1 1]')}`, 1],
     ['a register can hold pairs', `${done('write', '[0 1]')}; ${done('write', '[1 1]')}; ${done('read', 'nil', '[0 1]')}`, 1],
     [
@@ -241,7 +243,9 @@ it.each([
   [edn('1 invoke read nil; 1 invoke read nil'), 'line 2: process 1 invokes an operation while'],
   [edn('1 invoke read nil; 2 ok read 1'), 'line 2: process 2 completes an operation that it has not invoked'],
   [edn('1 invoke read nil; 1 ok write 1'), 'line 2: f is write; expected read'],
-  [edn(`${done('write', '1')}; ${done('read', '[0 nil]', '[0 1]')}`), 'line 3: value is [0 nil]; expected nil, or a tuple'],
+  [edn(`${done('write', '1')}; ${done('read', '[0 nil]', '[0 1]')}`), 'line 1: value is 1; expected a tuple [key value], because'],
+  [edn(`${done('read', '[0 nil]', '[0 1]')}; ${done('cas', '[1 2]')}`), 'line 3: value is [1 2]; expected a tuple [key [old new]]'],
+  [edn(done('read', '[0 1 nil]', '[0 1 2]')), 'line 1: value is [0 1 nil]; expected nil, or a tuple'],
   [edn(`${done('put', '1 :key 1')}; ${done('get', 'nil')}`), 'line 3: key is missing'],
 ])('refuses %j with exit code 3', async (text, message) => {
   expect(await check(text)).toMatchObject({ code: 3, out: '', err: expect.stringContaining(message) });

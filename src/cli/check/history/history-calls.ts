@@ -20,6 +20,8 @@ const FUNCTIONS = ['read', 'write', 'cas', 'get', 'put', 'append', 'delete', 'tx
 interface HistoryStyle {
   /** Each value is a tuple `[key value]`, as `jepsen.independent` writes them. */
   readonly hasTuples: boolean;
+  /** The first operation that keeps the history from having tuples, although it has no other key. */
+  readonly withoutTuple: HistoryOperation | undefined;
   /** Key-value stores with `get` commonly return the empty string for an absent key. */
   readonly emptyIsAbsent: boolean;
   readonly ignoreNilReads: boolean;
@@ -33,7 +35,12 @@ export function toHistoryCalls(operations: readonly HistoryOperation[], ignoreNi
       unsupported.invocation.line,
       `f is ${unsupported.f}; expected an operation on a register or a key-value store (${FUNCTIONS.join(', ')})`,
     );
-  const style = { hasTuples: operations.every(hasTupleValue), emptyIsAbsent: operations.some(({ f }) => f === 'get'), ignoreNilReads };
+  const style: HistoryStyle = {
+    hasTuples: operations.every(hasTupleValue),
+    withoutTuple: operations.find((operation) => mayHaveTuple(operation) && !hasTupleValue(operation)),
+    emptyIsAbsent: operations.some(({ f }) => f === 'get'),
+    ignoreNilReads,
+  };
   const keyed = operations.find(({ invocation }) => invocation.key !== undefined);
   return operations.map((source): HistoryCall => {
     const { f, invocation, completion } = source;
@@ -55,9 +62,30 @@ export function toHistoryCalls(operations: readonly HistoryOperation[], ignoreNi
 
 export const isRead = (f: string): boolean => f === 'read' || f === 'get';
 
-function hasTupleValue({ f, invocation }: HistoryOperation): boolean {
-  const elements = elementsOf(invocation.value);
-  return invocation.key === undefined && f !== 'txn' && elements?.length === 2 && (f !== 'cas' || elementsOf(elements[1])?.length === 2);
+const mayHaveTuple = ({ f, invocation }: HistoryOperation): boolean => invocation.key === undefined && f !== 'txn';
+
+/** Returns the key and the argument in the invoked value, or null if it is no tuple. A cas is `[key [old new]]` or `[key old new]`. */
+function readTuple(operation: HistoryOperation): [key: HistoryValue, argument: HistoryValue] | null {
+  const [key, ...rest] = elementsOf(operation.invocation.value) ?? [];
+  if (key === undefined || !mayHaveTuple(operation)) return null;
+  if (operation.f !== 'cas') return rest.length === 1 ? [key, rest[0]!] : null;
+  const values = rest.length === 1 ? elementsOf(rest[0]) : rest;
+  return values?.length === 2 ? [key, [...values]] : null;
+}
+
+const hasTupleValue = (operation: HistoryOperation): boolean => readTuple(operation) !== null;
+
+/** For a read that was invoked with a value in a history without tuples. If that value is a tuple, the cause is another operation. */
+function makeMixedTuplesError(read: HistoryOperation, { withoutTuple }: HistoryStyle): HistoryFormatError {
+  const { line, value } = read.invocation;
+  if (withoutTuple === undefined || !hasTupleValue(read))
+    return new HistoryFormatError(line, `value is ${formatValue(value)}; expected nil, or a tuple [key value] in every entry`);
+  const { f, invocation } = withoutTuple;
+  const form = f === 'cas' ? '[key [old new]]' : '[key value]';
+  return new HistoryFormatError(
+    invocation.line,
+    `value is ${formatValue(invocation.value)}; expected a tuple ${form}, because the read in line ${line} has a key`,
+  );
 }
 
 function pairOf(value: HistoryValue, line: number, expected: string): readonly [HistoryValue, HistoryValue] {
@@ -84,7 +112,7 @@ function jepsenActions(source: HistoryOperation, reply: HistoryEntry | null, sty
   if (f === 'txn') return transactionActions(reply ?? invocation, reply !== null);
   const encode = (value: HistoryValue): string | null =>
     value === null || (value === '' && style.emptyIsAbsent) ? null : encodeValue(value);
-  const [namedKey, argument] = keyAndValueOf(invocation, style);
+  const [namedKey, argument] = keyAndValueOf(style.hasTuples ? { ...invocation, value: readTuple(source) } : invocation, style);
   const key = namedKey ?? REGISTER_KEY;
   if (isRead(f)) {
     if (reply === null) return [];
@@ -93,10 +121,7 @@ function jepsenActions(source: HistoryOperation, reply: HistoryEntry | null, sty
       throw new HistoryFormatError(reply.line, `the key differs from the key that was invoked in line ${invocation.line}`);
     // Without this check, a history in which only some values are tuples would be read as one register.
     if (typeof argument === 'object' && argument !== null && encodeValue(argument) !== encodeValue(value))
-      throw new HistoryFormatError(
-        invocation.line,
-        `value is ${formatValue(argument)}; expected nil, or a tuple [key value] in every entry`,
-      );
+      throw makeMixedTuplesError(source, style);
     return value === null && style.ignoreNilReads ? [] : [readAction(key, encode(value))];
   }
   if (f === 'cas') {
