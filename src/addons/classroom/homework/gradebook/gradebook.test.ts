@@ -241,12 +241,24 @@ describe('the check of student IDs', () => {
 describe('the reader', () => {
   it.each([
     ['a,b,c,d\n1,2,3,4\n', 'is not a gradebook'],
+    ['Vorname,Nachname,Aufgabe: Lab (Punkte),Zuletzt geladen\nIda,Berg,-,\n', 'no download times in its last column, “Zuletzt geladen”'],
     [WORKSHEET.slice(0, 200), 'not closed'],
     [WORKSHEET.replaceAll('100.00', '"Fail\nPass"'), 'not with a scale'],
     [WORKSHEET.replaceAll('100.00', '0.00'), 'graded with points'],
     ['PK\x03\x04\x14\0', 'Save it as CSV in UTF-8, or as .xlsx'],
     ['a;'.repeat(2_000), 'more columns than the limit of 2,000'],
   ])('names the cause of an unusable file (%#)', (text, cause) => expect(load(encode(text))).rejects.toThrow(cause));
+
+  it.each([
+    [',Last downloaded from this course', ','],
+    [',Last downloaded from this course', ',5 January'],
+    ['', ''],
+  ])('reads an English Moodle gradebook without download times (%#)', (header, cell) => {
+    const rows = [`First name,Last name,Email address,Assignment: Lab (Real)${header}`, `Ida,Berg,ida@example.org,-${cell}`, ',,,'];
+    expect(readGradebook(csvFile(rows.join('\n')))).toMatchObject({
+      value: { format: 'moodle-gradebook', students: [{ name: 'Ida Berg', identifier: 'ida@example.org' }], columns: [{ index: 3 }] },
+    });
+  });
 
   it('names the limits on bytes and rows', { tags: ['slow'] }, async () => {
     await expect(load(new Uint8Array(10_000_001))).rejects.toThrow('limit of 10,000,000 bytes');

@@ -148,7 +148,7 @@ function holdsIds(body: readonly CsvRow[], index: number): boolean {
 
 /**
  * Moodle translates its headers, so columns are found by their position and content. English headers are recognized as well, which allows
- * any order of the columns. Returns a string if the file is a worksheet that cannot be filled in.
+ * any order of the columns. Returns a string if the file is from Moodle, but cannot be filled in.
  */
 function readMoodle(header: CsvRow, rows: readonly CsvRow[], nameFields: readonly string[]): GradebookLayout | string | null {
   // A gradebook that starts with user names such as `s123` resembles a worksheet, and a worksheet's ID numbers may resemble times.
@@ -237,12 +237,45 @@ interface ItemColumn {
 
 const SAMPLE_ROWS = 20;
 
-// The columns are: user fields, the display types and the feedback of each item, and the export time.
-function readCourseGradebook(header: CsvRow, rows: readonly CsvRow[], chosenNameFields: readonly string[]): GradebookLayout | null {
+/** The rows of a Moodle gradebook's students, and the column after its grade items. */
+interface StudentRows {
+  readonly body: readonly CsvRow[];
+  readonly timeIndex: number;
+}
+
+function findTimedRows(header: CsvRow, rows: readonly CsvRow[]): StudentRows | null {
   const timedRow = rows.slice(0, SAMPLE_ROWS).find(({ cells }) => cells.some(isExportTime));
   const timeIndex = timedRow?.cells.findLastIndex(isExportTime) ?? -1;
   const body = rows.filter((row) => isExportTime(cellAt(row, timeIndex)));
-  if (body.length === 0 || 2 * body.length < rows.length || isExportTime(cellAt(header, timeIndex))) return null;
+  const areMostRowsTimed = body.length > 0 && 2 * body.length >= rows.length;
+  return areMostRowsTimed && !isExportTime(cellAt(header, timeIndex)) ? { body, timeIndex } : null;
+}
+
+/** English headers identify a gradebook whose times were removed. Moodle imports it without them. */
+function findRowsByHeader(header: CsvRow, rows: readonly CsvRow[]): StudentRows | null {
+  if (findHeader(header, /\(Real\)$/) === undefined) return null;
+  const timeIndex = findHeader(header, /^last downloaded from this course$/i) ?? header.cells.length;
+  return { body: rows.filter(({ cells }) => cells.some((cell) => cell !== '')), timeIndex };
+}
+
+/** Returns the reason if the file has a gradebook's layout, but the column after its last grade item is empty. */
+function describeMissingTimes(header: CsvRow, rows: readonly CsvRow[]): string | null {
+  const lastIndex = header.cells.length - 1;
+  const isItem = (index: number): boolean => splitColumnHeaderSuffix(cellAt(header, index)).suffix !== '';
+  const followsItem = isItem(lastIndex - 1) && !isItem(lastIndex) && cellAt(header, lastIndex) !== '';
+  if (!followsItem || rows.length === 0 || valuesOf(rows, lastIndex).length > 0) return null;
+  return `has no download times in its last column, “${cellAt(header, lastIndex)}”; expected them in a Moodle gradebook that is not in English. Download the gradebook again`;
+}
+
+// The columns are: user fields, the display types and the feedback of each item, and the export time.
+function readCourseGradebook(
+  header: CsvRow,
+  rows: readonly CsvRow[],
+  chosenNameFields: readonly string[],
+): GradebookLayout | string | null {
+  const found = findTimedRows(header, rows) ?? findRowsByHeader(header, rows);
+  if (found === null) return describeMissingTimes(header, rows);
+  const { body, timeIndex } = found;
   const itemColumns = findItemColumns(header, timeIndex);
   const isItem = new Set(itemColumns.map(({ index }) => index));
   const userIndexes = findColumns(header, (text, index) => text !== '' && index !== timeIndex && !isItem.has(index));
