@@ -214,7 +214,9 @@ function drawLogFile(path: string, text: string, { regex, delimiter, execution }
   const { executions, selected, log } = reading;
   if (executions.length > 1 && execution === null)
     printStderr(`${name} has ${executions.length} executions. Using “${executions[selected]}”; choose another with --execution.`);
-  return drawExternalLogImage(unwrapOrReject(log, `${name}: `), name, 'light');
+  const ordered = unwrapOrReject(log, `${name}: `);
+  if (ordered.warning !== null) printStderr(`${name}: warning: ${ordered.warning}`);
+  return drawExternalLogImage(ordered, name, 'light');
 }
 
 /** Returns null at the time limit. A `vm` timeout interrupts even a single regular expression match. */

@@ -57,6 +57,26 @@ describe('a log', () => {
     expect(events.slice(0, 3).map((event) => `${event.host} ${event.description}`)).toEqual(['p1 Prepare', 'a1 Promise', 'a1 Gossip']);
   });
 
+  const REQUEST_AND_REPLY = ['ann {"ann":1} asks', 'bob {"bob":1,"ann":1} hears', 'bob {"bob":2,"ann":1} replies'];
+
+  it.each([
+    ['ann {"ann":3,"bob":2} is done', 5],
+    ['cy {"cy":1,"ann":2,"bob":2} hears', 5],
+  ])('is refused if a misspelled host would move an arrow to %j', (later, line) => {
+    expect(read([...REQUEST_AND_REPLY, 'ann {"ann":2,"bbo":2} hears', later].join('\n')).log).toMatchObject({
+      error: `Line 4: the clock names the host “bbo”, which has no events and is missing from the later clock in line ${line}. Check its spelling.`,
+    });
+  });
+
+  it.each([
+    [['ann {"ann":2,"bob":2} hears'], null],
+    [['ann {"ann":2,"bbo":2} hears'], 'Line 4: the clock names the host “bbo”, which has no events, so no arrow is drawn from it.'],
+    [['ann {"ann":2,"bob":3} hears'], 'Line 4: the clock names event 3 of “bob”, which is not in the log, so no arrow is drawn from it.'],
+    [['ann {"ann":2,"cy":1} hears', 'ann {"ann":3,"cy":2} hears'], expect.stringMatching(/^Line 4: .*“cy”.* at 1 other event\.$/)],
+  ])('names the first event from which no arrow is drawn in %j', (lines, warning) => {
+    expect(logOf(read([...REQUEST_AND_REPLY, ...lines].join('\n'))).warning).toEqual(warning);
+  });
+
   it('is ordered by the clocks, also within one host', () => {
     expect(logOf(read('a {"a":2} second\na {"a":1} first')).events.map((event) => event.description)).toEqual(['first', 'second']);
   });

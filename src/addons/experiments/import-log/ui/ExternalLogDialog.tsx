@@ -39,6 +39,11 @@ export function ExternalLogDialog() {
     >
       <div className="kit-stack">
         <Status>{isReading ? 'Reading the log…' : log === null ? '' : describeLog(log)}</Status>
+        {!isReading && log?.warning && (
+          <p role="alert">
+            <b>Warning:</b> {log.warning}
+          </p>
+        )}
         {reading !== null && reading.executions.length > 1 && (
           <div className="other-log-execution">
             <Select
