@@ -1,7 +1,8 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { DEFAULT_CONFIG } from '../../../../core/sim/config/config.ts';
-import type { SweepPoint } from '../model/sweep.ts';
-import { SWEEP_PRESETS } from '../model/sweep-options.ts';
+import { unwrapOrReject } from '../../../../runtime/host/rejected-error.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../../../../core/sim/config/config.ts';
+import type { ParameterSweep, SweepPoint } from '../model/sweep.ts';
+import { defaultSweepValues, SWEEP_PRESETS, SWEEPABLE_FIELDS } from '../model/sweep-options.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
 import {
   applySweepPreset,
@@ -11,14 +12,17 @@ import {
   stopSweep,
   buildSweep,
   useSweepStore,
+  type SweepRequest,
 } from './sweep-store.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { FakeJobWorker } from '../../../../runtime/jobs/testing.ts';
 import { endRunScope } from '../../../../ui/state/runs/run-scope.ts';
 
+const sweepOf = (request: SweepRequest, run: WorldConfig): ParameterSweep => unwrapOrReject(buildSweep(request, run));
+
 function startWithFakeWorker(): FakeJobWorker<'sweep'> {
   const worker = FakeJobWorker.install<'sweep'>();
-  startSweep(buildSweep(useSweepStore.getState().request, DEFAULT_CONFIG));
+  startSweep(sweepOf(useSweepStore.getState().request, DEFAULT_CONFIG));
   return worker;
 }
 
@@ -34,19 +38,28 @@ beforeEach(() => {
 
 describe('sweep request', () => {
   it("uses the run's settings and the default values", () => {
-    const sweep = buildSweep(DEFAULT_SWEEP_REQUEST, { ...DEFAULT_CONFIG, nodes: 7, election: 'lazy' });
+    const sweep = sweepOf(DEFAULT_SWEEP_REQUEST, { ...DEFAULT_CONFIG, nodes: 7, election: 'lazy' });
     expect(sweep.base).toMatchObject({ nodes: 7, election: 'eager', clients: 2 });
     expect(sweep.values.length).toBeGreaterThan(4);
+  });
+  it('adds clients to a run that has none, and otherwise keeps them', () => {
+    const clientsOf = (clients: number): number => sweepOf(DEFAULT_SWEEP_REQUEST, { ...DEFAULT_CONFIG, clients }).base.clients;
+    expect([0, 1, 7].map(clientsOf)).toEqual([2, 1, 7]);
+  });
+  it('is valid exactly if its values are', () => {
+    expect(buildSweep({ ...DEFAULT_SWEEP_REQUEST, valuesText: 'abc' }, DEFAULT_CONFIG).ok).toBe(false);
+    for (const field of SWEEPABLE_FIELDS)
+      expect(sweepOf({ ...DEFAULT_SWEEP_REQUEST, field }, DEFAULT_CONFIG).values).toEqual(defaultSweepValues(field, DEFAULT_CONFIG));
   });
   it('measures a run of an earlier engine on the current engine, with the same settings', () => {
     const run = { ...DEFAULT_CONFIG, nodes: 7, preVote: false };
     const oldRun = { ...run, engine: 5, switches: ['adopt-stale-stop'] } as const;
-    expect(buildSweep(DEFAULT_SWEEP_REQUEST, oldRun)).toEqual(buildSweep(DEFAULT_SWEEP_REQUEST, run));
+    expect(sweepOf(DEFAULT_SWEEP_REQUEST, oldRun)).toEqual(sweepOf(DEFAULT_SWEEP_REQUEST, run));
   });
   it('is replaced by a preset question, except for the durations', () => {
-    updateSweepRequest({ spanMicros: 3_000_000, values: [1] });
+    updateSweepRequest({ spanMicros: 3_000_000, valuesText: 'abc' });
     applySweepPreset(SWEEP_PRESETS.find((q) => q.id === 'window')!);
-    const sweep = buildSweep(useSweepStore.getState().request, DEFAULT_CONFIG);
+    const sweep = sweepOf(useSweepStore.getState().request, DEFAULT_CONFIG);
     expect(sweep).toMatchObject({ field: 'window', values: [1, 2, 4, 8, 16, 32], spanMicros: 3_000_000 });
     expect(sweep.base).toMatchObject({ clients: 16, thinkMicros: 0, election: 'eager' });
   });
@@ -55,7 +68,7 @@ describe('sweep request', () => {
 describe('sweep', () => {
   it('starts the request and collects points as they arrive', async () => {
     const worker = startWithFakeWorker();
-    expect(worker.input).toEqual(buildSweep(DEFAULT_SWEEP_REQUEST, DEFAULT_CONFIG));
+    expect(worker.input).toEqual(sweepOf(DEFAULT_SWEEP_REQUEST, DEFAULT_CONFIG));
     worker.progress({ type: 'progress', value: 20_000, at: 1, end: 2 });
     expect(useSweepStore.getState().progress).toMatchObject({ value: 20_000 });
     emitPoint(worker, 20_000);
@@ -85,7 +98,7 @@ describe('sweep', () => {
     // A sweep with too few points to draw does not replace the previous result.
     startWithFakeWorker();
     expect(useSweepStore.getState().previousResult?.points).toHaveLength(2);
-    updateSweepRequest({ field: 'window', values: null });
+    updateSweepRequest({ field: 'window', valuesText: null });
     startWithFakeWorker();
     expect(useSweepStore.getState().previousResult).toBeNull();
   });

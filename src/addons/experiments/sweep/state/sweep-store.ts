@@ -1,6 +1,6 @@
 // State of a parameter sweep. Each sweep runs in its own worker and continues when the dialog is closed. Loaded with the dialog.
 import { create } from 'zustand';
-import type { Micros } from '../../../../base/index.ts';
+import { ok, type Micros, type Result } from '../../../../base/index.ts';
 import { DEFAULT_CONFIG, type ConfigFieldName, type WorldConfig } from '../../../../core/sim/index.ts';
 import { showNotice } from '../../../../ui/state/page/notices.ts';
 import { openNewCluster } from '../../../../ui/state/runs/open-run.ts';
@@ -16,15 +16,15 @@ import { scopeToRun } from '../../../../ui/state/runs/run-scope.ts';
 import { changedConfigFields } from '../../../../core/scenario/config-change.ts';
 import { configFieldLabel } from '../../../../core/narration/describe-input.ts';
 import { termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
-import { formatSweepValue } from '../ui/values.ts';
+import { formatSweepValue, parseSweepValues, serializeSweepValues } from '../ui/values.ts';
 import { toCurrentEngine } from '../../../../core/sim/config/switches.ts';
 import { makeMeasurementLinkHandler } from './measurement-links.ts';
 
 /** Sweep options, applied on top of the open run's settings. */
 export interface SweepRequest {
   readonly field: ConfigFieldName;
-  /** Values of the swept setting. Null selects the defaults, which may depend on the run's settings. */
-  readonly values: readonly SettingValue[] | null;
+  /** The values of the swept setting as typed, which may be invalid. Null selects the defaults, which may depend on the run's settings. */
+  readonly valuesText: string | null;
   /** Whether to replace the run's clients with a workload that keeps the cluster busy. */
   readonly usesSaturatingWorkload: boolean;
   /** Overrides of the run's other settings. */
@@ -42,7 +42,7 @@ export interface SweepResult {
 
 export const DEFAULT_SWEEP_REQUEST: SweepRequest = {
   field: 'electionTimeoutMicros',
-  values: null,
+  valuesText: null,
   usesSaturatingWorkload: false,
   overrides: { election: 'eager' },
   warmUpMicros: 2_000_000,
@@ -81,16 +81,30 @@ export function updateSweepRequest(change: Partial<SweepRequest>): void {
 
 /** Applies a preset to the sweep request, keeping the warm-up and measurement durations. */
 export const applySweepPreset = ({ field, usesSaturatingWorkload, overrides = {} }: SweepPreset): void =>
-  updateSweepRequest({ field, values: null, usesSaturatingWorkload, overrides });
+  updateSweepRequest({ field, valuesText: null, usesSaturatingWorkload, overrides });
 
 export const highlightSweepValue = (highlighted: SettingValue | null): void => useSweepStore.setState({ highlighted });
 
-export function buildSweep(
-  { field, values, usesSaturatingWorkload, overrides, warmUpMicros, spanMicros, seeds }: SweepRequest,
-  run: WorldConfig,
-): ParameterSweep {
-  const base = { ...toCurrentEngine(run), ...(usesSaturatingWorkload ? SATURATING_WORKLOAD : {}), ...overrides };
-  return { base, field, values: values ?? defaultSweepValues(field, base), warmUpMicros, spanMicros, seeds };
+/** A run without clients would have nothing to measure, so it gets the default number of them. */
+export const toMeasurableConfig = (run: WorldConfig): WorldConfig => ({
+  ...toCurrentEngine(run),
+  clients: run.clients === 0 ? DEFAULT_CONFIG.clients : run.clients,
+});
+
+export const sweepBaseOf = ({ usesSaturatingWorkload, overrides }: SweepRequest, run: WorldConfig): WorldConfig => ({
+  ...toMeasurableConfig(run),
+  ...(usesSaturatingWorkload ? SATURATING_WORKLOAD : {}),
+  ...overrides,
+});
+
+export const sweepValuesTextOf = (request: SweepRequest, run: WorldConfig): string =>
+  request.valuesText ?? serializeSweepValues(request.field, defaultSweepValues(request.field, sweepBaseOf(request, run)));
+
+/** Fails if the values are invalid. */
+export function buildSweep(request: SweepRequest, run: WorldConfig): Result<ParameterSweep> {
+  const { field, warmUpMicros, spanMicros, seeds } = request;
+  const values = parseSweepValues(field, sweepValuesTextOf(request, run));
+  return values.ok ? ok({ base: sweepBaseOf(request, run), field, values: values.value, warmUpMicros, spanMicros, seeds }) : values;
 }
 
 const slot = new LatestJobController();
@@ -153,10 +167,11 @@ function notifyIfDialogClosed(tone: 'info' | 'error', title: string, text: strin
 }
 
 export const openSweepLink = makeMeasurementLinkHandler(parseSweepUrlHash, (sweep) => {
-  const { base, ...options } = sweep;
+  const { base, values, ...options } = sweep;
   const run = useRunState.getState().frame?.config ?? DEFAULT_CONFIG;
-  const overrides = Object.fromEntries(changedConfigFields(toCurrentEngine(run), base).map((name) => [name, base[name]]));
-  updateSweepRequest({ seeds: 1, ...options, usesSaturatingWorkload: false, overrides });
+  const overrides = Object.fromEntries(changedConfigFields(toMeasurableConfig(run), base).map((name) => [name, base[name]]));
+  const valuesText = serializeSweepValues(sweep.field, values);
+  updateSweepRequest({ seeds: 1, ...options, valuesText, usesSaturatingWorkload: false, overrides });
   startSweep(sweep);
   openDialog('measure');
 });

@@ -1,6 +1,6 @@
 // Sweep dialog: simulates a cluster for each value of one setting and compares the results with the performance model.
 import { ChartSpline, Square } from 'lucide-react';
-import { useRef, useState } from 'react';
+import { useRef } from 'react';
 import { formatDuration } from '../../../../base/index.ts';
 import { SEED_RULE_TEXT } from '../../../../core/metrics/seed-statistics.ts';
 import { configFieldLabel } from '../../../../core/narration/describe-input.ts';
@@ -31,19 +31,19 @@ import './measure.css';
 
 export function MeasureDialog() {
   const run = useRunState((s) => s.frame?.config);
-  const { stage, currentResult, previousResult } = useSweepStore();
-  const [valid, setValid] = useState(true);
+  const { request, stage, currentResult, previousResult } = useSweepStore();
   const results = useRef<HTMLDivElement>(null);
   if (run === undefined) return <Dialog title="Measure" text="The cluster is still starting. Open this dialog again in a moment." />;
   const working = stage === 'working';
   const start = (): void => {
-    startSweep(buildSweep(useSweepStore.getState().request, run));
+    const sweep = buildSweep(useSweepStore.getState().request, run);
+    if (!sweep.ok) return;
+    startSweep(sweep.value);
     // On narrow screens the results are below the form, so scroll them into view.
     if (matchMedia('(max-width: 60rem)').matches) results.current?.scrollIntoView({ block: 'start' });
   };
   const startPreset = (preset: SweepPreset): void => {
     applySweepPreset(preset);
-    setValid(true);
     start();
   };
   return (
@@ -57,7 +57,7 @@ export function MeasureDialog() {
           <Button
             variant={working ? 'plain' : 'primary'}
             icon={working ? Square : ChartSpline}
-            disabled={!working && !valid}
+            disabled={!working && !buildSweep(request, run).ok}
             onClick={working ? stopSweep : start}
           >
             {working ? 'Stop' : 'Measure'}
@@ -66,7 +66,7 @@ export function MeasureDialog() {
       }
     >
       <div className="measure">
-        <MeasureForm run={run} onPreset={startPreset} onValidityChange={setValid} />
+        <MeasureForm run={run} onPreset={startPreset} />
         <div ref={results} className="measure-results">
           {currentResult === null ? <NoResults /> : <Results now={currentResult} before={previousResult} />}
         </div>

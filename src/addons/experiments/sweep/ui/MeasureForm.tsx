@@ -1,8 +1,6 @@
 // Sweep form: one-click preset questions, or a setting with its values, client load and durations.
-import { useState } from 'react';
 import { X } from 'lucide-react';
-import { CONFIG_FIELDS, type WorldConfig } from '../../../../core/sim/index.ts';
-import type { ParameterSweep } from '../model/sweep.ts';
+import { CONFIG_FIELDS, type ConfigFieldName, type WorldConfig } from '../../../../core/sim/index.ts';
 import {
   SWEEP_PRESETS,
   SWEEP_DURATION_BOUNDS,
@@ -11,26 +9,25 @@ import {
   WARM_UP_BOUNDS,
   type SweepPreset,
 } from '../model/sweep-options.ts';
-import { buildSweep, updateSweepRequest, useSweepStore } from '../state/sweep-store.ts';
+import { sweepBaseOf, sweepValuesTextOf, toMeasurableConfig, updateSweepRequest, useSweepStore } from '../state/sweep-store.ts';
 import { changedConfigFields } from '../../../../core/scenario/config-change.ts';
 import { describeSetting, formatFieldValue } from '../../../../ui/panels/controls/field-values.ts';
 import { Select, Segmented } from '../../../../ui/kit/ChoiceControls.tsx';
 import { NumberField, TextField } from '../../../../ui/kit/Field.tsx';
 import { protocolUsesSetting, termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import { configFieldLabel } from '../../../../core/narration/describe-input.ts';
-import { parseSweepValues, sweepValuesHint, displayUnitOf, serializeSweepValues } from './values.ts';
+import { parseSweepValues, sweepValuesHint, displayUnitOf } from './values.ts';
 import { DEFAULT_PROTOCOL } from '../../../../core/sim/protocol/protocol-registry.ts';
 
 interface MeasureFormProps {
   readonly run: WorldConfig;
   readonly onPreset: (preset: SweepPreset) => void;
-  /** Called with whether the text entered as the list of sweep values is valid. */
-  readonly onValidityChange: (valid: boolean) => void;
 }
 
-export function MeasureForm({ run, onPreset, onValidityChange }: MeasureFormProps) {
+export function MeasureForm({ run, onPreset }: MeasureFormProps) {
   const { request, stage } = useSweepStore();
-  const sweep = buildSweep(request, run);
+  const base = sweepBaseOf(request, run);
+  const measurable = toMeasurableConfig(run);
   const busy = stage === 'working';
   const durationField = (label: string, name: 'spanMicros' | 'warmUpMicros', { min, max }: Record<'min' | 'max', number>) => (
     <NumberField
@@ -43,8 +40,8 @@ export function MeasureForm({ run, onPreset, onValidityChange }: MeasureFormProp
       onCommit={(ms) => updateSweepRequest({ [name]: ms * 1000 })}
     />
   );
-  const protocol = sweep.base.protocol ?? DEFAULT_PROTOCOL;
-  const t = termsOf(sweep.base);
+  const protocol = base.protocol ?? DEFAULT_PROTOCOL;
+  const t = termsOf(base);
   const fields = SWEEPABLE_FIELDS.filter((field) => field === request.field || protocolUsesSetting({ protocol }, field));
   return (
     <div className="kit-sections">
@@ -69,23 +66,17 @@ export function MeasureForm({ run, onPreset, onValidityChange }: MeasureFormProp
           sentence: describeSetting(field, { protocol }),
         }))}
         disabled={busy}
-        onChange={(field) => updateSweepRequest({ field, values: null, overrides: {} })}
+        onChange={(field) => updateSweepRequest({ field, valuesText: null, overrides: {} })}
       />
-      <ValuesField
-        key={`${request.field} ${serializeSweepValues(request.field, sweep.values)}`}
-        field={request.field}
-        values={sweep.values}
-        disabled={busy}
-        onValidityChange={onValidityChange}
-      />
+      <ValuesField field={request.field} text={sweepValuesTextOf(request, run)} disabled={busy} />
       <Segmented
         label="Clients"
         value={request.usesSaturatingWorkload ? 'busy' : 'run'}
         disabled={busy}
-        options={{ run: 'Same as this run', busy: '16 busy clients' }}
+        options={{ run: run.clients > 0 ? 'Same as this run' : `${measurable.clients} clients`, busy: '16 busy clients' }}
         onChange={(of) => updateSweepRequest({ usesSaturatingWorkload: of === 'busy' })}
       />
-      <SettingOverrides run={run} />
+      <SettingOverrides run={measurable} />
       <div className="measure-times">
         {durationField('Duration', 'spanMicros', SWEEP_DURATION_BOUNDS)}
         {durationField('Warm-up', 'warmUpMicros', WARM_UP_BOUNDS)}
@@ -105,17 +96,9 @@ export function MeasureForm({ run, onPreset, onValidityChange }: MeasureFormProp
   );
 }
 
-interface ValuesFieldProps extends Pick<ParameterSweep, 'field' | 'values'>, Pick<MeasureFormProps, 'onValidityChange'> {
-  readonly disabled: boolean;
-}
-
-function ValuesField({ field, values, disabled, onValidityChange }: ValuesFieldProps) {
-  const [text, setText] = useState(() => serializeSweepValues(field, values));
+function ValuesField({ field, text, disabled }: { readonly field: ConfigFieldName; readonly text: string; readonly disabled: boolean }) {
   const read = parseSweepValues(field, text);
   const { unit } = displayUnitOf(field);
-  const commit = (): void => {
-    if (read.ok && read.value.join() !== values.join()) updateSweepRequest({ values: read.value });
-  };
   return (
     <div className="kit-stack-tight">
       <TextField
@@ -124,12 +107,7 @@ function ValuesField({ field, values, disabled, onValidityChange }: ValuesFieldP
         value={text}
         disabled={disabled}
         error={read.ok ? '' : read.error}
-        onChange={(e) => {
-          setText(e.target.value);
-          onValidityChange(parseSweepValues(field, e.target.value).ok);
-        }}
-        onBlur={commit}
-        onKeyDown={(e) => e.key === 'Enter' && commit()}
+        onChange={(e) => updateSweepRequest({ valuesText: e.target.value })}
       />
       {read.ok && <p className="kit-sentence">{sweepValuesHint(field)}</p>}
     </div>

@@ -114,9 +114,11 @@ const allYValues = ({ measured, ranges, model, before, reference }: SweepChartDa
 function Axes({ chart, field, xAxis, yAxis: { y, ticks }, frame, em }: Plot & Pick<SweepChartProps, 'field'>) {
   const floor = frame.height - frame.bottom;
   const { unit } = displayUnitOf(field);
+  const hasValues = allYValues(chart).some((value) => value !== null);
   return (
     <g aria-hidden>
       {ticks
+        .filter((t) => hasValues || t === 0)
         .filter((t) => !chart.integerTicks || Number.isInteger(t))
         .map((t) => (
           <g key={t} transform={`translate(0 ${y(t)})`}>

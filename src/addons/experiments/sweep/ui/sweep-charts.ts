@@ -123,6 +123,7 @@ export function summarizeSweep({ points }: SweepResult, format: (value: SettingV
 
 /** Compares the throughput at each value with the highest mean throughput. */
 function describeThroughput(points: readonly SweepPoint[], format: (value: SettingValue) => string): string {
+  if (points.flatMap(runsOfPoint).every((run) => run.perSecond === 0)) return 'No command was answered with any of these values.';
   const all = points.map((p) => ({ name: format(p.value), sample: sampleOfPoint(p, (run) => run.perSecond) }));
   const describeRates = (some: typeof all): string => {
     const means = some.map(({ sample }) => sampleMean(sample));
