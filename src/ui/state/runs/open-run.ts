@@ -77,7 +77,7 @@ async function performOpen(
 /** Returns whether the page is being presented to a class. Runs then open paused. */
 export const isPresentingToClass = ({ presenter, lecture } = useUiState.getState()): boolean => presenter || lecture !== 'off';
 
-/** In the guided view, only a story plays by itself. Any other run waits for Next or Play. */
+/** In the guided view, only a story plays by itself. Any other run waits for Next or a Play button. */
 function waitsForUser(): boolean {
   const ui = useUiState.getState();
   const { run, frame } = useRunState.getState();
@@ -89,7 +89,7 @@ function waitsForUser(): boolean {
 export const startsPaused = (): boolean => waitsForUser() || isMotionReduced();
 
 interface PlayOptions {
-  /** Set by a button that has the Play icon. The run then plays even with reduced motion. */
+  /** Set by a button that starts a run and has the Play icon. Reduced motion then does not keep the run paused. */
   readonly isRequested?: boolean;
   readonly paused?: boolean;
   /** Null plays at the fixed speed. */
@@ -117,9 +117,12 @@ export const openScenario = (
 export const openAndPlayScenario = (title: string, text: string, options?: PlayOptions): Promise<OpenRunResult> =>
   openScenario(title, text, () => playOrPause(options));
 
-/** For Play buttons: opens a scenario, seeks back to virtual time `at` and plays toward its end. */
+/** For Play buttons: opens a scenario at its end, moves back with `rewind`, and plays from there in every view. */
+export const replayScenario = (title: string, text: string, rewind: () => Promise<unknown>): Promise<OpenRunResult> =>
+  openScenario(title, text, () => rewind().then(() => playOrPause({ paused: isPresentingToClass() })));
+
 export const openScenarioAtTime = (title: string, text: string, at: Micros): Promise<OpenRunResult> =>
-  openScenario(title, text, () => engine.request('seek-time', { at }).then(() => playOrPause({ isRequested: true })));
+  replayScenario(title, text, () => engine.request('seek-time', { at }));
 
 /** Opens a built-in scenario with its description as the caption, and leaves it paused. */
 export const openBuiltInScenario = ({ title, text }: BuiltInScenario): Promise<OpenRunResult> =>

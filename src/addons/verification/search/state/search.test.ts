@@ -1,7 +1,8 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { RandomSearchProgress, RandomSearchResult } from '../job/search.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
-import { useRunState } from '../../../../ui/state/engine/run-state.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../../../../core/sim/config/config.ts';
+import { useRunState, type RunState } from '../../../../ui/state/engine/run-state.ts';
 import { updateRandomSearchRequest, DEFAULT_RANDOM_SEARCH, startRandomSearch, stopRandomSearch, useRandomSearch } from './search.ts';
 import { FakeJobWorker } from '../../../../runtime/jobs/testing.ts';
 
@@ -47,6 +48,20 @@ describe('search', () => {
     expect(useRandomSearch.getState().request).toMatchObject({ protocol: 'raft', switchName: 'vote-twice' });
     updateRandomSearchRequest({ switchName: 'amnesia' });
     expect(useRandomSearch.getState().request).toMatchObject({ protocol: 'multi-paxos', switchName: 'amnesia' });
+  });
+
+  it('takes the rule that the user has turned off in the open run, until the user selects another', () => {
+    const show = (id: string, config: Partial<WorldConfig>): unknown => {
+      useRunState.setState({ run: { id }, frame: { config: { ...DEFAULT_CONFIG, ...config } } } as RunState);
+      return useRandomSearch.getState().request;
+    };
+    expect(show('a', { switches: ['own-value'] })).toMatchObject({ switchName: 'own-value' });
+    expect(show('a', { switches: ['own-value', 'amnesia'] })).toMatchObject({ switchName: 'amnesia' });
+    updateRandomSearchRequest({ switchName: null });
+    expect(show('a', { switches: ['own-value', 'amnesia'] })).toMatchObject({ switchName: null });
+    expect(show('b', { switches: ['own-value'] })).toMatchObject({ switchName: 'own-value' });
+    expect(show('c', { protocol: 'raft', switches: ['vote-twice'] })).toMatchObject({ protocol: 'raft', switchName: 'vote-twice' });
+    useRunState.setState({ run: null, frame: null });
   });
 
   it('stays in the stopping state until the worker finishes', async () => {

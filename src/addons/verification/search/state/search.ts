@@ -6,16 +6,17 @@ import { copyWithNotice } from '../../../../ui/state/sharing/clipboard.ts';
 import { downloadText } from '../../../../ui/state/sharing/download.ts';
 import { showNotice } from '../../../../ui/state/page/notices.ts';
 import { openTraceFile } from '../../../../ui/state/runs/open-file.ts';
-import { openScenarioAtTime, type OpenRunResult } from '../../../../ui/state/runs/open-run.ts';
+import { openScenarioAtTime, replayScenario, type OpenRunResult } from '../../../../ui/state/runs/open-run.ts';
 import type { RandomSearchProgress, RandomSearchResult, RandomSearchUpdate, ViolationSearchRequest } from '../job/search.ts';
 import type { FailingSeedSummary } from '../job/search-findings.ts';
 import { openDrawer, useUiState } from '../../../../ui/state/ui-state.ts';
 import { requestSolver } from '../../../../ui/state/controls/solver-access.ts';
 import { scopeToRun } from '../../../../ui/state/runs/run-scope.ts';
-import { useRunState } from '../../../../ui/state/engine/run-state.ts';
+import { engine } from '../../../../ui/state/engine/engine-client.ts';
+import { useRunState, type RunState } from '../../../../ui/state/engine/run-state.ts';
 import { LatestJobController } from '../../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../../runtime/jobs/run-job.ts';
-import { DEFAULT_PROTOCOL, PROTOCOL_NAMES } from '../../../../core/sim/protocol/protocol-registry.ts';
+import { DEFAULT_PROTOCOL, PROTOCOL_NAMES, type AnyRuleSwitch } from '../../../../core/sim/protocol/protocol-registry.ts';
 import type { WorldConfig } from '../../../../core/sim/types.ts';
 import { notationOfRun } from '../../../../ui/state/page/notation.ts';
 import { notateForOtherRun } from '../../../../ui/state/page/other-run-notation.ts';
@@ -78,15 +79,22 @@ export function updateRandomSearchRequest(change: Partial<ViolationSearchRequest
   useRandomSearch.setState({ request });
 }
 
-// The search defaults to the protocol, the mode and the code of the open run.
-function followRun(config: WorldConfig | undefined, before?: WorldConfig): void {
-  if (config === undefined || isRandomSearchRunning(useRandomSearch.getState())) return;
-  if (before === undefined || modeOf(config) !== modeOf(before)) updateRandomSearchRequest(modeOf(config).config);
-  if (config.rules !== undefined && config.rules.source !== before?.rules?.source)
-    updateRandomSearchRequest({ ...modeOf(config).config, switchName: null });
+/** The form follows the open run: its protocol and mode, its code, and the rule that was last turned off in it. */
+function followRun({ frame, run }: RunState, before?: RunState): void {
+  if (frame === null) return;
+  const [config, oldConfig] = [frame.config, before?.frame?.config];
+  const isNewRun = run?.id !== before?.run?.id;
+  if (config === oldConfig && !isNewRun) return;
+  const mode = modeOf(config);
+  if (oldConfig === undefined || mode !== modeOf(oldConfig)) updateRandomSearchRequest(mode.config);
+  const isNewlyOff = (name: AnyRuleSwitch): boolean => isNewRun || oldConfig?.switches.includes(name) !== true;
+  const switchName = config.switches.findLast((name) => isNewlyOff(name) && ruleSwitchesOf(config).includes(name));
+  const hasNewCode = config.rules !== undefined && config.rules.source !== oldConfig?.rules?.source;
+  if (hasNewCode) updateRandomSearchRequest({ ...mode.config, switchName: null });
+  else if (switchName !== undefined) updateRandomSearchRequest({ ...mode.config, switchName });
 }
-followRun(useRunState.getState().frame?.config);
-useRunState.subscribe((now, before) => followRun(now.frame?.config, before.frame?.config));
+followRun(useRunState.getState());
+useRunState.subscribe(followRun);
 
 const slot = new LatestJobController();
 
@@ -141,8 +149,9 @@ function notifyIfDrawerClosed({ found, small }: RandomSearchResult): void {
   });
 }
 
-/** Counterexample playback starts this many wall-clock seconds before the violation, at the selected speed. */
+/** Counterexample playback starts this long before the violation: in wall-clock seconds at a fixed speed, and otherwise in steps. */
 const LEAD_IN_SECONDS = 3;
+const LEAD_IN_STEPS = 3;
 const MICROS_PER_SECOND = 1_000_000;
 
 /** Opens the counterexample and plays it from shortly before the violation, or from the start. The search result stays visible. */
@@ -152,8 +161,15 @@ async function openCounterexample(from: 'before' | 'start'): Promise<OpenRunResu
   const play = useRandomSearch.getState().result?.play ?? null;
   if (play === null) return { ok: false, error: 'No failure was found.' };
   if (play.scenario === null) return openTraceFile({ name: play.title, text: play.trace ?? '' });
-  const lead = LEAD_IN_SECONDS * MICROS_PER_SECOND * useRunState.getState().speed;
-  return openScenarioAtTime(play.title, play.scenario, from === 'start' ? 0 : Math.max(0, Math.floor((play.at ?? 0) - lead)));
+  if (from === 'start') return openScenarioAtTime(play.title, play.scenario, 0);
+  const { speed, tempo } = useRunState.getState();
+  if (tempo !== null) return replayScenario(play.title, play.scenario, rewindLeadInSteps);
+  const lead = LEAD_IN_SECONDS * MICROS_PER_SECOND * speed;
+  return openScenarioAtTime(play.title, play.scenario, Math.max(0, Math.floor((play.at ?? 0) - lead)));
+}
+
+async function rewindLeadInSteps(): Promise<void> {
+  for (let i = 0; i < LEAD_IN_STEPS; i++) await engine.request('show-step', { to: 'previous' });
 }
 
 /** Downloads the counterexample as a scenario, or as a trace if it has no scenario. */

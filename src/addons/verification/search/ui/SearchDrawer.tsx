@@ -154,7 +154,10 @@ const ruleOptionsOf = (mode: RandomSearchState['request'], canTestCode: boolean)
 ];
 
 function SearchForm({ search }: { readonly search: RandomSearchState }) {
-  const { request, stage, stopping } = search;
+  const { stage, stopping } = search;
+  const busy = isRandomSearchRunning(search);
+  // The request follows the open run, which can change during a search.
+  const request = busy ? search.activeRequest! : search.request;
   const [first, setFirst] = useState(String(request.first));
   const [last, setLast] = useState(String(request.last));
   const [shown, setShown] = useState(request);
@@ -166,9 +169,9 @@ function SearchForm({ search }: { readonly search: RandomSearchState }) {
   }
   const hasRuleCode = useRunState((s) => s.frame?.config.rules !== undefined);
   const canTestCode = useRunState((s) => codeUnderTest({ ...request, switchName: null }, s.frame?.config) !== undefined);
+  const hasSeveralRulesOff = useRunState((s) => (s.frame?.config.switches.length ?? 0) > 1);
   const testsCode = canTestCode && request.switchName === null;
   const errors = validateSeedRange(first, last);
-  const busy = isRandomSearchRunning(search);
   const begin = (event: SyntheticEvent): void => {
     event.preventDefault();
     if (busy || errors.any) return;
@@ -185,6 +188,7 @@ function SearchForm({ search }: { readonly search: RandomSearchState }) {
         {hasRuleCode && !testsCode && (
           <b> These clusters use the built-in rules. To test your code, select Paxos with no rule turned off.</b>
         )}
+        {hasSeveralRulesOff && <b> This run has several rules turned off, but these clusters turn off only the rule below.</b>}
       </p>
       <Segmented
         label="Protocol"
