@@ -2,10 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { samplesByTier } from '../base/tier-testing.ts';
 import fc from 'fast-check';
 import { Moment } from '../core/history/moment.ts';
-import { isInputAllowed, listAllowedWords } from '../core/scenario/allowed-actions.ts';
+import { listAllowedWords } from '../core/scenario/allowed-actions.ts';
 import { parseScenario } from '../core/scenario/parse-scenario.ts';
 import { findScenarioWarnings } from '../core/scenario/warnings.ts';
 import { DEFAULT_CONFIG, type InputJournalEntry, type SimulationInput, type WorldConfig } from '../core/sim/index.ts';
+import { isInputAllowed } from '../core/sim/input-kinds.ts';
 
 class Cluster {
   readonly moment: Moment;

@@ -14,6 +14,7 @@ import {
   type Micros,
   type NodeId,
   type Slot,
+  type Terms,
 } from '../../base/index.ts';
 import { describeAppliedInput } from '../narration/describe-input.ts';
 import { formatClientAndVerb, formatNodeNames } from '../narration/narration-helpers.ts';
@@ -35,6 +36,7 @@ import {
   type Tally,
   type Wordings,
 } from './parts.ts';
+import { isFaultOf, traitsOf } from '../sim/input-kinds.ts';
 
 export type QuorumPurpose = 'election' | 'write' | 'read';
 
@@ -98,35 +100,17 @@ export interface FaultClaims {
   };
 }
 
-const INPUT_LABELS: Readonly<Partial<Record<SimulationInput['kind'], string>>> = {
-  set: 'Setting',
-  'set-node-sync': 'Setting',
-  'break-rule': 'Line removed',
-  pause: 'Pause',
-  resume: 'Resume',
-  partition: 'Partition',
-  isolate: 'Isolate',
-  cut: 'Link cut',
-  mend: 'Link healed',
-  'drop-every': 'Drop every',
-  'stop-dropping': 'Stop dropping',
-  heal: 'Heal',
-  checkpoint: 'Save the state',
-  stall: 'Disk stall',
-  'power-failure': 'Power failure',
-  'go-on': 'Continue',
-  'election-timer': 'Timer',
-  campaign: 'Election',
-};
-
-/** The steps of these inputs say what changes in this run, which replaces the general description. */
-const HAS_CONSEQUENCE_CLAIMS: ReadonlySet<SimulationInput['kind']> = new Set(['partition', 'isolate', 'cut', 'drop-every']);
-
 /** The step concludes the substeps in which the nodes recover, so it is in the perfect tense. */
 const POWER_FAILURE_TEXT = [
   'The power has failed, and every node has restarted from its disk.',
   'All memory, write caches and messages in flight are lost.',
 ];
+
+function wordInput(input: SimulationInput, t: Terms): string[] {
+  if (input.kind === 'power-failure') return POWER_FAILURE_TEXT;
+  // The step of a network fault goes on to say what changes in this run, which replaces the general description.
+  return describeAppliedInput(input, t).slice(0, isFaultOf(input, 'link', 'traffic') ? 1 : 2);
+}
 
 const LOSS_REASONS = {
   loss: 'is lost',
@@ -160,11 +144,8 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
     ],
   }),
   input: ({ input }, t) => ({
-    label: INPUT_LABELS[input.kind] ?? 'Disk fault',
-    text:
-      input.kind === 'power-failure'
-        ? POWER_FAILURE_TEXT
-        : describeAppliedInput(input, t).slice(0, HAS_CONSEQUENCE_CLAIMS.has(input.kind) ? 1 : 2),
+    label: traitsOf(input).label,
+    text: wordInput(input, t),
     nodes: 'node' in input ? [input.node] : [],
     ...wordSyncPolicyInput(input),
     ...(input.kind === 'break-rule' && { text: `From here on, the nodes skip ${nameRemovedLine(input.name, t)}.` }),

@@ -12,6 +12,7 @@ import {
   type ComparisonStats,
 } from './protocol-stats.ts';
 import { addEventToTotals, type ClientReplyNote, type EventTotals, type EventTotalsObserver } from './totals.ts';
+import { isSettingInput } from '../sim/input-kinds.ts';
 
 export const MAX_REPLY_SAMPLES = 256;
 const MIN_REPLY_SAMPLES = 8;
@@ -93,8 +94,7 @@ export function updateRunCounters(c: RunCounters, record: NormalizedEventRecord)
   const reply = addEventToTotals(c, record, COUNTER_DETAILS);
   if (reply !== null) sampleReply(c, record.at, reply);
   // Test `cause` first: it is null only for external inputs, so most events skip the other tests.
-  if (record.cause === null && h.kind === 'input' && (h.input.kind === 'set' || h.input.kind === 'set-node-sync'))
-    resetSamples(c, record.at);
+  if (record.cause === null && h.kind === 'input' && isSettingInput(h.input)) resetSamples(c, record.at);
 }
 
 // Resets the reply samples after a setting change. If only a few replies arrived since the previous change, they are discarded.

@@ -1,4 +1,4 @@
-// The label, description, event list topic and timeline marker of each kind of input.
+// The sentences for each kind of input, and its entry in the event list.
 import { formatAddress, formatExactDuration, formatTime, nodeName, type NodeId, type Terms } from '../../base/index.ts';
 import { termsOf } from '../sim/protocol/protocol-catalog.ts';
 import { formatShortOperation, type ReadMode } from '../../consensus/index.ts';
@@ -10,9 +10,10 @@ import {
   type AnyWorld,
   type ConfigFieldName,
   type InFlightMessageAction,
+  type InputKind,
+  type InputOf,
   type SimulationInput,
 } from '../sim/index.ts';
-import type { TimelineMarkerKind } from '../sim/protocol/protocol-texts.ts';
 import {
   formatNodeNames,
   formatMessageWithSender,
@@ -22,60 +23,175 @@ import {
 } from './narration-helpers.ts';
 import type { EventFilterCategory } from './described-event.ts';
 import { type ConfigFieldSpec } from '../sim/config/field-spec.ts';
+import { isFaultOf, traitsOf, type InputSubject } from '../sim/input-kinds.ts';
 
-type InputText<Input, Text = string> = (input: Input, t: Terms) => Text;
-type InputTexts<Text = string> = { readonly [K in SimulationInput['kind']]: InputText<Extract<SimulationInput, { kind: K }>, Text> };
-type Sentences = string | readonly string[];
+interface InputTexts<Input> {
+  /** What the user does, as an imperative without a period. */
+  readonly action: (input: Input, t: Terms) => string;
+  /** The sentences that say what has changed. Null if that depends on the state of the run, so that other code describes it. */
+  readonly effect: ((input: Input, t: Terms) => string | readonly string[]) | null;
+}
 
-const INPUT_LABELS: InputTexts = {
-  set: ({ field, value }, t) => `Set ${lowercaseFirst(configFieldLabel(field, t))} to ${formatSettingValue(field, value)}`,
-  'set-node-sync': ({ micros, node }) =>
-    micros === null ? `Reset ${nodeName(node)}’s fsync latency` : `Set ${nodeName(node)}’s fsync latency to ${formatExactDuration(micros)}`,
-  'break-rule': ({ name }) => `Break the rule “${name}”`,
-  crash: ({ node }) => `Crash ${nodeName(node)}`,
-  restart: ({ node }) => `Restart ${nodeName(node)}`,
-  pause: ({ node }) => `Pause ${nodeName(node)}`,
-  resume: ({ node }) => `Resume ${nodeName(node)}`,
-  'lose-disk': ({ node }) => `Wipe ${nodeName(node)}’s disk`,
-  damage: ({ lsn, node }) => `Corrupt record ${lsn} of ${nodeName(node)}’s log`,
-  partition: ({ groups }) => `Partition the network: ${groupsText(groups)}`,
-  cut: ({ from, to }) => `Cut the link from ${formatAddress(from)} to ${formatAddress(to)}`,
-  mend: ({ from, to }) => `Heal the link from ${formatAddress(from)} to ${formatAddress(to)}`,
-  isolate: ({ node }) => `Isolate ${nodeName(node)}`,
-  'drop-every': (input) => `Drop every ${formatStandingLoss(input)}`,
-  'stop-dropping': (input) => `Stop dropping ${formatStandingLoss(input)}`,
-  heal: () => 'Heal all links',
-  drop: ({ flight }) => `Drop message ${flight}`,
-  delay: ({ flight, byMicros }) => `Delay message ${flight} by ${formatExactDuration(byMicros)}`,
-  duplicate: ({ flight }) => `Duplicate message ${flight}`,
-  hold: ({ flight }) => `Hold message ${flight}`,
-  deliver: ({ flight }) => `Deliver message ${flight}`,
-  command: ({ operation, to, mode }) =>
-    `Send ${formatShortOperation(operation)}${to === undefined ? '' : ` to ${formatAddress(to)}`}${modeText(mode)}`,
-  stall: ({ node, micros }) => `Stall ${nodeName(node)}’s fsync for ${formatExactDuration(micros)}`,
-  'fill-disk': ({ node }) => `Fill ${nodeName(node)}’s disk`,
-  'free-disk': ({ node }) => `Free space on ${nodeName(node)}’s disk`,
-  'fail-sync': ({ node }) => `Fail ${nodeName(node)}’s next fsync`,
-  'battery-failure': ({ node }) => `Fail ${nodeName(node)}’s cache battery`,
-  checkpoint: ({ node }, t) => `Take a ${t.checkpoint.singular} on ${nodeName(node)}`,
-  'add-node': () => 'Add a node',
-  reconfigure: ({ members, policy }, t) =>
-    `Change the members to ${formatNodeNames(members)}${t.namesMembershipPolicy ? ` (${POLICIES[policy]})` : ''}`,
-  'cancel-reconfigure': () => 'Cancel the membership change',
-  transfer: ({ to }) => `Transfer leadership to ${nodeName(to)}`,
-  propose: ({ node, value }) => `Let ${nodeName(node)} propose ${value}`,
-  send: ({ node, message, to }) => `Send ${message} from ${nodeName(node)} to ${formatNodeNames(to)}`,
-  campaign: ({ node }) => `Start an election on ${nodeName(node)}`,
-  'election-timer': ({ node }) => `Fire ${nodeName(node)}’s election timer`,
-  'power-failure': () => 'Cut the power',
-  'go-on': () => 'Continue past the violation',
+const INPUT_TEXTS: { readonly [Kind in InputKind]: InputTexts<InputOf<Kind>> } = {
+  set: {
+    action: ({ field, value }, t) => `Set ${lowercaseFirst(configFieldLabel(field, t))} to ${formatSettingValue(field, value)}`,
+    effect: ({ field, value }, t) =>
+      `“${configFieldLabel(field, t)}” is ${typeof value === 'boolean' ? 'turned' : 'set to'} ${formatSettingValue(field, value)}.`,
+  },
+  'set-node-sync': {
+    action: ({ micros, node }) =>
+      micros === null
+        ? `Reset ${nodeName(node)}’s fsync latency`
+        : `Set ${nodeName(node)}’s fsync latency to ${formatExactDuration(micros)}`,
+    effect: ({ micros, node }) =>
+      micros === null
+        ? `${nodeName(node)}’s fsync latency is reset to the cluster’s setting.`
+        : `${nodeName(node)}’s fsync latency is now ${formatExactDuration(micros)}.`,
+  },
+  'break-rule': {
+    action: ({ name }) => `Break the rule “${name}”`,
+    effect: ({ name }) => `From here on, the nodes skip one line of their rules (the switch “${name}”).`,
+  },
+  crash: { action: ({ node }) => `Crash ${nodeName(node)}`, effect: null },
+  restart: { action: ({ node }) => `Restart ${nodeName(node)}`, effect: null },
+  pause: {
+    action: ({ node }) => `Pause ${nodeName(node)}`,
+    effect: ({ node }) => [`${nodeName(node)} is paused.`, 'Its timers wait until it resumes, and messages to it wait in the network.'],
+  },
+  resume: {
+    action: ({ node }) => `Resume ${nodeName(node)}`,
+    effect: ({ node }) => `${nodeName(node)} resumes, and handles its timers and the waiting messages that can still reach it.`,
+  },
+  'lose-disk': {
+    action: ({ node }) => `Wipe ${nodeName(node)}’s disk`,
+    effect: ({ node }, t) => `${nodeName(node)}’s disk is wiped, so ${t.diskWipedEffect}.`,
+  },
+  damage: {
+    action: ({ lsn, node }) => `Corrupt record ${lsn} of ${nodeName(node)}’s log`,
+    effect: ({ lsn, node }) => `Record ${lsn} of ${nodeName(node)}’s log is corrupted on disk.`,
+  },
+  partition: {
+    action: ({ groups }) => `Partition the network: ${groupsText(groups)}`,
+    effect: ({ groups }) => [`The network is partitioned: ${groupsText(groups)}.`, 'Messages pass only within a group.'],
+  },
+  cut: {
+    action: ({ from, to }) => `Cut the link from ${formatAddress(from)} to ${formatAddress(to)}`,
+    effect: ({ from, to }) => [
+      `Messages from ${formatAddress(from)} to ${formatAddress(to)} are now dropped.`,
+      'The opposite direction is not affected.',
+    ],
+  },
+  mend: {
+    action: ({ from, to }) => `Heal the link from ${formatAddress(from)} to ${formatAddress(to)}`,
+    effect: ({ from, to }) => `The link from ${formatAddress(from)} to ${formatAddress(to)} is healed.`,
+  },
+  isolate: {
+    action: ({ node }) => `Isolate ${nodeName(node)}`,
+    effect: ({ node }) => [`${nodeName(node)} is isolated.`, 'All messages to and from it are dropped.'],
+  },
+  'drop-every': {
+    action: (input) => `Drop every ${formatStandingLoss(input)}`,
+    effect: (input) => [`Every ${formatStandingLoss(input)} is now dropped.`, 'This does not affect other messages.'],
+  },
+  'stop-dropping': {
+    action: (input) => `Stop dropping ${formatStandingLoss(input)}`,
+    effect: (input) => `The standing loss of ${formatStandingLoss(input)} ends.`,
+  },
+  heal: {
+    action: () => 'Heal all links',
+    effect: () => 'All links are healed.',
+  },
+  drop: { action: ({ flight }) => `Drop message ${flight}`, effect: null },
+  delay: { action: ({ flight, byMicros }) => `Delay message ${flight} by ${formatExactDuration(byMicros)}`, effect: null },
+  duplicate: { action: ({ flight }) => `Duplicate message ${flight}`, effect: null },
+  hold: { action: ({ flight }) => `Hold message ${flight}`, effect: null },
+  deliver: { action: ({ flight }) => `Deliver message ${flight}`, effect: null },
+  command: {
+    action: ({ operation, to, mode }) =>
+      `Send ${formatShortOperation(operation)}${to === undefined ? '' : ` to ${formatAddress(to)}`}${modeText(mode)}`,
+    effect: null,
+  },
+  stall: {
+    action: ({ node, micros }) => `Stall ${nodeName(node)}’s fsync for ${formatExactDuration(micros)}`,
+    effect: ({ node, micros }) => [
+      `${nodeName(node)}’s disk stalls.`,
+      `The next fsync to complete takes ${formatExactDuration(micros)} longer.`,
+    ],
+  },
+  'fill-disk': {
+    action: ({ node }) => `Fill ${nodeName(node)}’s disk`,
+    effect: ({ node }) => `${nodeName(node)}’s disk is full, so its next write will fail.`,
+  },
+  'free-disk': {
+    action: ({ node }) => `Free space on ${nodeName(node)}’s disk`,
+    effect: ({ node }) => `${nodeName(node)}’s disk has free space again.`,
+  },
+  'fail-sync': {
+    action: ({ node }) => `Fail ${nodeName(node)}’s next fsync`,
+    effect: ({ node }) => `${nodeName(node)}’s current or next fsync will return an error.`,
+  },
+  'battery-failure': {
+    action: ({ node }) => `Fail ${nodeName(node)}’s cache battery`,
+    effect: ({ node }) => [
+      `${nodeName(node)}’s cache battery has failed.`,
+      'Its next crash can lose records that were reported as durable.',
+    ],
+  },
+  checkpoint: {
+    action: ({ node }, t) => `Take a ${t.checkpoint.singular} on ${nodeName(node)}`,
+    effect: ({ node }, t) => `${nodeName(node)} is asked to take a ${t.checkpoint.singular}.`,
+  },
+  'add-node': { action: () => 'Add a node', effect: null },
+  reconfigure: {
+    action: ({ members, policy }, t) =>
+      `Change the members to ${formatNodeNames(members)}${t.namesMembershipPolicy ? ` (${POLICIES[policy]})` : ''}`,
+    effect: null,
+  },
+  'cancel-reconfigure': { action: () => 'Cancel the membership change', effect: null },
+  transfer: { action: ({ to }) => `Transfer leadership to ${nodeName(to)}`, effect: null },
+  propose: { action: ({ node, value }) => `Let ${nodeName(node)} propose ${value}`, effect: null },
+  send: {
+    action: ({ node, message, to }) => `Send ${message} from ${nodeName(node)} to ${formatNodeNames(to)}`,
+    effect: ({ node, message, to }) => `${nodeName(node)} sends ${message} to ${formatNodeNames(to)}.`,
+  },
+  campaign: { action: ({ node }) => `Start an election on ${nodeName(node)}`, effect: null },
+  'election-timer': {
+    action: ({ node }) => `Fire ${nodeName(node)}’s election timer`,
+    effect: ({ node }) => `${nodeName(node)}’s election timer is fired manually.`,
+  },
+  'power-failure': {
+    action: () => 'Cut the power',
+    effect: () => ['The power fails.', 'All memory, write caches and messages in flight are lost, and every node restarts from its disk.'],
+  },
+  'go-on': {
+    action: () => 'Continue past the violation',
+    effect: () => 'From here on, a violation does not stop the run.',
+  },
 };
 
+const textsOf = (input: SimulationInput): InputTexts<SimulationInput> => INPUT_TEXTS[input.kind] as InputTexts<SimulationInput>;
+
 /** Returns an imperative label for an input, such as "Crash n1". Used for undo and branch names. */
-export const describeInput: InputText<SimulationInput> = (input, t) => (INPUT_LABELS[input.kind] as InputText<SimulationInput>)(input, t);
+export const describeInput = (input: SimulationInput, t: Terms): string => textsOf(input).action(input, t);
 
 const POLICIES = { 'stop-the-world': 'stop-the-world', 'alpha-window': 'α-window' } as const;
 const modeText = (mode: ReadMode | undefined): string => (mode === undefined || mode === 'log' ? '' : ` (${READ_MODE_LABELS[mode]})`);
+
+const TOPIC_BY_SUBJECT: Readonly<Record<InputSubject, EventFilterCategory>> = {
+  cluster: 'input',
+  rules: 'fault',
+  node: 'fault',
+  disk: 'disk',
+  link: 'network',
+  traffic: 'network',
+  message: 'network',
+  client: 'client',
+  proposer: 'input',
+  election: 'election',
+  checkpoint: 'checkpoint',
+  members: 'membership',
+  violation: 'violation',
+};
 
 /**
  * Describes an applied input: "n1 is paused." Returns null for a crash, restart, command or election, whose results are described
@@ -84,88 +200,32 @@ const modeText = (mode: ReadMode | undefined): string => (mode === undefined || 
 export function describeInputEvent(input: SimulationInput, c: NarrationContext<AnyProtocol>): EventDescriptionPart | null {
   const text = inputEventText(input, c);
   if (text === null) return null;
-  const { topic, isLandmark } = INPUT_KINDS[input.kind];
-  const interest = isLandmark === true ? 'landmark' : 'notable';
-  return { weight: 95, text: () => text, rules: [], topics: ['input', topic], interest };
+  const { subject, isLandmark } = traitsOf(input);
+  const topics: EventFilterCategory[] = ['input', TOPIC_BY_SUBJECT[subject]];
+  if (isFaultOf(input, 'disk')) topics.push('fault');
+  return { weight: 95, text: () => text, rules: [], topics, interest: isLandmark === true ? 'landmark' : 'notable' };
 }
 
 function inputEventText(input: SimulationInput, c: NarrationContext<AnyProtocol>): string | null {
   const applied = describeAppliedInput(input, termsOf(c.world.config)).join(' ');
   const hasEffect = c.record.notes.length > 0;
+  if ('flight' in input) return input.kind === 'drop' ? null : describeFlightInput(input, c);
   switch (input.kind) {
-    case 'crash':
-    case 'restart':
-    case 'drop':
-    case 'transfer':
-    case 'command':
-    case 'propose':
-    case 'add-node':
-    case 'reconfigure':
-    case 'cancel-reconfigure':
-      return null;
     case 'campaign':
       return hasEffect ? null : describeNoElection(input.node, c.world);
     case 'election-timer':
       return hasEffect ? applied : `${applied} ${describeNoElection(input.node, c.world)}`;
     case 'free-disk':
       return hasEffect ? null : applied;
-    case 'delay':
-    case 'duplicate':
-    case 'hold':
-    case 'deliver':
-      return describeFlightInput(input, c);
     default:
-      return applied;
+      return textsOf(input).effect === null ? null : applied;
   }
 }
 
-const INPUT_EFFECTS: Partial<InputTexts<Sentences>> = {
-  set: ({ field, value }, t) =>
-    `“${configFieldLabel(field, t)}” is ${typeof value === 'boolean' ? 'turned' : 'set to'} ${formatSettingValue(field, value)}.`,
-  'set-node-sync': ({ micros, node }) =>
-    micros === null
-      ? `${nodeName(node)}’s fsync latency is reset to the cluster’s setting.`
-      : `${nodeName(node)}’s fsync latency is now ${formatExactDuration(micros)}.`,
-  'break-rule': ({ name }) => `From here on, the nodes skip one line of their rules (the switch “${name}”).`,
-  'election-timer': ({ node }) => `${nodeName(node)}’s election timer is fired manually.`,
-  send: ({ node, message, to }) => `${nodeName(node)} sends ${message} to ${formatNodeNames(to)}.`,
-  checkpoint: ({ node }, t) => `${nodeName(node)} is asked to take a ${t.checkpoint.singular}.`,
-  stall: ({ node, micros }) => [
-    `${nodeName(node)}’s disk stalls.`,
-    `The next fsync to complete takes ${formatExactDuration(micros)} longer.`,
-  ],
-  'fill-disk': ({ node }) => `${nodeName(node)}’s disk is full, so its next write will fail.`,
-  'free-disk': ({ node }) => `${nodeName(node)}’s disk has free space again.`,
-  'fail-sync': ({ node }) => `${nodeName(node)}’s current or next fsync will return an error.`,
-  'battery-failure': ({ node }) => [
-    `${nodeName(node)}’s cache battery has failed.`,
-    'Its next crash can lose records that were reported as durable.',
-  ],
-  pause: ({ node }) => [`${nodeName(node)} is paused.`, 'Its timers wait until it resumes, and messages to it wait in the network.'],
-  resume: ({ node }) => `${nodeName(node)} resumes, and handles its timers and the waiting messages that can still reach it.`,
-  'lose-disk': ({ node }, t) => `${nodeName(node)}’s disk is wiped, so ${t.diskWipedEffect}.`,
-  damage: ({ lsn, node }) => `Record ${lsn} of ${nodeName(node)}’s log is corrupted on disk.`,
-  partition: ({ groups }) => [`The network is partitioned: ${groupsText(groups)}.`, 'Messages pass only within a group.'],
-  cut: ({ from, to }) => [
-    `Messages from ${formatAddress(from)} to ${formatAddress(to)} are now dropped.`,
-    'The opposite direction is not affected.',
-  ],
-  mend: ({ from, to }) => `The link from ${formatAddress(from)} to ${formatAddress(to)} is healed.`,
-  isolate: ({ node }) => [`${nodeName(node)} is isolated.`, 'All messages to and from it are dropped.'],
-  'drop-every': (input) => [`Every ${formatStandingLoss(input)} is now dropped.`, 'This does not affect other messages.'],
-  'stop-dropping': (input) => `The standing loss of ${formatStandingLoss(input)} ends.`,
-  heal: () => 'All links are healed.',
-  'power-failure': () => [
-    'The power fails.',
-    'All memory, write caches and messages in flight are lost, and every node restarts from its disk.',
-  ],
-  'go-on': () => 'From here on, a violation does not stop the run.',
-};
-
 /** Describes an input's effect, one sentence per item. Effects that depend on the state of the run are left out. */
 export function describeAppliedInput(input: SimulationInput, t: Terms): string[] {
-  const describeEffect = INPUT_EFFECTS[input.kind] as InputText<SimulationInput, Sentences> | undefined;
-  return describeEffect === undefined ? [`${describeInput(input, t)}.`] : [describeEffect(input, t)].flat();
+  const { effect } = textsOf(input);
+  return effect === null ? [`${describeInput(input, t)}.`] : [effect(input, t)].flat();
 }
 
 /** Explains why a node ignored a forced election or its election timer. */
@@ -204,51 +264,3 @@ function formatSettingValue(field: ConfigFieldName, value: number | string | boo
 }
 
 export const lowercaseFirst = (label: string): string => label.charAt(0).toLowerCase() + label.slice(1);
-
-interface InputAppearance {
-  readonly topic: EventFilterCategory;
-  /** Null if the input has no marker, or if the events that it causes create the marker. */
-  readonly marker: TimelineMarkerKind | null;
-  readonly isLandmark?: true;
-}
-
-export const INPUT_KINDS: Readonly<Record<SimulationInput['kind'], InputAppearance>> = {
-  set: { topic: 'input', marker: 'input' },
-  'set-node-sync': { topic: 'disk', marker: 'input' },
-  'break-rule': { topic: 'fault', marker: 'input' },
-  crash: { topic: 'fault', marker: null },
-  restart: { topic: 'fault', marker: 'restart' },
-  pause: { topic: 'fault', marker: 'input', isLandmark: true },
-  resume: { topic: 'fault', marker: 'input', isLandmark: true },
-  'lose-disk': { topic: 'fault', marker: 'input', isLandmark: true },
-  damage: { topic: 'fault', marker: 'input', isLandmark: true },
-  partition: { topic: 'network', marker: 'cut', isLandmark: true },
-  cut: { topic: 'network', marker: 'cut' },
-  mend: { topic: 'network', marker: 'healed' },
-  isolate: { topic: 'network', marker: 'cut', isLandmark: true },
-  'drop-every': { topic: 'network', marker: 'cut' },
-  'stop-dropping': { topic: 'network', marker: 'healed' },
-  heal: { topic: 'network', marker: 'healed', isLandmark: true },
-  drop: { topic: 'network', marker: null },
-  delay: { topic: 'network', marker: 'input' },
-  duplicate: { topic: 'network', marker: 'input' },
-  hold: { topic: 'network', marker: 'input' },
-  deliver: { topic: 'network', marker: null },
-  command: { topic: 'client', marker: 'input' },
-  propose: { topic: 'input', marker: 'input' },
-  send: { topic: 'input', marker: null },
-  campaign: { topic: 'election', marker: 'input' },
-  'election-timer': { topic: 'election', marker: 'input' },
-  transfer: { topic: 'election', marker: 'input' },
-  stall: { topic: 'disk', marker: 'input' },
-  'fill-disk': { topic: 'disk', marker: 'input' },
-  'free-disk': { topic: 'disk', marker: 'restart', isLandmark: true },
-  'fail-sync': { topic: 'disk', marker: 'input' },
-  'battery-failure': { topic: 'fault', marker: 'input' },
-  checkpoint: { topic: 'checkpoint', marker: 'input' },
-  'add-node': { topic: 'membership', marker: 'membership' },
-  reconfigure: { topic: 'membership', marker: 'input' },
-  'cancel-reconfigure': { topic: 'membership', marker: 'input' },
-  'power-failure': { topic: 'fault', marker: 'power-failure', isLandmark: true },
-  'go-on': { topic: 'violation', marker: 'input', isLandmark: true },
-};

@@ -12,10 +12,11 @@ import {
   type SimulatorNote,
 } from '../sim/index.ts';
 import type { TimelineMarker } from './described-event.ts';
-import { describeInput, INPUT_KINDS } from './describe-input.ts';
+import { describeInput } from './describe-input.ts';
 import { recoveredNodes } from './recovery.ts';
 import { formatEntryPhrase, formatNodeNames, formatSlotRanges, formatMessageWithSender } from './narration-helpers.ts';
 import { termsOf } from '../sim/protocol/protocol-catalog.ts';
+import { traitsOf } from '../sim/input-kinds.ts';
 
 type MarkerText = [kind: TimelineMarker['kind'], text: string];
 
@@ -88,6 +89,6 @@ function markersFromTrigger(record: NormalizedEventRecord, refused: boolean, t: 
   if (h.kind === 'lose' && h.why === 'loss' && !isHeartbeat(h.flight.message))
     return [['lost', `${formatMessageWithSender(h.flight.message, h.flight.from)} to ${formatAddress(h.flight.to)} lost`]];
   if (h.kind !== 'input' || refused) return [];
-  const kind = h.input.kind === 'free-disk' && recoveredNodes(record).length === 0 ? 'input' : INPUT_KINDS[h.input.kind].marker;
+  const kind = h.input.kind === 'free-disk' && recoveredNodes(record).length === 0 ? 'input' : traitsOf(h.input).marker;
   return kind === null ? [] : [[kind, describeInput(h.input, t)]];
 }

@@ -40,6 +40,32 @@ run 50ms
 timeout n5
 run until applied 3 on n5`;
 
+describe('a disk fault', () => {
+  const rowsAfter = (...lines: string[]): string[] =>
+    listRows(['cluster 3 exact battery=yes', ELECTION, 'run 50ms', ...lines, 'run 10ms'].join('\n')).filter(
+      (row) => !/ from .* to |chosen|is leader/.test(row),
+    );
+
+  it.each([
+    [['stall n2 300ms'], ['Stall n2’s fsync for 300 ms']],
+    [['battery-failure n2'], ['Fail n2’s cache battery']],
+    [
+      ['fail-sync n2', 'command x=1', 'run 50ms'],
+      ['Fail n2’s next fsync', 'n2 crashes'],
+    ],
+    [
+      ['fill-disk n2', 'command x=1', 'run 50ms', 'free-disk n2'],
+      ['Fill n2’s disk', 'n2 stops', 'Free space on n2’s disk', 'n2 restarts'],
+    ],
+    [
+      ['command x=1', 'run 50ms', 'crash n2', 'damage n2 2', 'restart n2'],
+      ['n2 crashes', 'Corrupt record 2 of n2’s log', 'n2 cannot restart'],
+    ],
+  ])('has its rows: %j', (lines, rows) => {
+    expect(rowsAfter(...lines)).toEqual(rows);
+  });
+});
+
 describe('a five-node failover with a gap', () => {
   it.each([1, 2, 3, 42])('is legible on one page from its first event, with seed %i', (seed) => {
     const pages = drawRunFigurePages(frameOf(failover(seed)), OPTIONS, 'pdf');

@@ -2,8 +2,9 @@
 // or a setting's scenario option.
 import { formatWordList, type EventNumber } from '../../base/index.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS, type ConfigFieldName } from '../sim/config/fields.ts';
-import type { InputJournalEntry, RunHeader, SimulationInput } from '../sim/types.ts';
+import type { InputJournalEntry, RunHeader } from '../sim/types.ts';
 import { type Mode, type Capability, modeSupports } from '../sim/protocol/mode.ts';
+import type { ActionGroup } from '../sim/input-kinds.ts';
 
 export const ACTION_GROUPS = {
   commands: 'send commands',
@@ -15,8 +16,7 @@ export const ACTION_GROUPS = {
   checkpoints: 'compact logs',
   membership: 'add nodes or change the members',
   rules: 'turn off protocol rules',
-} as const;
-type ActionGroup = keyof typeof ACTION_GROUPS;
+} as const satisfies Record<ActionGroup, string>;
 
 const GROUP_REQUIREMENTS: Readonly<Partial<Record<string, Capability>>> = {
   elections: 'hasLeader',
@@ -47,56 +47,6 @@ export const hasRuleOffAt = ({ config }: RunHeader, journal: readonly InputJourn
 
 /** What a new assignment allows until the teacher changes it. */
 export const DEFAULT_ALLOWED: readonly ActionGroup[] = ['commands', 'elections', 'crashes', 'partitions', 'messages'];
-
-const WORD_BY_INPUT: Readonly<Record<Exclude<SimulationInput['kind'], 'set' | 'go-on'>, ActionGroup | 'sync'>> = {
-  command: 'commands',
-  propose: 'commands',
-  send: 'commands',
-  campaign: 'elections',
-  'election-timer': 'elections',
-  transfer: 'elections',
-  crash: 'crashes',
-  restart: 'crashes',
-  pause: 'crashes',
-  resume: 'crashes',
-  'power-failure': 'crashes',
-  partition: 'partitions',
-  cut: 'partitions',
-  mend: 'partitions',
-  isolate: 'partitions',
-  heal: 'partitions',
-  drop: 'messages',
-  delay: 'messages',
-  duplicate: 'messages',
-  hold: 'messages',
-  deliver: 'messages',
-  'drop-every': 'messages',
-  'stop-dropping': 'messages',
-  'lose-disk': 'disks',
-  damage: 'disks',
-  stall: 'disks',
-  'fill-disk': 'disks',
-  'free-disk': 'disks',
-  'fail-sync': 'disks',
-  'battery-failure': 'disks',
-  checkpoint: 'checkpoints',
-  'add-node': 'membership',
-  reconfigure: 'membership',
-  'cancel-reconfigure': 'membership',
-  'break-rule': 'rules',
-  'set-node-sync': 'sync',
-};
-
-/** Returns the word that allows an input. Continuing after a violation needs none. */
-export function allowWordOf(input: SimulationInput): string | null {
-  if (input.kind === 'set') return CONFIG_FIELDS[input.field].option ?? input.field;
-  return input.kind === 'go-on' ? null : WORD_BY_INPUT[input.kind];
-}
-
-export function isInputAllowed(allowed: readonly string[], input: SimulationInput): boolean {
-  const word = allowWordOf(input);
-  return word === null || allowed.includes(word);
-}
 
 export const quoteSetting = (field: ConfigFieldName, mode: Mode): string =>
   `“${mode.terms.settingLabels?.[field] ?? CONFIG_FIELDS[field].label}”`;

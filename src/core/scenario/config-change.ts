@@ -8,6 +8,7 @@ import { CONFIG_OPTION_NAMES, printOptionValue, parseConfigOption, applyConfigOp
 import { tryParse, printMicros, throwUnexpectedToken } from '../syntax/token-reader.ts';
 import { ruleSwitchesOf } from '../sim/config/switches.ts';
 import { initialNodeCount } from '../../consensus/index.ts';
+import { configChangeOf } from '../sim/input-kinds.ts';
 
 /** The configuration overrides of a what-if comparison run. */
 export type ConfigChange = Partial<Omit<WorldConfig, 'engine' | 'rules'>>;
@@ -45,9 +46,9 @@ export function configChangeToInputs(config: WorldConfig, change: ConfigChange):
 
 /** Whether replaying the input would overwrite a configuration field that `change` overrides. */
 export const undoesConfigChange = (input: SimulationInput, change: ConfigChange): boolean =>
-  (input.kind === 'break-rule' && change.switches !== undefined) ||
-  (input.kind === 'set' && change[input.field] !== undefined) ||
-  (input.kind === 'set-node-sync' && change.nodeSyncMicros !== undefined);
+  (Object.keys(configChangeOf(input, DEFAULT_CONFIG, MAX_INITIAL_NODES)) as (keyof ConfigChange)[]).some(
+    (name) => change[name] !== undefined,
+  );
 
 /** Prints a change as options, such as `sync=20ms window=1`. */
 export function printConfigChange(change: ConfigChange): string {

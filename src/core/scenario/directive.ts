@@ -10,39 +10,29 @@ import {
   type NodeId,
   type Result,
 } from '../../base/index.ts';
-import { type ReadMode, DIRECTED_MESSAGE_TYPES, VALUE_PATTERN, initialNodeCount } from '../../consensus/index.ts';
+import { initialNodeCount } from '../../consensus/index.ts';
 import {
-  CONFIG_FIELDS,
   DEFAULT_CONFIG,
-  makeStandingLoss,
   findSettingConflict,
   ENGINE_VERSION,
   isOldEngine,
   KNOWN_ENGINES,
   type InFlightMessageAction,
   type SimulationInput,
-  type StandingLoss,
 } from '../sim/index.ts';
 import { printCondition, consumeCondition } from './condition-syntax.ts';
 import type { ScenarioCondition } from './condition.ts';
 import { parseEngineVersion } from './engine-line.ts';
-import { EXACT_TIMING_CONFIG, CONFIG_OPTION_NAMES, parseConfigOption, applyConfigOption, type ClusterSettings } from './options.ts';
-import { printMessagePattern, parseMessagePattern, type MessagePattern } from './message-pattern.ts';
+import { EXACT_TIMING_CONFIG, parseConfigOption, applyConfigOption, type ClusterSettings } from './options.ts';
+import { parseMessagePattern, type MessagePattern } from './message-pattern.ts';
 import { SHOW_DIRECTIVE_TARGETS, type ShowDirectiveTarget } from './show.ts';
 import { parseHoldsLine, type HoldsLine } from '../table/holds-line.ts';
-import {
-  tryParse,
-  DuplicateSettingGuard,
-  ParseError,
-  readDistinctNodes,
-  readOperation,
-  throwUnexpectedToken,
-  TokenReader,
-} from '../syntax/token-reader.ts';
+import { tryParse, DuplicateSettingGuard, ParseError, throwUnexpectedToken, TokenReader } from '../syntax/token-reader.ts';
 import { describeExpectedWord } from '../syntax/expected-word.ts';
 import { nearestWord } from '../../base/nearest-word.ts';
 import { takeCodeText, takeRulesOptions } from './code-lines.ts';
 import { RUN_SUBJECTS, STORY_IDS } from '../sim/story-id.ts';
+import { INPUT_READERS } from './input-lines.ts';
 
 export type MetadataFieldName = 'title' | 'about' | 'try' | 'group' | 'story' | 'subject' | 'engine' | 'notation' | 'rules' | 'code';
 export type TraceLevel = 'none' | 'protocol' | 'all';
@@ -74,7 +64,6 @@ export type ScenarioDirective =
   | { readonly kind: 'trace'; readonly level: TraceLevel };
 
 const MAX_STEPS = 100_000;
-const MAX_SURVIVING_RECORDS = 1_000;
 export const MAX_INPUT_REPEATS = 1_000;
 
 /** Parses one complete scenario line into a directive. Trailing words are an error. */
@@ -104,25 +93,17 @@ function takeTimes(words: TokenReader): number {
 
 type DirectiveParser = (words: TokenReader, nodes: number) => ScenarioDirective;
 
-type NodeOnlyInputKind = Exclude<
-  Extract<SimulationInput, { node: NodeId }>['kind'],
-  'set-node-sync' | 'damage' | 'stall' | 'propose' | 'send'
->;
-
-const input = (i: SimulationInput): ScenarioDirective => ({ kind: 'input', input: i });
-const nodeInputParser =
-  (kind: NodeOnlyInputKind): DirectiveParser =>
-  (words) =>
-    input({ kind, node: words.node() });
-const twoWordParser =
-  (first: string, second: string, kind: 'power-failure' | 'go-on' | 'cancel-reconfigure'): DirectiveParser =>
-  (words) => {
-    words.require(second, `${second}, after “${first}”`);
-    return input({ kind });
-  };
 const metadataParser =
   (name: MetadataFieldName): DirectiveParser =>
   (words) => ({ kind: 'head', name, text: words.rest() });
+
+const MESSAGE_PARSERS: Readonly<Record<InFlightMessageAction['kind'], DirectiveParser>> = {
+  drop: (words, nodes) => (words.peek() === 'every' ? takeInput('drop', words, nodes) : takeMessageAction('drop', words)),
+  delay: (words) => takeMessageAction('delay', words),
+  duplicate: (words) => takeMessageAction('duplicate', words),
+  hold: (words) => takeMessageAction('hold', words),
+  deliver: (words) => takeMessageAction('deliver', words),
+};
 
 const DIRECTIVE_PARSERS: Readonly<Record<string, DirectiveParser>> = {
   title: metadataParser('title'),
@@ -137,52 +118,11 @@ const DIRECTIVE_PARSERS: Readonly<Record<string, DirectiveParser>> = {
   rules: (words) => ({ kind: 'head', name: 'rules', text: takeRulesOptions(words) }),
   code: (words) => ({ kind: 'head', name: 'code', text: takeCodeText(words) }),
   holds: (words, nodes) => ({ kind: 'holds', held: parseHoldsLine(words, nodes) }),
-  set: takeSet,
-  command: takeCommand,
-  propose: takePropose,
-  send: takeSend,
+  ...Object.fromEntries(
+    [...INPUT_READERS.keys()].map((word): [string, DirectiveParser] => [word, (words, nodes) => takeInput(word, words, nodes)]),
+  ),
   crash: takeCrash,
-  restart: nodeInputParser('restart'),
-  pause: nodeInputParser('pause'),
-  resume: nodeInputParser('resume'),
-  timeout: takeTimeout,
-  'election-timer': nodeInputParser('election-timer'),
-  transfer: (words) => {
-    words.takeIf('to');
-    return input({ kind: 'transfer', to: words.node() });
-  },
-  partition: takePartition,
-  isolate: nodeInputParser('isolate'),
-  cut: (words) => input({ kind: 'cut', ...takeLink(words) }),
-  mend: (words) => input({ kind: 'mend', ...takeLink(words) }),
-  heal: () => input({ kind: 'heal' }),
-  drop: (words) => (words.takeIf('every') ? input({ kind: 'drop-every', ...takeStandingLoss(words) }) : takeMessageAction('drop', words)),
-  stop: (words) => {
-    words.require('dropping', 'dropping, after “stop”');
-    words.takeIf('every');
-    return input({ kind: 'stop-dropping', ...takeStandingLoss(words) });
-  },
-  delay: (words) => takeMessageAction('delay', words),
-  duplicate: (words) => takeMessageAction('duplicate', words),
-  hold: (words) => takeMessageAction('hold', words),
-  deliver: (words) => takeMessageAction('deliver', words),
-  power: twoWordParser('power', 'failure', 'power-failure'),
-  go: twoWordParser('go', 'on', 'go-on'),
-  'add-node': () => input({ kind: 'add-node' }),
-  reconfigure: takeReconfigure,
-  cancel: twoWordParser('cancel', 'reconfigure', 'cancel-reconfigure'),
-  stall: (words) => {
-    const node = words.node();
-    words.takeIf('by');
-    return input({ kind: 'stall', node, micros: words.micros() });
-  },
-  checkpoint: nodeInputParser('checkpoint'),
-  'fill-disk': nodeInputParser('fill-disk'),
-  'free-disk': nodeInputParser('free-disk'),
-  'fail-sync': nodeInputParser('fail-sync'),
-  'battery-failure': nodeInputParser('battery-failure'),
-  'lose-disk': nodeInputParser('lose-disk'),
-  damage: (words) => input({ kind: 'damage', node: words.node(), lsn: words.count('a record number', 1, 1_000_000_000) }),
+  ...MESSAGE_PARSERS,
   open: (words) => {
     words.require('here', 'here, after “open”');
     return { kind: 'open-here' };
@@ -256,95 +196,15 @@ function orThrow<T>(result: Result<T>): T {
   throw new ParseError(result.error.replace(/^found |\.$/g, ''));
 }
 
-function takeSet(words: TokenReader, nodes: number): ScenarioDirective {
-  const word = words.take('an option, such as sync=3ms');
-  const option = parseConfigOption(word, nodes, words.notation);
-  if (option.kind === 'break')
-    return option.switches.length === 1
-      ? input({ kind: 'break-rule', name: option.switches[0]! })
-      : throwUnexpectedToken(word, 'one rule switch on each set line');
-  if (option.kind === 'node-sync') return input({ kind: 'set-node-sync', node: option.node, micros: option.micros });
-  if (!CONFIG_FIELDS[option.field].live) {
-    const live = Object.entries(CONFIG_OPTION_NAMES).filter(([f]) => CONFIG_FIELDS[f as keyof typeof CONFIG_OPTION_NAMES].live);
-    return throwUnexpectedToken(word, `an option that can change during a run: ${live.map(([, n]) => n).join(', ')}`);
-  }
-  return input({ kind: 'set', field: option.field, value: option.value });
+function takeInput(word: string, words: TokenReader, nodes: number): ScenarioDirective {
+  return { kind: 'input', input: INPUT_READERS.get(word)!(words, nodes) };
 }
 
-function takeTimeout(words: TokenReader): ScenarioDirective {
+function takeCrash(words: TokenReader, nodes: number): ScenarioDirective {
+  if (words.peek(1) !== 'after-write') return takeInput('crash', words, nodes);
   const node = words.node();
-  const expected = words.takeIf('ballot') ? 'a round number, such as 18' : words.takeIf('term') ? 'a term, such as 5' : null;
-  const round = expected === null ? {} : { round: words.count(expected, 1, 1_000_000) };
-  if (!words.takeIf('as')) return input({ kind: 'campaign', node, ...round });
-  words.require('proposer', 'proposer, after “as”');
-  return input({ kind: 'campaign', node, ...round, proposer: true });
-}
-
-function takePropose(words: TokenReader): ScenarioDirective {
-  const node = words.node();
-  const value = words.take('a value, such as tea');
-  if (!VALUE_PATTERN.test(value)) throwUnexpectedToken(value, 'a value of at most 40 characters');
-  const round = words.takeIf('ballot') ? { round: words.count('a round number, such as 18', 1, 1_000_000) } : {};
-  return input({ kind: 'propose', node, value, ...round, ...(words.takeIf('to') && { to: readDistinctNodes(words) }) });
-}
-
-function takeSend(words: TokenReader): ScenarioDirective {
-  const message = words.oneOf(DIRECTED_MESSAGE_TYPES, 'Prepare, Accept or Decided');
-  const node = words.node();
-  words.require('to', 'to and the recipients');
-  return input({ kind: 'send', node, message, to: readDistinctNodes(words) });
-}
-
-function takeCommand(words: TokenReader): ScenarioDirective {
-  const operation = readOperation(words);
-  const mode = operation.op === 'get' ? READ_MODES.find((m) => words.takeIf(m)) : undefined;
-  const to = words.takeIf('to') ? words.node() : undefined;
-  return input({ kind: 'command', operation, ...(to === undefined ? {} : { to }), ...(mode === undefined ? {} : { mode }) });
-}
-
-const READ_MODES: readonly ReadMode[] = ['log', 'quorum', 'leader-lease', 'follower-lease', 'stale'];
-
-// Without a `by` clause, the reconfiguration policy is `alpha-window` (rules M2, M3).
-function takeReconfigure(words: TokenReader): ScenarioDirective {
-  const members = readDistinctNodes(words);
-  if (!words.takeIf('by')) return input({ kind: 'reconfigure', members, policy: 'alpha-window' });
-  return input({ kind: 'reconfigure', members, policy: words.oneOf(['alpha-window', 'stop-the-world'], 'alpha-window or stop-the-world') });
-}
-
-function takeCrash(words: TokenReader): ScenarioDirective {
-  const node = words.node();
-  if (words.takeIf('after-write')) return { kind: 'crash-after-write', node };
-  if (!words.takeIf('keeping')) return input({ kind: 'crash', node });
-  const keeps = words.count('the number of unsynced records that survive the crash', 0, MAX_SURVIVING_RECORDS);
-  return input({ kind: 'crash', node, keeps });
-}
-
-function takePartition(words: TokenReader): ScenarioDirective {
-  const groups: NodeId[][] = [[]];
-  while (!words.done) {
-    if (words.takeIf('|')) groups.push([]);
-    else groups.at(-1)!.push(words.node());
-  }
-  if (groups.some((g) => g.length === 0)) throwUnexpectedToken(undefined, 'groups of nodes separated by |, such as n1 n2 | n3');
-  const duplicateNode = groups.flat().find((n, i, all) => all.indexOf(n) !== i);
-  if (duplicateNode !== undefined) throwUnexpectedToken(spellNode(duplicateNode), 'each node in one group only');
-  return input({ kind: 'partition', groups });
-}
-
-function takeLink(words: TokenReader): { readonly from: NodeId; readonly to: NodeId } {
-  const from = words.node();
-  if (!words.takeIf('->') && !words.takeIf('→')) throwUnexpectedToken(words.peek(), '-> between two nodes');
-  const to = words.node();
-  return from === to ? throwUnexpectedToken(spellNode(to), 'another node') : { from, to };
-}
-
-function takeStandingLoss(words: TokenReader): StandingLoss {
-  const pattern = parseMessagePattern(words);
-  const { type, slot, ballot, content, from, to } = pattern;
-  if (type === 'any') return throwUnexpectedToken(type, 'one message type; use “cut” or “isolate” to drop messages of all types');
-  if (slot !== null || ballot !== null || content !== null)
-    throwUnexpectedToken(printMessagePattern(pattern), 'only a message type and a link, such as Accepted n2 -> n1');
-  return makeStandingLoss(type, from, to);
+  words.takeIf('after-write');
+  return { kind: 'crash-after-write', node };
 }
 
 function takeMessageAction(act: InFlightMessageAction['kind'], words: TokenReader): ScenarioDirective {

@@ -1,25 +1,17 @@
 // Prints directives as scenario lines; the inverse of directive.ts. Throws a `ParseError` for anything that the language cannot express.
-import { assertNever, spellAddress, spellNode, type NodeId } from '../../base/index.ts';
-import { type Operation, initialNodeCount } from '../../consensus/index.ts';
-import {
-  CONFIG_FIELD_NAMES,
-  DEFAULT_CONFIG,
-  formatStandingLoss,
-  type RunHeader,
-  type SimulationInput,
-  type WorldConfig,
-} from '../sim/index.ts';
+import { assertNever, spellAddress, spellNode } from '../../base/index.ts';
+import { initialNodeCount } from '../../consensus/index.ts';
+import { CONFIG_FIELD_NAMES, DEFAULT_CONFIG, type RunHeader, type SimulationInput, type WorldConfig } from '../sim/index.ts';
 import type { ScenarioDirective } from './directive.ts';
 import { CONFIG_OPTION_NAMES, printOptionValue, scenarioDefaultsOf } from './options.ts';
 import { printMessagePattern, makeMessagePattern, matchesMessagePattern, type MessagePattern } from './message-pattern.ts';
 import { printHoldsLine } from '../table/holds-line.ts';
 import { disksToHoldsLines } from './initial-disks.ts';
 import { printMicros, throwUnexpectedToken } from '../syntax/token-reader.ts';
-import { hasTerms } from '../table/log-table.ts';
 import { messageBallotOf, messageSlotOf } from '../sim/messages/table.ts';
 import type { AnyWorld } from '../sim/types.ts';
-import type { HasProtocolName } from '../sim/protocol/protocol-registry.ts';
 import { printRuleCode } from './code-lines.ts';
+import { printInputDirective } from './input-lines.ts';
 
 export function printDirective(d: ScenarioDirective): string {
   switch (d.kind) {
@@ -81,76 +73,6 @@ export function printClusterDirective(config: WorldConfig): string {
   );
   const broken = config.switches.length === 0 ? [] : [`break=${config.switches.join(',')}`];
   return ['cluster', ...nodes, ...options, ...syncs, ...broken].join(' ');
-}
-
-/**
- * Prints an input as a scenario line. Returns null if the language cannot express it directly, such as an input that names a message by ID.
- */
-export function printInputDirective(i: SimulationInput, run: HasProtocolName = {}): string | null {
-  switch (i.kind) {
-    case 'set':
-      return i.field === 'nodes' ? null : `set ${CONFIG_OPTION_NAMES[i.field]}=${printOptionValue(i.field, i.value)}`;
-    case 'break-rule':
-      return `set break=${i.name}`;
-    case 'set-node-sync':
-      return `set sync.${spellNode(i.node)}=${i.micros === null ? 'same' : printMicros(i.micros)}`;
-    case 'crash':
-      return `crash ${spellNode(i.node)}${i.keeps === undefined ? '' : ` keeping ${i.keeps}`}`;
-    case 'campaign':
-      return `timeout ${spellNode(i.node)}${i.round === undefined ? '' : ` ${hasTerms(run) ? 'term' : 'ballot'} ${i.round}`}${i.proposer === true ? ' as proposer' : ''}`;
-    case 'propose':
-      return `propose ${spellNode(i.node)} ${i.value}${i.round === undefined ? '' : ` ballot ${i.round}`}${printRecipients(i.to)}`;
-    case 'send':
-      return `send ${i.message} ${spellNode(i.node)}${printRecipients(i.to)}`;
-    case 'transfer':
-      return `transfer to ${spellNode(i.to)}`;
-    case 'damage':
-      return `damage ${spellNode(i.node)} ${i.lsn}`;
-    case 'partition':
-      return `partition ${i.groups.map((g) => g.map(spellAddress).join(' ')).join(' | ')}`;
-    case 'cut':
-    case 'mend':
-      return `${i.kind} ${spellNode(i.from)} -> ${spellNode(i.to)}`;
-    case 'drop-every':
-    case 'stop-dropping':
-      return `${i.kind.replace('-', ' ')} ${formatStandingLoss(i)}`;
-    case 'drop':
-    case 'duplicate':
-    case 'delay':
-    case 'hold':
-    case 'deliver':
-      return null;
-    case 'command':
-      return printCommandLine(i);
-    case 'stall':
-      return `stall ${spellNode(i.node)} ${printMicros(i.micros)}`;
-    case 'reconfigure':
-      return `reconfigure ${i.members.map(spellAddress).join(' ')} by ${i.policy}`;
-    case 'cancel-reconfigure':
-      return 'cancel reconfigure';
-    case 'power-failure':
-      return 'power failure';
-    case 'go-on':
-      return 'go on';
-    case 'heal':
-    case 'add-node':
-      return i.kind;
-    default:
-      return `${i.kind} ${spellNode(i.node)}`;
-  }
-}
-
-const printRecipients = (to?: readonly NodeId[]): string => (to === undefined ? '' : ` to ${to.map(spellAddress).join(' ')}`);
-
-function printCommandLine({ operation, mode, to }: Extract<SimulationInput, { kind: 'command' }>): string {
-  const how = mode === undefined || operation.op !== 'get' ? '' : ` ${mode}`;
-  return `command ${printOperation(operation)}${how}${to === undefined ? '' : ` to ${spellNode(to)}`}`;
-}
-
-function printOperation(o: Operation): string {
-  if (o.op === 'get' || o.op === 'delete') return `${o.op} ${o.key}`;
-  if (o.op === 'put') return `${o.key}=${o.value}`;
-  return `${o.key}=${o.value} if ${o.expect === 0 ? 'absent' : `v${o.expect}`}`;
 }
 
 /** A directive that applies an input or acts on in-flight messages. */

@@ -42,6 +42,6 @@ it.each(PROTOCOL_NAMES)('is possible at any point of a %s run with crashes and c
 });
 
 it('explains why a run has no table', { tags: ['slow'] }, () => {
-  expect(rowsAfter('cluster 3', 'add-node')).toBe('The run adds a node, which a table cannot express.');
+  expect(rowsAfter('cluster 3', 'add-node')).toBe('The run has the action “Add a node”, which a table cannot express.');
   expect(rowsAfter('cluster 3 clients=8', 'run 5s')).toContain('more than 200 slots');
 });

@@ -9,15 +9,12 @@ import type { ScenarioDirective } from './directive.ts';
 import { disksToHoldsLines, storedStateToHoldsLine } from './initial-disks.ts';
 import { parseScenarioWithoutDisks } from './parse-scenario.ts';
 import { readScenario } from './scenario-json.ts';
+import { erasesRecords, traitsOf } from '../sim/input-kinds.ts';
+import { describeInput } from '../narration/describe-input.ts';
+import { termsOf } from '../sim/protocol/protocol-catalog.ts';
 
 /** A table assumes fixed members and disks that keep every synced record. */
-const UNSUPPORTED_INPUTS: Partial<Record<SimulationInput['kind'], string>> = {
-  'add-node': 'adds a node',
-  reconfigure: 'changes the members',
-  'lose-disk': 'loses a disk',
-  damage: 'damages a disk',
-  'battery-failure': 'has a battery failure',
-};
+const isUnsupported = (input: SimulationInput): boolean => traitsOf(input).subject === 'members' || erasesRecords(input);
 
 const EVENTS_PER_YIELD = 1_000;
 
@@ -27,8 +24,9 @@ const EVENTS_PER_YIELD = 1_000;
  */
 export function* runToTable({ header, journal, events }: FlattenedRun): Generator<void, Result<LogTable>> {
   const { config, disks } = header;
-  const unsupported = journal.find(({ event, input }) => event < events && input.kind in UNSUPPORTED_INPUTS);
-  if (unsupported !== undefined) return errorResult(`The run ${UNSUPPORTED_INPUTS[unsupported.input.kind]}, which a table cannot express.`);
+  const unsupported = journal.find(({ event, input }) => event < events && isUnsupported(input));
+  if (unsupported !== undefined)
+    return errorResult(`The run has the action “${describeInput(unsupported.input, termsOf(config))}”, which a table cannot express.`);
   const initialLines = disks === undefined ? [] : disksToHoldsLines(disks, config, true);
   if (initialLines === null) return errorResult('The run starts from the disks of an earlier run, so its complete logs are unknown.');
   const tooLong = errorResult(`The logs have more than ${MAX_TABLE_SLOTS} slots, which is the limit of a table. Choose an earlier event.`);

@@ -11,11 +11,12 @@ import {
   type RunHeader,
   type SimulationInput,
 } from '../sim/index.ts';
-import { printDirective, printInputDirective, inputToDirective } from './print-directive.ts';
+import { printDirective, inputToDirective } from './print-directive.ts';
 import { printCondition } from './condition.ts';
 import { matchesEventCondition, type EventCondition, type EventConditionName } from './occurrences.ts';
 import { throwUnexpectedToken, printMicros } from '../syntax/token-reader.ts';
 import { makeMessagePattern } from './message-pattern.ts';
+import { printInputDirective } from './input-lines.ts';
 
 /** Above this number of events, the generated scenario line uses a duration instead of a `run until` condition. */
 const MAX_EVENTS_FOR_CONDITION = 20_000;

@@ -9,6 +9,7 @@ import { findTimeoutAdvice, type TimeoutAdvice } from '../sim/config/timeout-adv
 import type { ScenarioDirective } from './directive.ts';
 import { CONFIG_OPTION_NAMES, printOptionValue } from './options.ts';
 import type { ScenarioBlock } from './parse-scenario.ts';
+import { configChangeOf, isSettingInput, type InputWith } from '../sim/input-kinds.ts';
 
 /** A line is not reported if a later line corrects the timeout before any time passes. */
 export function findTimeoutWarnings(steps: ScenarioBlock['steps'], start: WorldConfig): string[] {
@@ -24,7 +25,8 @@ export function findTimeoutWarnings(steps: ScenarioBlock['steps'], start: WorldC
     if (directive.kind === 'crash-after-write') conditions = conditionsAfter(conditions, { kind: 'crash', node: directive.node });
     if (directive.kind === 'input')
       for (let i = 0; i < (directive.times ?? 1); i++) conditions = conditionsAfter(conditions, directive.input);
-    if (directive.kind === 'cluster' || (conditions !== before && !isElectionTimeoutTooShort(before))) cause = where;
+    const mayMakeTimeoutTooShort = conditions !== before && !isElectionTimeoutTooShort(before);
+    if (directive.kind === 'cluster' || mayMakeTimeoutTooShort) cause = where;
     if (cause === null || !(advancesTime(directive) || index === steps.length - 1)) continue;
     const advice = findTimeoutAdvice(conditions);
     if (advice !== null) warnings.push(`${cause}: ${formatAdvice(advice)}`);
@@ -50,12 +52,6 @@ function conditionsAfter(conditions: ElectionConditions, input: SimulationInput)
     cuts: ids.flatMap((a) => ids.filter((b) => a !== b && isCut(a, b)).map((b) => [a, b] as const)),
   });
   switch (input.kind) {
-    case 'set':
-      return { ...conditions, config: { ...config, [input.field]: input.value } };
-    case 'set-node-sync': {
-      const nodeSyncMicros = ids.map((id) => (id === input.node ? input.micros : (config.nodeSyncMicros[id - 1] ?? null)));
-      return { ...conditions, config: { ...config, nodeSyncMicros } };
-    }
     case 'crash':
       return withStatus([input.node], 'crashed');
     case 'pause':
@@ -79,7 +75,10 @@ function conditionsAfter(conditions: ElectionConditions, input: SimulationInput)
     case 'reconfigure':
       return { ...conditions, members: input.members };
     default:
-      return conditions;
+      // Every fault and repair of a node or link needs a case.
+      input satisfies Exclude<SimulationInput, InputWith<{ category: 'fault' | 'repair'; subject: 'node' | 'link' }>>;
+      if (!isSettingInput(input)) return conditions;
+      return { ...conditions, config: { ...config, ...configChangeOf(input, config, ids.length) } };
   }
 }
 

@@ -1,6 +1,7 @@
 // Tells which inputs of a plan would undo a fault or a setting of the user's. A demonstration needs consent for those.
 import type { NodeId } from '../../base/index.ts';
 import type { InputJournalEntry, SimulationInput } from '../sim/index.ts';
+import { traitsOf } from '../sim/input-kinds.ts';
 
 /** `rewind` leaves the user's actions on their branch, and continues from the end of an earlier chapter. */
 export type Repair = SimulationInput | { readonly kind: 'rewind' };
@@ -18,17 +19,15 @@ export function isCrashedByDemonstration(inputs: readonly InputJournalEntry[], n
   return mark?.role === 'main' && (mark.isChapter || mark.name !== 'crash-leader');
 }
 
-/** No demonstration causes what these inputs undo. */
-const REPAIR_KINDS: ReadonlySet<SimulationInput['kind']> = new Set(['resume', 'heal', 'free-disk', 'set', 'set-node-sync']);
-
 /** `earlier` are the inputs before the plan. */
 export function listRepairs(plan: readonly InputJournalEntry[], earlier: readonly InputJournalEntry[]): SimulationInput[] {
   return plan
     .filter(({ input, script }, i) => {
       if (script?.role === 'touch') return false;
-      return input.kind === 'restart'
-        ? !isCrashedByDemonstration([...earlier, ...plan.slice(0, i)], input.node)
-        : REPAIR_KINDS.has(input.kind);
+      // A crash is the only fault that a demonstration leaves behind.
+      if (input.kind === 'restart') return !isCrashedByDemonstration([...earlier, ...plan.slice(0, i)], input.node);
+      const { category } = traitsOf(input);
+      return category === 'repair' || category === 'setting';
     })
     .map(({ input }) => input);
 }

@@ -21,6 +21,7 @@ import { nodeStateReaderOf } from './protocol/reader.ts';
 import { formatStandingLoss, isSameLoss, type StandingLoss } from './cluster/standing-loss.ts';
 import { validateInput } from './validate-input.ts';
 import { hasOldBehavior } from '../../consensus/old-behavior.ts';
+import { configChangeOf, type InputWith } from './input-kinds.ts';
 
 /** Applies the input and returns the address of the node or client that the event is attributed to. */
 export function applyWorldInput(world: AnyWorld, input: SimulationInput): Address {
@@ -30,11 +31,11 @@ export function applyWorldInput(world: AnyWorld, input: SimulationInput): Addres
   const ids = world.nodes.map((n) => n.id);
   switch (input.kind) {
     case 'set':
-      return setField(world, input.field, input.value);
-    case 'set-node-sync':
-      return setNodeSync(world, input.node, input.micros);
     case 'break-rule':
-      return setField(world, 'switches', [...world.config.switches, input.name]);
+      return changeConfig(world, configChangeOf(input, world.config, ids.length));
+    case 'set-node-sync':
+      world.config = { ...world.config, ...configChangeOf(input, world.config, ids.length) };
+      return input.node;
     case 'add-node':
       return addNode(world);
     case 'transfer':
@@ -80,15 +81,15 @@ function refuse(world: AnyWorld, why: string, actor: Address = 0): Address {
   return actor;
 }
 
-function setField(world: AnyWorld, field: keyof WorldConfig, value: WorldConfig[keyof WorldConfig]): Address {
+function changeConfig(world: AnyWorld, change: Partial<WorldConfig>): Address {
   const previous = world.config;
-  world.config = { ...previous, [field]: value } as WorldConfig;
+  world.config = { ...previous, ...change };
   world.applySettings();
-  if (field === 'clients' || field === 'load') world.reconcileClients();
-  if (field === 'blockingSync') for (const n of world.nodes) scheduleWake(world, n);
-  if (field === 'byHand' && value === false) releaseHeldMessages(world);
-  if ((field === 'cardKibPerSecond' || field === 'bandwidthKibPerSecond') && rateOf(world.config[field]) > rateOf(previous[field]))
-    speedUpBacklog(world);
+  if ('clients' in change || 'load' in change) world.reconcileClients();
+  if ('blockingSync' in change) for (const n of world.nodes) scheduleWake(world, n);
+  if (change.byHand === false) releaseHeldMessages(world);
+  const isRaised = (limit: 'cardKibPerSecond' | 'bandwidthKibPerSecond'): boolean => rateOf(world.config[limit]) > rateOf(previous[limit]);
+  if (isRaised('cardKibPerSecond') || isRaised('bandwidthKibPerSecond')) speedUpBacklog(world);
   return 0;
 }
 
@@ -102,12 +103,6 @@ function speedUpBacklog(world: AnyWorld): void {
     world.agenda.takeFlight(flight.id);
     world.launch(flight);
   }
-}
-
-function setNodeSync(world: AnyWorld, node: NodeId, micros: Micros | null): Address {
-  const nodeSyncMicros = world.nodes.map((n) => (n.id === node ? micros : (world.config.nodeSyncMicros[n.id - 1] ?? null)));
-  world.config = { ...world.config, nodeSyncMicros };
-  return node;
 }
 
 type SingleNodeInput = Exclude<Extract<SimulationInput, { node: NodeId }>, { kind: 'set-node-sync' | 'isolate' }>;
@@ -273,10 +268,7 @@ function addNode(world: AnyWorld): Address {
   return id;
 }
 
-function sendToLeader(
-  world: AnyWorld,
-  input: Extract<SimulationInput, { kind: 'transfer' | 'reconfigure' | 'cancel-reconfigure' }>,
-): Address {
+function sendToLeader(world: AnyWorld, input: InputWith<{ goesToLeader: true }>): Address {
   const leader = likelyLeader(world, 0);
   if (leader === 0) {
     const what = input.kind === 'transfer' ? 'a leadership transfer' : 'a membership change';

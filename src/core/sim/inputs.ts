@@ -80,6 +80,9 @@ export type SimulationInput =
   /** The user continues the run after an invariant violation. The cluster state does not change. */
   | { readonly kind: 'go-on' };
 
+export type InputKind = SimulationInput['kind'];
+export type InputOf<Kind extends InputKind> = Extract<SimulationInput, { readonly kind: Kind }>;
+
 export type InFlightMessageAction = Extract<SimulationInput, { readonly flight: number }>;
 
 /** `input` takes effect as event number `event`, at virtual time `at`. */

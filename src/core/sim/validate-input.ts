@@ -1,53 +1,43 @@
 // Checks whether a run can start from a header, and whether an input can be applied to a world in its current state.
-import { formatAddress, isClient, nodeName, phrase, type Micros, type NodeId } from '../../base/index.ts';
+import { assertNever, formatAddress, isClient, nodeName, phrase, type Micros, type NodeId } from '../../base/index.ts';
 import { PROTOCOL_DEFINITIONS, termsOf } from './protocol/protocol-catalog.ts';
 import { describeRuleCodeConflict, findOneValueError, findRuleCodeConfigError, validateConfigField } from './config/config.ts';
 import { CONFIG_FIELDS } from './config/fields.ts';
 import { MAX_TOTAL_NODES } from './config/node-limits.ts';
-import type { RunHeader, SimulationInput, AnyWorld } from './types.ts';
+import type { InputOf, RunHeader, SimulationInput, AnyWorld } from './types.ts';
 import { nodeStateReaderOf } from './protocol/reader.ts';
 import { unsupportedSwitchError, validateNewSwitch } from './config/switches.ts';
 import { OLD_ENGINES } from './old-engines.ts';
-import { VALUE_PATTERN, type ProposerInput } from '../../consensus/index.ts';
+import { VALUE_PATTERN } from '../../consensus/index.ts';
+import { listInputAddresses, traitsOf } from './input-kinds.ts';
 
 /** Maximum manual message delay or disk stall: ten minutes. */
 const MAX_DELAY_MICROS: Micros = 600_000_000;
 
-const INPUTS_FOR_A_LOG: readonly SimulationInput['kind'][] = [
-  'command',
-  'campaign',
-  'election-timer',
-  'transfer',
-  'reconfigure',
-  'cancel-reconfigure',
-  'add-node',
-  'checkpoint',
-];
-
-const INPUTS_WITHOUT_RULE_CODE: Partial<Record<SimulationInput['kind'], string>> = {
-  reconfigure: 'membership changes',
-  'cancel-reconfigure': 'membership changes',
-  'add-node': 'added nodes',
-  'break-rule': 'rule switches',
-};
-
-export const worksWithRuleCode = ({ kind }: SimulationInput): boolean => INPUTS_WITHOUT_RULE_CODE[kind] === undefined;
+export const worksWithRuleCode = (input: SimulationInput): boolean => traitsOf(input).ruleCodeConflict === undefined;
 
 /** Returns the reason why the input is rejected, or null. */
 export function validateInput(world: AnyWorld, input: SimulationInput): string | null {
-  const conflict = world.config.rules && INPUTS_WITHOUT_RULE_CODE[input.kind];
+  const { category, subject, ruleCodeConflict } = traitsOf(input);
+  const conflict = world.config.rules && ruleCodeConflict;
   if (conflict !== undefined) return describeRuleCodeConflict(conflict);
   const unsupported = OLD_ENGINES.get(world.config.engine)?.findInputError(input, world.config) ?? null;
   if (unsupported !== null) return unsupported;
   const ids = world.nodes.map((n) => n.id);
-  const unknownNode = referencedNodes(input).find((n) => !ids.includes(n));
+  const mayNameClients = subject === 'traffic';
+  const unknownNode = listInputAddresses(input).find((n) => !ids.includes(n) && !(mayNameClients && isClient(n)));
   if (unknownNode !== undefined) return `There is no ${nodeName(unknownNode)}; expected ${ids.map(formatAddress).join(', ')}.`;
-  if (world.config.oneValue && INPUTS_FOR_A_LOG.includes(input.kind))
+  const needsLog = category === 'request' && subject !== 'proposer';
+  if (world.config.oneValue && needsLog)
     return 'Paxos for one value does not have this action; expected a proposal, a fault or an action on a message.';
+  return validateForKind(world, input);
+}
+
+function validateForKind(world: AnyWorld, input: SimulationInput): string | null {
   switch (input.kind) {
     case 'propose':
     case 'send':
-      return validateProposerInput(world, input);
+      return requireStatus(world, input.node, 'up') ?? validateProposerInput(world, input);
     case 'set': {
       if (!CONFIG_FIELDS[input.field].live) return `The setting “${CONFIG_FIELDS[input.field].label}” can be changed only in a new run.`;
       const checked = validateConfigField(input.field, input.value);
@@ -64,15 +54,14 @@ export function validateInput(world: AnyWorld, input: SimulationInput): string |
     case 'restart':
     case 'lose-disk':
     case 'damage':
-      return requireCrashed(world, input.node);
+      return requireStatus(world, input.node, 'crashed');
     case 'pause':
-    case 'campaign':
     case 'election-timer':
-      return world.node(input.node).status === 'up'
-        ? validateCampaign(world, input)
-        : `${nodeName(input.node)} is ${world.node(input.node).status}; expected it to be up.`;
+      return requireStatus(world, input.node, 'up');
+    case 'campaign':
+      return requireStatus(world, input.node, 'up') ?? validateCampaign(world, input);
     case 'checkpoint':
-      return validateCheckpoint(world, input.node);
+      return requireStatus(world, input.node, 'up') ?? validateCheckpoint(world, input.node);
     case 'delay':
       return validateDelay('delay', input.byMicros);
     case 'free-disk':
@@ -89,14 +78,32 @@ export function validateInput(world: AnyWorld, input: SimulationInput): string |
         : 'The list of members is empty or contains a duplicate.';
     case 'resume':
       return world.node(input.node).status === 'paused' ? null : `${nodeName(input.node)} is not paused.`;
-    default:
+    case 'power-failure':
+    case 'fill-disk':
+    case 'fail-sync':
+    case 'partition':
+    case 'isolate':
+    case 'cut':
+    case 'mend':
+    case 'heal':
+    case 'drop-every':
+    case 'stop-dropping':
+    case 'drop':
+    case 'duplicate':
+    case 'hold':
+    case 'deliver':
+    case 'command':
+    case 'transfer':
+    case 'cancel-reconfigure':
+    case 'go-on':
       return null;
+    default:
+      return assertNever(input);
   }
 }
 
-function validateProposerInput(world: AnyWorld, input: ProposerInput & { readonly node: NodeId }): string | null {
-  const { status, node } = world.node(input.node);
-  if (status !== 'up') return `${nodeName(input.node)} is ${status}; expected it to be up.`;
+function validateProposerInput(world: AnyWorld, input: InputOf<'propose' | 'send'>): string | null {
+  const { node } = world.node(input.node);
   if (input.kind === 'propose' && !VALUE_PATTERN.test(input.value)) return 'A value must be one word of at most 40 characters.';
   if (input.to !== undefined && (input.to.length === 0 || new Set(input.to).size < input.to.length))
     return 'The list of recipients is empty or contains a duplicate.';
@@ -108,8 +115,7 @@ function validateProposerInput(world: AnyWorld, input: ProposerInput & { readonl
 }
 
 function validateCheckpoint(world: AnyWorld, id: NodeId): string | null {
-  const { status, node } = world.node(id);
-  if (status !== 'up') return `${nodeName(id)} is ${status}; expected it to be up.`;
+  const { node } = world.node(id);
   const texts = termsOf(world.config);
   const reason = nodeStateReaderOf(world).explainNoCheckpoint?.(node);
   if (reason === undefined) return `${texts.title} has no ${texts.checkpoint.plural}.`;
@@ -121,23 +127,14 @@ function validateDelay(noun: string, micros: Micros): string | null {
   return isValid ? null : `The ${noun} is ${micros} µs; expected 1 to ${MAX_DELAY_MICROS}.`;
 }
 
-const requireCrashed = (world: AnyWorld, node: NodeId): string | null =>
-  world.node(node).status === 'crashed' ? null : `${nodeName(node)} is ${world.node(node).status}; expected it to be crashed.`;
-
-function referencedNodes(input: SimulationInput): readonly NodeId[] {
-  if (input.kind === 'propose' || input.kind === 'send') return [input.node, ...(input.to ?? [])];
-  if ('node' in input) return [input.node];
-  if (input.kind === 'transfer') return [input.to];
-  if (input.kind === 'partition') return input.groups.flat();
-  if (input.kind === 'reconfigure') return input.members;
-  if (input.kind === 'cut' || input.kind === 'mend') return [input.from, input.to];
-  if ('type' in input) return [input.from ?? [], input.to ?? []].flat().filter((address) => !isClient(address));
-  return input.kind === 'command' && input.to !== undefined ? [input.to] : [];
+function requireStatus(world: AnyWorld, node: NodeId, expected: 'up' | 'crashed'): string | null {
+  const { status } = world.node(node);
+  return status === expected ? null : `${nodeName(node)} is ${status}; expected it to be ${expected}.`;
 }
 
 // Rule E10: validates the `round` and `proposer` options of a `campaign` input, which starts an election.
-function validateCampaign(world: AnyWorld, input: SimulationInput): string | null {
-  if (input.kind !== 'campaign' || (input.round === undefined && input.proposer === undefined)) return null;
+function validateCampaign(world: AnyWorld, input: InputOf<'campaign'>): string | null {
+  if (input.round === undefined && input.proposer === undefined) return null;
   const seen = nodeStateReaderOf(world).highestRound?.(world.node(input.node).node);
   if (seen === undefined) return validateCampaignTerm(world, input);
   return (input.round ?? Infinity) > seen
@@ -146,7 +143,7 @@ function validateCampaign(world: AnyWorld, input: SimulationInput): string | nul
 }
 
 // Rule RE9: in a protocol with terms, `round` is the term of the election.
-function validateCampaignTerm(world: AnyWorld, { node, round, proposer }: Extract<SimulationInput, { kind: 'campaign' }>): string | null {
+function validateCampaignTerm(world: AnyWorld, { node, round, proposer }: InputOf<'campaign'>): string | null {
   if (round === undefined || proposer !== undefined)
     return `${termsOf(world.config).title} has no ballots and no proposers; expected a plain timeout.`;
   const term = nodeStateReaderOf(world).promised(world.node(node).node).round;

@@ -15,6 +15,8 @@ import {
   type AnyProtocol,
   type DiskRow,
   type InputJournalEntry,
+  type InputKind,
+  type InputOf,
   type RunHeader,
   type SimulationInput,
   type StoredConfig,
@@ -64,67 +66,70 @@ const address = v.union([node, integer(USER_CLIENT_ID, USER_CLIENT_ID + 99)], 'e
 const nodes = v.pipe(v.array(node), v.maxLength(RUN_DATA_LIMITS.nodes));
 const fieldValue = v.union([v.pipe(v.number(), v.safeInteger()), text(MAX_TEXT_FIELD_LENGTH), v.boolean()]);
 
-export const simInputSchema: v.GenericSchema<unknown, SimulationInput> = v.variant('kind', [
-  v.strictObject({
-    kind: v.literal('set'),
-    field: v.picklist(CONFIG_FIELD_NAMES, 'expected the name of a setting'),
-    value: fieldValue,
-  }),
-  v.strictObject({
-    kind: v.literal('campaign'),
-    node,
-    round: v.exactOptional(integer(1, 1_000_000)),
-    proposer: v.exactOptional(v.literal(true)),
-  }),
-  v.strictObject({
-    kind: v.literal('propose'),
-    node,
-    value: text(40),
-    round: v.exactOptional(integer(1, 1_000_000)),
-    to: v.exactOptional(nodes),
-  }),
-  v.strictObject({ kind: v.literal('send'), node, message: v.picklist(DIRECTED_MESSAGE_TYPES), to: nodes }),
-  v.strictObject({ kind: v.literal('break-rule'), name: v.lazy(() => v.picklist(allRuleSwitches())) }),
-  v.strictObject({ kind: v.literal('set-node-sync'), node, micros: v.nullable(micros) }),
-  v.strictObject({
-    kind: v.picklist([
-      'restart',
-      'pause',
-      'resume',
-      'lose-disk',
-      'isolate',
-      'fill-disk',
-      'free-disk',
-      'fail-sync',
-      'battery-failure',
-      'election-timer',
-      'checkpoint',
-    ]),
-    node,
-  }),
-  v.strictObject({ kind: v.literal('crash'), node, keeps: v.exactOptional(integer(0, RUN_DATA_LIMITS.lsn)) }),
-  v.strictObject({ kind: v.literal('transfer'), to: node }),
-  v.strictObject({ kind: v.literal('stall'), node, micros }),
-  v.strictObject({ kind: v.literal('reconfigure'), members, policy: v.picklist(['stop-the-world', 'alpha-window']) }),
-  v.strictObject({ kind: v.literal('damage'), node, lsn }),
-  v.strictObject({ kind: v.literal('partition'), groups: v.pipe(v.array(nodes), v.maxLength(RUN_DATA_LIMITS.nodes)) }),
-  v.strictObject({ kind: v.picklist(['cut', 'mend']), from: node, to: node }),
-  v.strictObject({
-    kind: v.picklist(['drop-every', 'stop-dropping']),
-    type: v.lazy(() => v.picklist(allMessageTypes(), 'expected a message type')),
-    from: v.exactOptional(address),
-    to: v.exactOptional(address),
-  }),
-  v.strictObject({ kind: v.picklist(['heal', 'power-failure', 'add-node', 'cancel-reconfigure', 'go-on']) }),
-  v.strictObject({ kind: v.picklist(['drop', 'duplicate', 'hold', 'deliver']), flight }),
-  v.strictObject({ kind: v.literal('delay'), flight, byMicros: micros }),
-  v.strictObject({
-    kind: v.literal('command'),
-    operation: kvOperationSchema,
-    to: v.exactOptional(node),
-    mode: v.exactOptional(v.picklist(READ_MODES)),
-  }),
-]) as v.GenericSchema<unknown, SimulationInput>;
+const round = v.exactOptional(integer(1, 1_000_000));
+const standingLoss = {
+  type: v.lazy(() => v.picklist(allMessageTypes(), 'expected a message type')),
+  from: v.exactOptional(address),
+  to: v.exactOptional(address),
+};
+
+/** The schema of a required field must not be a wrapper such as `exactOptional`, unless the field can be null. */
+type RequiredFieldSchema<Value> = null extends Value
+  ? v.NullableSchema<v.GenericSchema<unknown, NonNullable<Value>>, undefined>
+  : v.GenericSchema<unknown, Value> & { readonly wrapped?: never };
+
+/** One schema for each field of the input except `kind`. */
+type FieldSchemas<Input> = { readonly kind?: never } & {
+  readonly [Field in Exclude<keyof Input, 'kind'>]: undefined extends Input[Field]
+    ? v.ExactOptionalSchema<v.GenericSchema<unknown, Exclude<Input[Field], undefined>>, undefined>
+    : RequiredFieldSchema<Input[Field]>;
+};
+
+const INPUT_FIELDS: { readonly [Kind in InputKind]: FieldSchemas<InputOf<Kind>> } = {
+  set: { field: v.picklist(CONFIG_FIELD_NAMES, 'expected the name of a setting'), value: fieldValue },
+  campaign: { node, round, proposer: v.exactOptional(v.literal(true)) },
+  propose: { node, value: text(40), round, to: v.exactOptional(nodes) },
+  send: { node, message: v.picklist(DIRECTED_MESSAGE_TYPES), to: nodes },
+  'break-rule': { name: v.lazy(() => v.picklist(allRuleSwitches())) },
+  'set-node-sync': { node, micros: v.nullable(micros) },
+  restart: { node },
+  pause: { node },
+  resume: { node },
+  'lose-disk': { node },
+  isolate: { node },
+  'fill-disk': { node },
+  'free-disk': { node },
+  'fail-sync': { node },
+  'battery-failure': { node },
+  'election-timer': { node },
+  checkpoint: { node },
+  crash: { node, keeps: v.exactOptional(integer(0, RUN_DATA_LIMITS.lsn)) },
+  transfer: { to: node },
+  stall: { node, micros },
+  reconfigure: { members, policy: v.picklist(['stop-the-world', 'alpha-window']) },
+  damage: { node, lsn },
+  partition: { groups: v.pipe(v.array(nodes), v.maxLength(RUN_DATA_LIMITS.nodes)) },
+  cut: { from: node, to: node },
+  mend: { from: node, to: node },
+  'drop-every': standingLoss,
+  'stop-dropping': standingLoss,
+  heal: {},
+  'power-failure': {},
+  'add-node': {},
+  'cancel-reconfigure': {},
+  'go-on': {},
+  drop: { flight },
+  duplicate: { flight },
+  hold: { flight },
+  deliver: { flight },
+  delay: { flight, byMicros: micros },
+  command: { operation: kvOperationSchema, to: v.exactOptional(node), mode: v.exactOptional(v.picklist(READ_MODES)) },
+};
+
+export const simInputSchema = v.variant(
+  'kind',
+  Object.entries<object>(INPUT_FIELDS).map(([kind, fields]) => v.strictObject({ kind: v.literal(kind), ...fields })),
+) as v.GenericSchema<unknown, SimulationInput>;
 
 const MAX_SCRIPT_STAGES = 32;
 const scriptMarkSchema = v.strictObject({

@@ -5,14 +5,7 @@ import { findForkParent, type Branch, storedEndOf } from '../../core/history/bra
 import type { Moment } from '../../core/history/moment.ts';
 import type { DeletedBranches } from '../../core/history/run.ts';
 import type { Timeline, JournaledAction, TimelineObserver, TimelineOptions } from '../../core/history/timeline.ts';
-import {
-  allowWordOf,
-  describeAllowed,
-  describeAllowWord,
-  hasRuleOffAt,
-  isInputAllowed,
-  listAllowedWords,
-} from '../../core/scenario/allowed-actions.ts';
+import { describeAllowed, describeAllowWord, hasRuleOffAt, listAllowedWords } from '../../core/scenario/allowed-actions.ts';
 import type { AnyEventRecord, InputJournalEntry, SimulationInput } from '../../core/sim/types.ts';
 import type { KeyframeStore } from '../storage/keyframe-store.ts';
 import { describeInput } from '../../core/narration/describe-input.ts';
@@ -26,6 +19,7 @@ import { formatBranchName } from './queries/branch-names.ts';
 import { findTimelineStory } from '../../core/steps/story/stories.ts';
 import { modeOf } from '../../core/sim/protocol/protocol-catalog.ts';
 import { toBookmarkViewModel } from './queries/bookmark-view-model.ts';
+import { allowWordOf, isInputAllowed } from '../../core/sim/input-kinds.ts';
 
 const READ_ONLY_MESSAGE = 'The run is open in another tab, so it is read-only in this tab.';
 const OLD_RUN_MESSAGE = 'The run is from an earlier engine, so it is read-only. Continue it as a new run to change it.';

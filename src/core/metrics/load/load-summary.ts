@@ -10,6 +10,7 @@ import { listLoadFaults } from './load-faults.ts';
 import type { LoadChange, LoadSetup } from './load-report.ts';
 import { judgeLoad, INITIAL_LOAD_JUDGMENT, restartJudgment, type LoadJudgment } from './judge-load.ts';
 import { OpenBin, SAMPLES_PER_BIN } from './open-bin.ts';
+import { isSettingInput } from '../../sim/input-kinds.ts';
 
 const MAX_BINS = 64;
 const MAX_CHANGES = 16;
@@ -95,12 +96,11 @@ export class LoadSummary {
     for (const { kind } of notes)
       if (kind === 'campaigned' || kind === 'elected' || kind === 'stepped-down') this.disturbedAt = world.events;
     if (happening.kind !== 'input') return;
-    const { kind } = happening.input;
-    if (kind === 'command') {
+    if (happening.input.kind === 'command') {
       this.userWaitedAt = world.events;
       return;
     }
-    if (kind !== 'set' && kind !== 'set-node-sync') this.disturbedAt = world.events;
+    if (!isSettingInput(happening.input)) this.disturbedAt = world.events;
     this.judgment = restartJudgment(this.judgment, this.binNumber);
     this.updateHeaviness(world);
   }

@@ -6,20 +6,28 @@ import { describeInput } from '../../narration/describe-input.ts';
 import { entryValue } from '../../sim/messages/content.ts';
 import { modeOf, termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import { findChosenByQuorum, highestLogSlot, nodeStateReaderOf } from '../../sim/protocol/reader.ts';
-import type { AnyEventRecord, AnyInFlightMessage, InputJournalEntry, SimulationInput } from '../../sim/types.ts';
+import type { AnyEventRecord, AnyInFlightMessage, AnySimNode, InputJournalEntry, SimulationInput } from '../../sim/types.ts';
 import { toBallotViewModel } from '../../view/labels.ts';
 import { listChosenValues } from '../../view/one-value/project.ts';
 import { toMessageAppearance } from '../../view/project-flight.ts';
 import { frameBuilderOf } from '../../view/protocol-view.ts';
-import type { DiagramRow } from '../../view/row-diagram/model.ts';
+import { isNodeDown, type DiagramRow } from '../../view/row-diagram/model.ts';
 import { DRAG_MICROS } from '../load/action-marks.ts';
 import { describeSettingChange } from './setting-change.ts';
 import type { TrafficFilter } from './traffic-filter.ts';
+import { isFaultOrRepairOf } from '../../sim/input-kinds.ts';
 
-const FAULT_INPUTS: ReadonlySet<SimulationInput['kind']> = new Set([
-  ...(['partition', 'cut', 'isolate', 'mend', 'heal', 'drop-every', 'stop-dropping'] as const),
-  ...(['pause', 'resume', 'lose-disk', 'damage', 'power-failure'] as const),
-]);
+/** A crash and a restart have the rows of the node's status, and a fault of one message shows in its arrow. */
+const hasFaultRow = (input: SimulationInput): boolean =>
+  isFaultOrRepairOf(input, 'node', 'disk', 'link', 'traffic') && input.kind !== 'crash' && input.kind !== 'restart';
+
+/** Returns the row for a change of the node's status, if it needs one. A node with a full or corrupt disk is down, like a crashed one. */
+function makeStatusRow(event: EventNumber, { id: node, status }: AnySimNode, before: AnySimNode['status']): DiagramRow[] {
+  if (before === 'crashed' && status === 'damaged') return [{ event, kind: 'fault', text: `${nodeName(node)} cannot restart` }];
+  if (isNodeDown(before) === isNodeDown(status)) return [];
+  if (isNodeDown(before)) return [{ event, kind: 'restart', node }];
+  return [{ event, kind: 'crash', node, ...(status === 'damaged' && { stopsItself: true }) }];
+}
 
 export class RowCollector {
   readonly rows: DiagramRow[] = [];
@@ -47,7 +55,7 @@ export class RowCollector {
   step(journal: readonly InputJournalEntry[]): void {
     const { moment, rows } = this;
     const { world } = moment;
-    const wasCrashed = world.nodes.map(({ status }) => status === 'crashed');
+    const statuses = world.nodes.map(({ status }) => status);
     const flightsBeforeInput = moment.isInputNext(journal) ? world.flights() : [];
     const record = moment.step(journal)!;
     const { number: event, happening, worldNotes } = record;
@@ -56,8 +64,7 @@ export class RowCollector {
       if (happening.input.kind === 'power-failure') for (const flight of flightsBeforeInput) this.addMessage(event, flight, 'lost');
     }
     this.addMessages(record);
-    for (const [i, { id, status }] of world.nodes.entries())
-      if ((wasCrashed[i] ?? false) !== (status === 'crashed')) rows.push({ event, kind: wasCrashed[i] ? 'restart' : 'crash', node: id });
+    for (const [i, before] of statuses.entries()) rows.push(...makeStatusRow(event, world.nodes[i]!, before));
     const { hasLeader, hasLog } = modeOf(world.config);
     for (const note of hasLeader ? nodeStateReaderOf(world).common(record).notes : []) {
       if (note.kind === 'elected') rows.push({ event, kind: 'elected', node: record.actor, ballot: toBallotViewModel(note.ballot) });
@@ -71,12 +78,12 @@ export class RowCollector {
   private addInput(event: EventNumber, input: SimulationInput): void {
     const { rows, lastSetting } = this;
     const { config, now } = this.moment.world;
-    if (FAULT_INPUTS.has(input.kind)) rows.push({ event, kind: 'fault', text: describeInput(input, termsOf(config)) });
+    if (hasFaultRow(input)) rows.push({ event, kind: 'fault', text: describeInput(input, termsOf(config)) });
     const change = describeSettingChange(input, config);
     if (change === null) return;
+    const followsSameSetting = rows.at(-1)?.kind === 'setting' && lastSetting?.key === change.key && now - lastSetting.at < DRAG_MICROS;
     // A switch that is turned off and on again keeps both rows.
-    const isAdjusted = change.key === 'load' || input.kind === 'set-node-sync' || ('value' in input && typeof input.value === 'number');
-    if (isAdjusted && rows.at(-1)?.kind === 'setting' && lastSetting?.key === change.key && now - lastSetting.at < DRAG_MICROS) rows.pop();
+    if (change.isGradual && followsSameSetting) rows.pop();
     rows.push({ event, kind: 'setting', text: change.text });
     this.lastSetting = { key: change.key, at: now };
   }

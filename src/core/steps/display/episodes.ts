@@ -3,28 +3,12 @@ import { capitalize } from '../../../base/index.ts';
 import type { Claim } from '../../claims/claim.ts';
 import { LOAD_STATE_LABELS } from '../../claims/load-claims.ts';
 import type { SlotEntry, Vocabulary } from '../../claims/parts.ts';
-import type { AnyWorld, SimulationInput } from '../../sim/index.ts';
+import type { AnyWorld } from '../../sim/index.ts';
+import { traitsOf } from '../../sim/input-kinds.ts';
 
 export const NORMAL_OPERATION_EPISODE = 'Normal operation';
 const TWO_LEADERS_EPISODE = 'Two leaders';
 const STEP_DOWN_EPISODE = 'The leader steps down';
-
-const INPUT_EPISODES: Readonly<Partial<Record<SimulationInput['kind'], string>>> = {
-  partition: 'Partition',
-  isolate: 'Partition',
-  cut: 'Link cut',
-  'drop-every': 'Message loss',
-  heal: 'Healing',
-  mend: 'Healing',
-  'stop-dropping': 'Healing',
-  pause: 'Pause',
-  resume: 'Recovery',
-  'free-disk': 'Recovery',
-  'power-failure': 'Power failure',
-  'set-node-sync': 'Disk speed',
-  stall: 'Disk speed',
-  'break-rule': 'Broken rule',
-};
 
 /** The episodes to which an election belongs. */
 const ELECTIONS: ReadonlySet<string> = new Set(['Failover', 'Transfer', 'Power failure']);
@@ -50,7 +34,7 @@ export function episodeOf(headline: Claim, current: string, t: Vocabulary): stri
       return capitalize(headline.kind);
     case 'input':
       if (headline.input.kind === 'checkpoint') return capitalize(t.checkpoint.singular);
-      return INPUT_EPISODES[headline.input.kind] ?? (headline.input.kind === 'set' ? 'New setting' : current);
+      return traitsOf(headline.input).episode ?? current;
     case 'crash':
       return headline.wasLeader ? 'Failover' : 'Crash';
     case 'node-added':

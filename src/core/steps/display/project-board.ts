@@ -43,7 +43,7 @@ import { buildLoadFrame } from '../load/project-load.ts';
 import { isCaptionStillTrue } from './caption-lifetime.ts';
 import { listLoadChanges } from '../load/load-steps.ts';
 import { canZoomOut, findOverviewStep } from '../load/overview.ts';
-import { isSettingInput } from '../story/chapters.ts';
+import { isSettingInput } from '../../sim/input-kinds.ts';
 
 const MAX_NEIGHBORS = 40;
 /** Limits the search for neighboring steps, which is most of the cost of a frame. Under load, it ends with the first step found. */

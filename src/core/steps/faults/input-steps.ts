@@ -28,6 +28,7 @@ import { claimUnneededReply } from '../delays/unneeded-reply.ts';
 import { explainCrash, explainPowerFailure, explainRestart } from './disk-steps.ts';
 import { withPowerFailureSubsteps } from './recovery-steps.ts';
 import { claimCopiesUnderWay } from '../delays/delay-steps.ts';
+import { isFaultOf, isRepairOf, traitsOf } from '../../sim/input-kinds.ts';
 
 /** Returns the input's own step, which precedes those of the node's notes. `before` is the configuration before the input. */
 export function explainInput(c: StepContext, input: SimulationInput, before: WorldConfig): Claims {
@@ -35,6 +36,14 @@ export function explainInput(c: StepContext, input: SimulationInput, before: Wor
   const refusal = record.worldNotes.find((n) => n.kind === 'refused');
   if (refusal !== undefined) return [claim(c, 'input-refused', { why: refusal.why })];
   const action = claim(c, 'input', { input });
+  if (changesLoad(input)) return explainLoadInput(c, input);
+  if (changesDiskSpeed(input)) return explainDiskSpeed(c, input, before);
+  if (traitsOf(input).goesToLeader === true) return record.notes.length > 0 ? [] : [claim(c, 'input-refused', { why: null })];
+  if (isFaultOf(input, 'link')) {
+    memory.expect({ kind: 'next-command' });
+    return [action, ...explainConnectivity(c)];
+  }
+  if (isRepairOf(input, 'link', 'traffic')) return [action, ...explainNetworkRepair(c, input)];
   switch (input.kind) {
     case 'crash':
       return explainCrash(c, input.node, 'crash');
@@ -47,10 +56,6 @@ export function explainInput(c: StepContext, input: SimulationInput, before: Wor
     case 'campaign':
     case 'election-timer':
       return record.notes.length > 0 ? [] : explainNoCampaign(c, isHeldByLease(c));
-    case 'transfer':
-    case 'reconfigure':
-    case 'cancel-reconfigure':
-      return record.notes.length > 0 ? [] : [claim(c, 'input-refused', { why: null })];
     case 'drop':
       return [];
     case 'deliver':
@@ -63,10 +68,6 @@ export function explainInput(c: StepContext, input: SimulationInput, before: Wor
       const micros = input.kind === 'delay' ? input.byMicros : 0;
       return [claim(c, 'delivery-changed', { action: input.kind, message: toMessageRef(flight), micros }), ...claimResentCopy(c, flight)];
     }
-    case 'set':
-    case 'set-node-sync':
-      if (changesLoad(input)) return explainLoadInput(c, input);
-      return changesDiskSpeed(input) ? explainDiskSpeed(c, input, before) : [action];
     case 'checkpoint': {
       const { taking, appliedIndex } = world.node(input.node).node;
       memory.expect({ kind: 'checkpoint', node: input.node, slot: taking?.index ?? appliedIndex });
@@ -85,11 +86,6 @@ export function explainInput(c: StepContext, input: SimulationInput, before: Wor
       );
       return [action, ...(isCounted ? explainConnectivity(c) : claimIdeaOnce(c, 'no-heartbeats', input.type === 'Heartbeat'))];
     }
-    case 'partition':
-    case 'isolate':
-    case 'cut':
-      memory.expect({ kind: 'next-command' });
-      return [action, ...explainConnectivity(c)];
     case 'pause': {
       memory.expect({ kind: 'next-command' });
       const stopsHeartbeats = world.node(input.node).node.role === 'leader' && !c.protocol.modes(world.config).isBasic;
@@ -109,24 +105,21 @@ export function explainInput(c: StepContext, input: SimulationInput, before: Wor
       return [action];
     case 'add-node':
       return [claim(c, 'node-added', { node: world.nodes.length })];
-    case 'heal':
-    case 'mend':
-    case 'stop-dropping': {
-      const endsLosses =
-        world.network.standingLosses.length === 0 &&
-        memory.takeExpected({ kind: 'end-of-standing-loss' }) !== null &&
-        input.kind === 'heal';
-      return [
-        action,
-        ...(endsLosses ? [claim(c, 'losses-end', {})] : []),
-        ...claimSentWhileBlocked(c),
-        ...explainConnectivity(c),
-        ...explainLag(c),
-      ];
-    }
     default:
+      // The input's own label and sentences are a complete step.
       return [action];
   }
+}
+
+function explainNetworkRepair(c: StepContext, input: SimulationInput): Claims {
+  const hasLosses = c.world.network.standingLosses.length > 0;
+  const endsLastLoss = !hasLosses && c.memory.takeExpected({ kind: 'end-of-standing-loss' }) !== null;
+  return [
+    ...(endsLastLoss && input.kind === 'heal' ? [claim(c, 'losses-end', {})] : []),
+    ...claimSentWhileBlocked(c),
+    ...explainConnectivity(c),
+    ...explainLag(c),
+  ];
 }
 
 /** A message that is sent on a blocked link is lost even if the link is repaired during its flight. Lists these messages, if any. */

@@ -7,11 +7,11 @@ import { CONFIG_FIELDS } from '../../sim/config/fields.ts';
 import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import type { AnyWorld, ConfigFieldName, InputJournalEntry, SimulationInput, WorldConfig } from '../../sim/index.ts';
 import type { ActionMark } from '../../view/load/load-frame.ts';
+import { settingKeyOf, traitsOf } from '../../sim/input-kinds.ts';
 
 const MAX_INPUTS = 128;
 /** A dragged slider sets its value many times. Changes of one setting that are closer than this get one mark, with the last value. */
 export const DRAG_MICROS = 400_000;
-const UNMARKED_KINDS: readonly SimulationInput['kind'][] = ['command', 'drop', 'delay', 'duplicate', 'hold', 'deliver', 'go-on'];
 const LOAD_FIELDS: readonly ConfigFieldName[] = ['load', 'clients', 'openPerSecond'];
 
 const POLICY_NAMES: Readonly<Record<WorldConfig['syncPolicy'], string>> = {
@@ -21,9 +21,13 @@ const POLICY_NAMES: Readonly<Record<WorldConfig['syncPolicy'], string>> = {
   background: 'background fsync',
 };
 
-/** A script fires an election timer only when it is due anyway. */
-const isMarked = ({ input: { kind }, script }: InputJournalEntry): boolean =>
-  !UNMARKED_KINDS.includes(kind) && !(kind === 'election-timer' && script !== undefined && script.role !== 'touch');
+function isMarked({ input, script }: InputJournalEntry): boolean {
+  const { category, subject } = traitsOf(input);
+  const changesOneMessage = subject === 'client' || subject === 'message';
+  // A script fires an election timer only when it is due anyway.
+  const isDueTimer = input.kind === 'election-timer' && script !== undefined && script.role !== 'touch';
+  return category !== 'playback' && !changesOneMessage && !isDueTimer;
+}
 
 const setsLoad = ({ input }: InputJournalEntry): boolean => input.kind === 'set' && LOAD_FIELDS.includes(input.field);
 
@@ -66,11 +70,12 @@ export function listActionMarks({ world, event }: Moment, journal: readonly Inpu
       .filter((input) => load === undefined || !(changesLoad(input) || input.kind === 'election-timer'));
     const parts = [...(load ? [wordLoadAfter(load, journal, world)] : []), ...others.map((input) => wordInput(input, world))];
     const wordings = [parts.map((part) => part[0]).join(', '), parts.map((part) => part.at(-1)).join(', ')];
-    const setting = parts.length > 1 ? null : load ? 'load' : others[0]!.kind === 'set' ? others[0]!.field : null;
+    const setting = parts.length > 1 ? null : load ? 'load' : settingKeyOf(others[0]!);
     return { at: group[0]!.at, wordings, setting };
   });
   return marks.flatMap(({ at, wordings, setting }, i) => {
     const next = marks[i + 1];
-    return setting !== null && next?.setting === setting && next.at - at < DRAG_MICROS ? [] : { at, wordings };
+    const isDraggedOn = setting !== null && next?.setting === setting && next.at - at < DRAG_MICROS;
+    return isDraggedOn ? [] : { at, wordings };
   });
 }

@@ -12,7 +12,7 @@ import { findOverviewStep } from './overview.ts';
 import { toMarker } from '../display/project-board.ts';
 import { StepDetector } from '../step-detector.ts';
 import type { StepIndex, StepSource } from '../step-index.ts';
-import { isSettingInput } from '../story/chapters.ts';
+import { isSettingInput } from '../../sim/input-kinds.ts';
 
 type PlayingSteps = Pick<BoardFrame, 'recentStep' | 'isCaptionPast' | 'earlier' | 'omitsLaterSteps'>;
 

@@ -87,6 +87,12 @@ it('gives one mark to the inputs of one instant, and to a dragged slider', () =>
   expect(scene!.load.marks.map(({ wordings }) => wordings[0])).toEqual(['load 200/s', 'fsync 9 ms', 'no load, fsync 1 ms']);
 });
 
+it('gives one mark to the dragged fsync slider of each node', () => {
+  const script = ['run 1s', 'set sync.n2=5ms', 'run 50ms', 'set sync.n2=9ms', 'run 50ms', 'set sync.n3=7ms'];
+  const [scene] = loadScenesAt([OPEN_LOAD, ...script].join('\n'), [1200]);
+  expect(scene!.load.marks.map(({ wordings }) => wordings[0])).toEqual(['n2 fsync 9 ms', 'n3 fsync 7 ms']);
+});
+
 it('does not mark the election timer that a script fires', () => {
   const { source } = openSteppedScenario('cluster 3 clients=0\nrun 10ms\nelection-timer n1\nrun 10ms');
   const entry = source.journal[0]!;

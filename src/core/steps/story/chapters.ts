@@ -1,7 +1,7 @@
 // The chapters of the story of Multi-Paxos and Raft.
 import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import type { ScriptName } from '../../sim/script-mark.ts';
-import type { SimulationInput, WorldConfig } from '../../sim/types.ts';
+import type { WorldConfig } from '../../sim/types.ts';
 import { MIN_STORY_NODES } from '../../view/board/story-frame.ts';
 import { protocolStepsOf } from '../step-context.ts';
 
@@ -16,5 +16,3 @@ export function listChapterTitles(config: WorldConfig): string[] {
 /** Whether the chapter crashes a leader that a cluster of this size cannot replace. */
 export const needsMoreNodes = (chapter: ScriptName, nodeCount: number): boolean =>
   nodeCount < MIN_STORY_NODES && (chapter === 'crash-leader' || chapter === 'gap');
-
-export const isSettingInput = ({ kind }: SimulationInput): boolean => kind === 'set' || kind === 'set-node-sync';

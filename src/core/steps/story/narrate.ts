@@ -8,12 +8,13 @@ import type { InputJournalEntry, SimulationInput, WorldConfig } from '../../sim/
 import type { Step } from '../../view/board/step.ts';
 import { isSameCommand, protocolStepsOf } from '../step-context.ts';
 import type { Caption, CaptionContext } from './caption.ts';
-import { CHAPTER_SCRIPTS, isSettingInput, listChapterTitles } from './chapters.ts';
+import { CHAPTER_SCRIPTS, listChapterTitles } from './chapters.ts';
 import { SETUP_CAPTIONS } from './shared-captions.ts';
 import type { StepSource } from '../step-index.ts';
 import { compareWithSlowDisks, type WriteComparison } from './slow-write.ts';
 import { listUnfinishedChapters } from './progress.ts';
 import { INTRO_INPUT_KINDS } from '../../sim/story-id.ts';
+import { isSettingInput } from '../../sim/input-kinds.ts';
 
 /** These steps change the cluster too much to be left out. */
 const ESSENTIAL_KINDS: ReadonlySet<ClaimKind> = new Set([

@@ -6,7 +6,8 @@ import { isUnsafeConfig } from '../../sim/index.ts';
 import { scriptEndOf, scriptGoalOf, type ScriptMark, type ScriptName } from '../../sim/script-mark.ts';
 import type { InputJournalEntry } from '../../sim/types.ts';
 import type { StoryFrame } from '../../view/board/story-frame.ts';
-import { CHAPTER_SCRIPTS, isSettingInput, needsMoreNodes } from './chapters.ts';
+import { CHAPTER_SCRIPTS, needsMoreNodes } from './chapters.ts';
+import { isSettingInput } from '../../sim/input-kinds.ts';
 
 /** One execution of a script on a branch. */
 export interface ScriptSpan {

@@ -10,6 +10,7 @@ import type { Step } from '../../view/board/step.ts';
 import type { StepDetail, StepIndex, StepSource } from '../step-index.ts';
 import { StepMemory } from '../step-memory.ts';
 import { CommandHistory } from '../commands/command-history.ts';
+import { isFaultOf } from '../../sim/input-kinds.ts';
 
 /** Bounds the replay behind an answer, so that it takes the same time in a run of any length. */
 const LOOK_BACK_EVENTS = 4096;
@@ -106,7 +107,6 @@ export const recentSteps = ({ steps, moment }: Inquiry, detail: StepDetail = 'ma
 
 /** Limits the inputs that are examined as the cause of a fault. Some of them may have changed nothing. */
 const MAX_INPUTS = 4;
-const CUTTING_INPUTS: readonly string[] = ['partition', 'isolate', 'cut'];
 
 /** Returns the event that stopped a node that is not up. */
 export function findNodeStopCause(inquiry: Inquiry, node: NodeId): Cause | undefined {
@@ -139,7 +139,7 @@ export function findNodeStopCause(inquiry: Inquiry, node: NodeId): Cause | undef
 export function findCut({ moment, source, steps }: Inquiry, a: NodeId, b: NodeId): Cause | undefined {
   const isCut = (world: AnyWorld): boolean => world.isCut(a, b) || world.isCut(b, a);
   if (!isCut(moment.world)) return undefined;
-  const inputs = source.journal.filter(({ event, input }) => event < moment.event && CUTTING_INPUTS.includes(input.kind));
+  const inputs = source.journal.filter(({ event, input }) => event < moment.event && isFaultOf(input, 'link'));
   for (const { event } of inputs.slice(-MAX_INPUTS).reverse()) {
     const past = source.momentAt(event);
     if (isCut(past.world)) continue;

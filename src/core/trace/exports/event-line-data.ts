@@ -4,6 +4,7 @@ import { formatAddress, formatDigest, isClient, type Address, type NodeId } from
 import { formatBallot, type Ballot, type CommonNodeDecision } from '../../../consensus/index.ts';
 import type { AnyProtocol, DiskRow, EventRecord, SimulationInput, SimulatorNote, World, WorldConfig } from '../../sim/types.ts';
 import type { ExecutedEvent } from './replay-events.ts';
+import { erasesRecords, INPUT_ADDRESS_FIELDS, type InputWith } from '../../sim/input-kinds.ts';
 
 export interface EventLineData {
   readonly kind: string;
@@ -108,13 +109,17 @@ export function inputToExportLines(input: SimulationInput, record: EventRecord<A
   const refused = record.worldNotes.find((n) => n.kind === 'refused');
   const why = refused?.kind === 'refused' ? { refused: refused.why } : {};
   const lines: EventLineData[] = [{ kind: 'input', node: null, input: inputToExternalJson(input), ...why }];
-  const what = refused === undefined ? DISK_FAULTS[input.kind] : undefined;
-  if (what !== undefined && 'node' in input)
-    lines.push({ kind: 'fault', node: formatAddress(input.node), what, ...('lsn' in input ? { lsn: input.lsn } : {}) });
+  if (refused === undefined && erasesRecords(input))
+    lines.push({
+      kind: 'fault',
+      node: formatAddress(input.node),
+      what: DISK_FAULTS[input.kind],
+      ...('lsn' in input ? { lsn: input.lsn } : {}),
+    });
   return lines;
 }
 
-const DISK_FAULTS: Partial<Record<SimulationInput['kind'], string>> = {
+const DISK_FAULTS: Readonly<Record<InputWith<{ erasesRecords: true }>['kind'], string>> = {
   'lose-disk': 'disk-lost',
   damage: 'record-damaged',
   'battery-failure': 'battery-failed',
@@ -145,7 +150,7 @@ export function stateMachineNoteToLine(
 
 /** Fields that hold a node or client address, or a list of them. Address 0 becomes null. */
 const ADDRESSES: ReadonlySet<string> = new Set(['node', 'members', 'old', 'retired', 'leader', 'votedFor']);
-const INPUT_ADDRESSES: ReadonlySet<string> = new Set([...ADDRESSES, 'from', 'to', 'groups']);
+const INPUT_ADDRESSES: ReadonlySet<string> = new Set(INPUT_ADDRESS_FIELDS);
 
 const isBallot = (o: object): o is Ballot => 'round' in o && 'node' in o && Object.keys(o).length === 2;
 

@@ -9,7 +9,7 @@ import { lineShape, pathShape, type ImageShape, type ShapesWithHeight } from '..
 import { BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/text-width.ts';
 import { messageProgress } from '../flight-motion.ts';
 import { laneOf, LINE_HEIGHT, requesterOf, ROW_HEIGHT, RowLayout, type RowRange } from './layout.ts';
-import type { DiagramRow } from './model.ts';
+import { isNodeDown, type DiagramRow } from './model.ts';
 import { findOvertakingRow } from './row-order.ts';
 import { messageColor } from '../board/draw-messages.ts';
 
@@ -126,7 +126,7 @@ function divideLane(layout: RowLayout, lane: Address, first: number, rowTops: re
     segments.push({ top, bottom, isDown: row.kind === 'restart' });
     top = bottom;
   }
-  segments.push({ top, bottom: end, isDown: layout.scene.frame.nodes.some(({ id, status }) => id === lane && status === 'crashed') });
+  segments.push({ top, bottom: end, isDown: layout.scene.frame.nodes.some(({ id, status }) => id === lane && isNodeDown(status)) });
   return segments.filter((segment) => segment.bottom > segment.top);
 }
 

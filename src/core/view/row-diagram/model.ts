@@ -2,6 +2,7 @@
 import type { EventNumber, NodeId, Slot } from '../../../base/index.ts';
 import type { StepMessage } from '../board/step.ts';
 import type { BallotViewModel } from '../frame.ts';
+import type { AnySimNode } from '../../sim/types.ts';
 
 export const MAX_DIAGRAM_ROWS = 500;
 /** A figure replays at most this many events. */
@@ -11,7 +12,8 @@ export type DiagramRow = { readonly event: EventNumber } &
   /** `answeredCommand` is set for a reply to a client whose request has a row. */
   (
     | { readonly kind: 'message'; readonly message: StepMessage; readonly sentBy: EventNumber; readonly answeredCommand?: string }
-    | { readonly kind: 'crash' | 'restart'; readonly node: NodeId }
+    | { readonly kind: 'crash'; readonly node: NodeId; readonly stopsItself?: true }
+    | { readonly kind: 'restart'; readonly node: NodeId }
     | { readonly kind: 'elected'; readonly node: NodeId; readonly ballot: BallotViewModel | null }
     /** `slot` is null in Paxos for one value. */
     | { readonly kind: 'chosen'; readonly slot: Slot | null; readonly value: string }
@@ -46,3 +48,6 @@ export interface DiagramExtent {
   readonly from?: EventNumber | undefined;
   readonly includesBackground?: boolean;
 }
+
+/** Whether the node's lane is drawn as down. */
+export const isNodeDown = (status: AnySimNode['status']): boolean => status === 'crashed' || status === 'damaged';

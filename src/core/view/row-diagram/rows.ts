@@ -71,7 +71,7 @@ export function labelDiagramRow(scene: BoardScene, row: DiagramRow): string {
         row.answeredCommand === undefined ? row.message : { ...row.message, name: `Reply to ${row.answeredCommand}:` },
       );
     case 'crash':
-      return `${nodeName(row.node)} crashes`;
+      return `${nodeName(row.node)} ${row.stopsItself === true ? 'stops' : 'crashes'}`;
     case 'restart':
       return `${nodeName(row.node)} restarts`;
     case 'elected':

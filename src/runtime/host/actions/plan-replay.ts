@@ -5,6 +5,7 @@ import { planContinuation } from '../../../core/scripts/plan-script.ts';
 import { messageSlotOf, type AnyInFlightMessage, type InputJournalEntry, type SimulationInput } from '../../../core/sim/index.ts';
 import { validateInput } from '../../../core/sim/validate-input.ts';
 import type { LiveRun } from '../live-run.ts';
+import { settingKeyOf } from '../../../core/sim/input-kinds.ts';
 
 /** Bounds the work of a replay, so that it answers quickly in a run of any length. */
 export const MAX_REPLAY_EVENTS = 10_000;
@@ -82,7 +83,8 @@ class ReplayPlanner {
       flights ??= this.moment.world.flights();
       const flight = flights.find(({ id }) => this.newKeys.byId.get(id) === oldKeys.byId.get(input.flight));
       if (flight === undefined) continue;
-      if (at < nextAt || (flight.waits !== true && flight.endsAt <= nextAt)) return { entry, input: { ...input, flight: flight.id } };
+      const isAboutToEnd = flight.waits !== true && flight.endsAt <= nextAt;
+      if (at < nextAt || isAboutToEnd) return { entry, input: { ...input, flight: flight.id } };
     }
     return null;
   }
@@ -94,11 +96,6 @@ class ReplayPlanner {
   }
 }
 
-function changesSameSetting(a: SimulationInput, b: SimulationInput): boolean {
-  if (a.kind === 'set' && b.kind === 'set') return a.field === b.field;
-  return a.kind === 'set-node-sync' && b.kind === 'set-node-sync' && a.node === b.node;
-}
-
 /** Returns the whole journal of a branch that applies `input` at `start`, which must be a state of the current branch. */
 export function planReplay(run: LiveRun, start: Moment, input: SimulationInput, at: Micros): readonly InputJournalEntry[] {
   const { journal } = run.timeline.current;
@@ -107,11 +104,16 @@ export function planReplay(run: LiveRun, start: Moment, input: SimulationInput, 
   const isContinued = planner.journal.at(-1)!.script !== undefined;
   // The story offers its later chapters again, and the user's actions in them would make no sense alone.
   const end = run.isStory ? run.timeline.shown.event : start.event + MAX_REPLAY_EVENTS;
-  const isPlannedAgain = ({ script }: InputJournalEntry): boolean =>
-    (script?.role === 'setup' || script?.role === 'main') && (script.isChapter || (isContinued && script.start <= start.event));
+  const isPlannedAgain = ({ script }: InputJournalEntry): boolean => {
+    if (script === undefined || script.role === 'touch') return false;
+    const isInContinuedScript = isContinued && script.start <= start.event;
+    return script.isChapter || isInContinuedScript;
+  };
+  const setting = settingKeyOf(input);
+  const overwritesInput = (later: SimulationInput): boolean => setting !== null && settingKeyOf(later) === setting;
   const kept = journal
     .filter(({ event }) => event >= start.event && event < end)
-    .filter((entry) => !isPlannedAgain(entry) && entry.input.kind !== 'go-on' && !changesSameSetting(entry.input, input));
+    .filter((entry) => !isPlannedAgain(entry) && entry.input.kind !== 'go-on' && !overwritesInput(entry.input));
 
   const oldKeys = new MessageKeys(start);
   const lastMessageEvent = kept.findLast((entry) => 'flight' in entry.input)?.event ?? 0;

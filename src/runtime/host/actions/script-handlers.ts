@@ -6,9 +6,8 @@ import { appliedInputsOf, type ScriptOrigin } from '../../../core/scripts/rehear
 import { findSingleAction } from '../../../core/scripts/single-action.ts';
 import { listRepairs, type Repair } from '../../../core/scripts/user-faults.ts';
 import { isUnsafeConfig } from '../../../core/sim/index.ts';
-import { scriptGoalOf } from '../../../core/sim/script-mark.ts';
+import { scriptGoalOf, type ScriptName } from '../../../core/sim/script-mark.ts';
 import { protocolStepsOf } from '../../../core/steps/step-context.ts';
-import { isSettingInput } from '../../../core/steps/story/chapters.ts';
 import { findStoryProgress, listChapterEnds, listUnfinishedChapters } from '../../../core/steps/story/progress.ts';
 import { LAST_STEP_INDEX } from '../../../core/view/board/step.ts';
 import { applyInputs, scriptOriginOf } from './apply-action.ts';
@@ -17,6 +16,7 @@ import { assertRunWritable, type LiveRun } from '../live-run.ts';
 import { UserFacingError, unwrapOrReject } from '../rejected-error.ts';
 import { MIN_STORY_NODES } from '../../../core/view/board/story-frame.ts';
 import type { EngineReplies, EngineRequest } from '../protocol.ts';
+import { isSettingInput } from '../../../core/sim/input-kinds.ts';
 
 type ScriptRequest = Extract<EngineRequest, { type: 'run-script' }>;
 type ScriptReply = EngineReplies['run-script'];
@@ -29,37 +29,76 @@ export const scriptHandlers = {
   'continue-story': (context, { approved }) => queueMutation(context, (run) => continueStory(context, run, approved)),
 } satisfies Partial<RequestHandlerMap>;
 
+/** A press of an action button, and the state in which it takes effect. */
+interface ButtonPress {
+  readonly context: HandlerContext;
+  readonly run: LiveRun;
+  readonly request: ScriptRequest;
+  readonly origin: ScriptOrigin;
+  /** The script that has not reached its goal yet, if any. */
+  readonly interrupted: ScriptName | undefined;
+}
+
 async function runScript(context: HandlerContext, run: LiveRun, request: ScriptRequest): Promise<ScriptReply> {
-  const { script, command, asChapter = false, approved = [] } = request;
   const { timeline } = run;
   assertRunWritable(run);
   run.assertNotBeforeAssignment(timeline.shown.event);
   // An action before the story's first input would replace its first chapter.
   if (run.isStory && timeline.shown.event === 0) run.advanceTo(1);
   const origin = scriptOriginOf(run, context.playhead.at(), timeline.momentAt(findScriptStart(run)));
-  const { journal, world, at } = origin;
-  const allowsChapter = run.isStory && !isUnsafeConfig(world.config) && world.config.clients === 0;
-  const isNextChapter = allowsChapter && listUnfinishedChapters(journal, world.events)[0] === script;
+  const { config } = origin.world;
+  const press: ButtonPress = { context, run, request, origin, interrupted: findUnfinishedScript(origin) };
+
+  if (request.asChapter === true && run.isStory) return demonstrate(press, true);
+  // A student takes every action personally.
+  if (run.isAssignment) return applySingleAction(press);
+  const isDrivenByUser = config.byHand || protocolStepsOf(config).modes(config).isBasic;
+  return isDrivenByUser ? runInManualMode(press) : runInAutomaticMode(press);
+}
+
+/** The user delivers the messages or starts each round. Only a gap is demonstrated, because no single action makes one. */
+function runInManualMode(press: ButtonPress): ScriptReply | Promise<ScriptReply> {
+  return press.request.script === 'gap' ? demonstrate(press, isNextChapter(press)) : applySingleAction(press);
+}
+
+/** The cluster runs by itself, so a script can wait for it, and an action can start the story's next chapter. */
+function runInAutomaticMode(press: ButtonPress): ScriptReply | Promise<ScriptReply> {
+  const { context, run, origin, interrupted } = press;
+  const { script, command } = press.request;
+  const needsSeveralActions = script === 'gap' || script === 'checkpoint';
+  if (needsSeveralActions) return demonstrate(press, isNextChapter(press));
+  const mustWaitForLeader = script === 'crash-leader' && !findSingleAction(script, origin, command).ok;
+  if (mustWaitForLeader) return demonstrate(press, false);
+  const startsChapter = isNextChapter(press) && interrupted === undefined && command === undefined;
+  const chapter = startsChapter ? planChapterFromAction(script, origin) : null;
+  return chapter === null ? applySingleAction(press) : startPlan(context, run, chapter);
+}
+
+function findUnfinishedScript({ journal, world }: ScriptOrigin): ScriptName | undefined {
   const running = findRunningScript(journal, world.events);
-  const interruptsScript = running !== undefined && world.events < scriptGoalOf(running);
-  const demonstrate = (isChapter: boolean): Promise<ScriptReply> => {
-    const plan = unwrapOrReject(planScript(script, origin, isChapter));
-    if (script === 'crash-leader' && !isChapter && isAfterCrash(origin)) throw new UserFacingError(NO_LEADER_YET_MESSAGE);
-    if (interruptsScript && running.name === script) throw new UserFacingError(UNDER_WAY_MESSAGE);
-    return startWithConsent(context, run, { origin, plan }, approved);
-  };
-  if (asChapter && run.isStory) return demonstrate(true);
+  return running !== undefined && world.events < scriptGoalOf(running) ? running.name : undefined;
+}
 
-  const isManual = run.isAssignment || world.config.byHand || protocolStepsOf(world.config).modes(world.config).isBasic;
-  if (script === 'gap' ? !run.isAssignment : script === 'checkpoint' && !isManual) return demonstrate(isNextChapter);
-  const inputs = findSingleAction(script, origin, command);
-  if (script === 'crash-leader' && !inputs.ok && !isManual) return demonstrate(false);
+function isNextChapter({ run, request, origin: { journal, world } }: ButtonPress): boolean {
+  const allowsChapters = run.isStory && !isUnsafeConfig(world.config) && world.config.clients === 0;
+  return allowsChapters && listUnfinishedChapters(journal, world.events)[0] === request.script;
+}
 
-  const chapter = isNextChapter && !isManual && !interruptsScript && command === undefined ? planChapterFromAction(script, origin) : null;
-  if (chapter !== null) return startPlan(context, run, chapter);
-  const action = applyInputs(run, unwrapOrReject(inputs), { at, event: world.events });
+function demonstrate({ context, run, request, origin, interrupted }: ButtonPress, isChapter: boolean): Promise<ScriptReply> {
+  const { script, approved = [] } = request;
+  const plan = unwrapOrReject(planScript(script, origin, isChapter));
+  const waitsForLeader = script === 'crash-leader' && !isChapter;
+  if (waitsForLeader && isAfterCrash(origin)) throw new UserFacingError(NO_LEADER_YET_MESSAGE);
+  if (interrupted === script) throw new UserFacingError(UNDER_WAY_MESSAGE);
+  return startWithConsent(context, run, { origin, plan }, approved);
+}
+
+function applySingleAction({ context, run, request: { script, command }, origin, interrupted }: ButtonPress): ScriptReply {
+  const { timeline } = run;
+  const { world, at } = origin;
+  const action = applyInputs(run, unwrapOrReject(findSingleAction(script, origin, command)), { at, event: world.events });
   // A command that the script sends at the same instant shares a step with the user's.
-  if (interruptsScript && script === 'send')
+  if (interrupted !== undefined && script === 'send')
     run.advanceTo(run.steps.index.after({ event: world.events, index: LAST_STEP_INDEX }, 1, 0, 'whole')[0]!.event);
   run.steps.select({ event: timeline.shown.event, index: 0 });
   context.playhead.set(action.at);
@@ -149,7 +188,8 @@ export async function continueStory(context: HandlerContext, run: LiveRun, appro
   if (!run.isStory || status === 'finished') throw new UserFacingError('This run has no further chapter.');
   if (status === 'playing') return { forked: null }; // The second press of a double click.
   const upcoming = journal[countAppliedInputs(journal, event)]?.script;
-  if (upcoming?.isChapter === true && upcoming.start >= event && upcoming.start <= timeline.tipEvent) {
+  const isAlreadyRecorded = upcoming?.isChapter === true && upcoming.start >= event && upcoming.start <= timeline.tipEvent;
+  if (isAlreadyRecorded) {
     timeline.seek(upcoming.start);
     await showCause(context, run);
     return { forked: null };

@@ -5,16 +5,16 @@ import { toStoredBranch } from '../../../core/history/branch.ts';
 import { pickAnnotations } from '../../../core/history/run-annotations.ts';
 import type { DeletedBranches, RunBranch } from '../../../core/history/run.ts';
 import type { JournaledAction, Timeline } from '../../../core/history/timeline.ts';
-import type { AnyEventRecord, SimulationInput } from '../../../core/sim/types.ts';
+import type { AnyEventRecord } from '../../../core/sim/types.ts';
 import { toStorageFailure } from '../../storage/failure.ts';
 import type { NewStoredRun, StoreRecoveryResult } from '../../storage/open-store.ts';
 import type { RunStore } from '../../storage/persistent-store.ts';
 import type { StorageCommit, StorageCommitPoint } from '../../storage/run-database.ts';
 import { PersistedDiskTracker } from './disk-mirror.ts';
 import type { StorageState } from '../protocol.ts';
+import { isFaultOrRepairOf } from '../../../core/sim/input-kinds.ts';
 
 const NO_CUT: StorageCommitPoint = { branch: -1, event: -1, at: 0 };
-const DISK_REWRITING_INPUTS: readonly SimulationInput['kind'][] = ['crash', 'restart', 'lose-disk', 'damage', 'free-disk'];
 
 export class RunPersister {
   readonly store: RunStore;
@@ -86,8 +86,7 @@ export class RunPersister {
     if (happening.kind !== 'input') return;
     this.rowsChanged = true;
     const { input } = happening;
-    if (input.kind === 'power-failure') this.mirror.invalidate();
-    else if ('node' in input && DISK_REWRITING_INPUTS.includes(input.kind)) this.mirror.invalidate(input.node);
+    if (isFaultOrRepairOf(input, 'node', 'disk')) this.mirror.invalidate('node' in input ? input.node : undefined);
   }
 
   recordAction({ entries, branch: { id: branch }, forked, replacedFrom }: JournaledAction): void {

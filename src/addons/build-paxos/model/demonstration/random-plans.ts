@@ -7,7 +7,7 @@ import type { RuleFinding } from '../../../../core/rule-code/check-rules.ts';
 import { judgeCall } from '../../../../core/rule-code/judge-call.ts';
 import { roundOf } from '../../../../core/rule-code/probe.ts';
 import { LOG_FUNCTIONS, RULE_PROPERTIES, SYNC_PROPERTIES, type RulePropertyId } from '../../../../core/rule-code/properties.ts';
-import { printClusterDirective, printInputDirective } from '../../../../core/scenario/print-directive.ts';
+import { printClusterDirective } from '../../../../core/scenario/print-directive.ts';
 import { makeHarmChecker } from '../../../verification/model/search/continue-to-harm.ts';
 import { Replay, shrinkIncrementally, type FailingRun, type RunChecks } from '../../../verification/model/search/shrink.ts';
 import {
@@ -20,6 +20,7 @@ import {
 import { makeAnyWorld, makeInvariantChecks, type AnyEventRecord, type AnyWorld, type Violation } from '../../../../core/sim/index.ts';
 import type { ScenarioPlan, PlanLine } from './scenario-builder.ts';
 import { listBallots } from './template.ts';
+import { printInputDirective } from '../../../../core/scenario/input-lines.ts';
 
 export interface RandomSearchGoal {
   readonly oneValue: boolean;

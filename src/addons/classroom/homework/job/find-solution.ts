@@ -1,7 +1,7 @@
 // Finds the teacher's solution of an assignment in their run or in a preview, which may be a variant.
 import { replayJournal } from '../../../../core/history/replay-journal.ts';
 import type { Run } from '../../../../core/history/run.ts';
-import { isInputAllowed, listAllowedWords } from '../../../../core/scenario/allowed-actions.ts';
+import { listAllowedWords } from '../../../../core/scenario/allowed-actions.ts';
 import type { ScenarioCondition } from '../../../../core/scenario/condition.ts';
 import type { InputJournalEntry } from '../../../../core/sim/types.ts';
 import { toFlattenedRun, type FlattenedRun } from '../../../../core/trace/exports/replay-events.ts';
@@ -13,6 +13,7 @@ import { replayToStart } from './assignment-jobs.ts';
 import { findAssignmentInTrace, type GradableAssignment } from './load-assignment.ts';
 import { MAX_RENAMED_EVENTS, recordActions, repeatActions, shiftActions, type RecordedAction } from './rename-start.ts';
 import { makeRenaming, renameValues, toBaseAssignment } from './variants.ts';
+import { isInputAllowed } from '../../../../core/sim/input-kinds.ts';
 
 const MAX_SEARCHED_BRANCHES = 20;
 

@@ -9,6 +9,7 @@ import { UserFacingError } from '../../../../runtime/host/rejected-error.ts';
 import type { ChallengeStart } from '../../../../runtime/traces/grade.ts';
 import { wrapAssertionFailures } from '../../../../runtime/traces/open-source.ts';
 import { type NodeOrder, invertOrder, renameNode } from '../model/renaming.ts';
+import { mapInputAddresses } from '../../../../core/sim/input-kinds.ts';
 
 type DiskRecord = DiskRow['record'];
 
@@ -67,17 +68,6 @@ function renameRecordNodes(order: NodeOrder, record: DiskRecord): DiskRecord {
   if (record.type === 'identity') return { ...record, node: renameNode(order, record.node) };
   if (record.type === 'term') return { ...record, votedFor: renameNode(order, record.votedFor) };
   return 'ballot' in record ? { ...record, ballot: { ...record.ballot, node: renameNode(order, record.ballot.node) } } : record;
-}
-
-function renameInputNodes(order: NodeOrder, input: SimulationInput): SimulationInput {
-  const rename = (id: Address): Address => renameNode(order, id);
-  if (input.kind === 'partition') return { ...input, groups: input.groups.map((group) => group.map(rename)) };
-  if (input.kind === 'reconfigure') return { ...input, members: input.members.map(rename) };
-  if ((input.kind === 'propose' || input.kind === 'send') && input.to !== undefined)
-    return { ...input, node: rename(input.node), to: input.to.map(rename) };
-  if ('node' in input) return { ...input, node: rename(input.node) };
-  const renamed = 'from' in input ? { ...input, from: rename(input.from) } : input;
-  return 'to' in renamed && renamed.to !== undefined ? { ...renamed, to: rename(renamed.to) } : renamed;
 }
 
 /** Identifies a message in flight. Message IDs depend on the order of the nodes, so they differ in a renamed run. */
@@ -142,7 +132,10 @@ export function* repeatActions(world: AnyWorld, actions: readonly RecordedAction
     for (let i = 0; i < simultaneousEvents && world.nextAt() === at; i++) yield world.step()!;
     if (input === null) return;
     if (message === null || !('flight' in input)) {
-      yield world.apply(renameInputNodes(order, input), at);
+      yield world.apply(
+        mapInputAddresses(input, (id) => renameNode(order, id)),
+        at,
+      );
       continue;
     }
     const link = { from: renameNode(order, message.from), to: renameNode(order, message.to), type: message.type };

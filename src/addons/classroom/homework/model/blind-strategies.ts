@@ -2,7 +2,7 @@
 // combinations. They run in copies of the assignment's start.
 import { nodeName, type Micros, type NodeId } from '../../../../base/index.ts';
 import { describeInput, lowercaseFirst } from '../../../../core/narration/describe-input.ts';
-import { isInputAllowed, listAllowedWords, LIVE_SETTINGS } from '../../../../core/scenario/allowed-actions.ts';
+import { listAllowedWords, LIVE_SETTINGS } from '../../../../core/scenario/allowed-actions.ts';
 import type { HomeworkAssignment } from '../../../../core/scenario/assignment.ts';
 import { printCondition, type ScenarioCondition } from '../../../../core/scenario/condition.ts';
 import { CONFIG_FIELDS, type ConfigFieldName } from '../../../../core/sim/config/fields.ts';
@@ -10,6 +10,7 @@ import { modeOf, termsOf } from '../../../../core/sim/protocol/protocol-catalog.
 import type { AnyEventRecord, Violation, SimulationInput, AnyWorld, InvariantChecks } from '../../../../core/sim/types.ts';
 import { GoalTracker } from '../../../../core/scenario/goal-tracker.ts';
 import { nodesWithRole } from '../../../../consensus/index.ts';
+import { isInputAllowed } from '../../../../core/sim/input-kinds.ts';
 
 /** The state at the start of an assignment. `record` is the last event before the start, if there is such an event. */
 export interface StartState {

@@ -12,11 +12,12 @@ import {
   type Micros,
   type NodeId,
 } from '../../../../base/index.ts';
-import { printClusterDirective, printInputDirective } from '../../../../core/scenario/print-directive.ts';
+import { printClusterDirective } from '../../../../core/scenario/print-directive.ts';
 import { ScenarioRunner, type EventRecordListener } from '../../../../core/scenario/runner.ts';
 import { printMicros } from '../../../../core/syntax/token-reader.ts';
 import { DEFAULT_CONFIG, type SimulationInput, type WorldConfig } from '../../../../core/sim/index.ts';
 import { asPaxosWorld } from '../../../../protocols/paxos/simulation/paxos-world.ts';
+import { printInputDirective } from '../../../../core/scenario/input-lines.ts';
 
 type EpisodeKind = 'takeover' | 'competingValues' | 'gap';
 const EPISODES: readonly EpisodeKind[] = [

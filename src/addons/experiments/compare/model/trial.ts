@@ -1,6 +1,6 @@
 // A single measured run. It records its inputs so that it can be opened as a scenario.
 import type { Micros, NodeId, Slot } from '../../../../base/index.ts';
-import { printClusterDirective, printInputDirective } from '../../../../core/scenario/print-directive.ts';
+import { printClusterDirective } from '../../../../core/scenario/print-directive.ts';
 import { printMicros } from '../../../../core/syntax/token-reader.ts';
 import {
   makeAnyWorld,
@@ -18,6 +18,7 @@ import {
 import type { MeasuredRun } from './comparison.ts';
 import { RunMetricsCollector } from '../../../../core/metrics/meter.ts';
 import { sampleMean } from '../../../../core/metrics/seed-statistics.ts';
+import { printInputDirective } from '../../../../core/scenario/input-lines.ts';
 
 /** Thrown when the settings make a measurement impossible. The message is shown to the user. */
 export class MeasurementSetupError extends Error {}

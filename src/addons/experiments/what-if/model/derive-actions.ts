@@ -19,6 +19,7 @@ import {
 import type { FlattenedRun } from '../../../../core/trace/exports/replay-events.ts';
 import { messageTypesWithRole, modeOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import type { WhatIfAction, WhatIfActions } from './what-if-actions.ts';
+import { traitsOf } from '../../../../core/sim/input-kinds.ts';
 
 /** Longer runs would take too long to process (over about ten seconds). */
 export const MAX_WHAT_IF_EVENTS = 600_000;
@@ -156,20 +157,13 @@ function mergeMessageFaultInputs(
 // Candidate conditions that identify when an action happened, most distinctive first. They describe protocol activity, never time, and name
 // nodes only to identify a message, so they keep their meaning under other settings.
 
-const ACTIVITY_INDEPENDENT_INPUTS: readonly SimulationInput['kind'][] = [
-  'restart',
-  'resume',
-  'heal',
-  'mend',
-  'stop-dropping',
-  'free-disk',
-  'command',
-  'set',
-  'set-node-sync',
-  'break-rule',
-  'add-node',
-  'reconfigure',
-];
+/** Whether the effect of the input depends on the messages that are in flight. */
+function dependsOnActivity(input: SimulationInput): boolean {
+  const { category, subject } = traitsOf(input);
+  if (category !== 'request') return category === 'fault';
+  const startsNewWork = subject === 'client' || (subject === 'members' && input.kind !== 'cancel-reconfigure');
+  return !startsNewWork;
+}
 
 // Message types in order of preference: elections before replication. Among several slots, the highest is used.
 const DISTINCTIVE_MESSAGE_ROLES = ['electionReply', 'electionRequest', 'replicate', 'replicateReply'] as const;
@@ -178,7 +172,7 @@ const DISTINCTIVE_MESSAGE_ROLES = ['electionReply', 'electionRequest', 'replicat
 function activityConditions(action: ActionDirective, world: AnyWorld): ScenarioCondition[] {
   if (action.kind === 'message') return [inFlight(action.pattern)];
   if (action.input.kind === 'go-on') return [{ kind: 'violation', invariant: null }];
-  if (ACTIVITY_INDEPENDENT_INPUTS.includes(action.input.kind)) return [];
+  if (!dependsOnActivity(action.input)) return [];
   const flights = world.flights();
   const conditions: ScenarioCondition[] = [];
   for (const type of DISTINCTIVE_MESSAGE_ROLES.flatMap(messageTypesWithRole)) {

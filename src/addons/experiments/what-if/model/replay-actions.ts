@@ -9,6 +9,7 @@ import type { WhatIfAction } from './what-if-actions.ts';
 import { findConditionWarnings } from '../../../../core/scenario/warnings.ts';
 import { matchesMessagePattern, formatMessagePattern, type MessagePattern } from '../../../../core/scenario/message-pattern.ts';
 import type { ActionDirective } from '../../../../core/scenario/print-directive.ts';
+import { INPUT_ADDRESS_FIELDS, traitsOf } from '../../../../core/sim/input-kinds.ts';
 
 /** An action that was performed in the alternative run. */
 interface PerformedAction {
@@ -247,7 +248,7 @@ function findMissingNode(action: ActionDirective, { nodes }: AnyWorld): NodeId {
 
 /** Whether the action targets a link or a message. A replay skips such an action if its node is not in the cluster. */
 const isNetworkAction = (action: ActionDirective): boolean =>
-  action.kind === 'message' || ['cut', 'mend', 'drop-every', 'stop-dropping'].includes(action.input.kind);
+  action.kind === 'message' || traitsOf(action.input).addressFields.includes('from');
 
 /** Returns an error message if no in-flight message matches. `nodes` is the size of the original cluster at that point. */
 function actionToInputs(action: ActionDirective, world: AnyWorld, nodes: number): readonly SimulationInput[] | string {
@@ -279,7 +280,7 @@ function withNewNodes(input: Extract<SimulationInput, { kind: 'partition' }>, wo
 type NodeRoleMapping = ReadonlyMap<NodeId, NodeId>;
 
 /** The fields of inputs, patterns and conditions that contain node IDs. */
-const NODE_FIELDS: readonly string[] = ['node', 'to', 'from', 'who', 'where', 'members', 'groups'];
+const NODE_FIELDS: readonly string[] = [...INPUT_ADDRESS_FIELDS, 'who', 'where'];
 
 export const mappedNodeId = (mapping: NodeRoleMapping, node: NodeId): NodeId => mapping.get(node) ?? node;
 

@@ -7,7 +7,13 @@ import { parseCondition } from '../../../../core/scenario/condition.ts';
 import { BUILT_IN_SCENARIOS } from '../../../../core/scenario/built-in-scenarios.ts';
 import type { FlattenedRun } from '../../../../core/trace/exports/replay-events.ts';
 import { mappedNodeId, applyRoleMapping, swapNodeMapping, replayWhatIfActions } from './replay-actions.ts';
-import { describeWhatIfAction, describeActionTrigger, printTriggerCondition, whatIfActionsToScenario } from './what-if-actions.ts';
+import {
+  adaptActionToOtherProtocol,
+  describeWhatIfAction,
+  describeActionTrigger,
+  printTriggerCondition,
+  whatIfActionsToScenario,
+} from './what-if-actions.ts';
 import { makeRandomWhatIfRun, runFromScenario, deriveWhatIfActionsSync } from './testing.ts';
 
 const replay = ({ header, journal, events }: FlattenedRun, actions = deriveWhatIfActionsSync({ header, journal, events })) =>
@@ -87,4 +93,11 @@ describe('role mapping', () => {
     expect(applyRoleMapping({ kind: 'partition', groups: [[1, 3], [2]] }, mapping)).toEqual({ kind: 'partition', groups: [[2, 3], [1]] });
     expect(applyRoleMapping({ slot: 1, from: 100, to: 1 }, mapping)).toEqual({ slot: 1, from: 100, to: 2 });
   });
+});
+
+it('waits for a leader of the other protocol before it cancels a membership change', () => {
+  const timing = { delayMicros: 0, simultaneousEventsBefore: 0, event: 50, at: 90_000, waitedMicros: 1_000, slot: 1 };
+  const cluster = { protocol: 'multi-paxos', leader: 1, nodeCount: 3, isFromScenario: false } as const;
+  const directive = { kind: 'input', input: { kind: 'cancel-reconfigure' } } as const;
+  expect(adaptActionToOtherProtocol({ ...timing, ...cluster, directive, trigger: null }).trigger).toMatchObject({ kind: 'leader' });
 });

@@ -20,12 +20,13 @@ import { MESSAGE_ROLES } from '../../../../core/sim/protocol/protocol-texts.ts';
 import { formatCondition, printCondition, type ScenarioCondition } from '../../../../core/scenario/condition.ts';
 import type { MessagePattern } from '../../../../core/scenario/message-pattern.ts';
 import { formatOrdinal, printDirective, printRunHeader, type ActionDirective } from '../../../../core/scenario/print-directive.ts';
-import { protocolOfMessage, type SimulationInput } from '../../../../core/sim/index.ts';
+import { protocolOfMessage } from '../../../../core/sim/index.ts';
 import { messageTypesWithRole, termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import { loadAndSetUpScenario } from '../../../../core/scenario/open-scenario.ts';
 import { tryParse, printMicros } from '../../../../core/syntax/token-reader.ts';
 import type { FlattenedRun } from '../../../../core/trace/exports/replay-events.ts';
 import type { ProtocolName } from '../../../../core/sim/protocol/protocol-registry.ts';
+import { isFaultOf, traitsOf } from '../../../../core/sim/input-kinds.ts';
 
 export interface WhatIfAction {
   /** The condition that triggers the action, or null if the action only waits for time to pass. */
@@ -55,14 +56,12 @@ export interface WhatIfAction {
 
 export type WhatIfActions = readonly WhatIfAction[];
 
-/** If one of these faults hit the leader in the original run, the replay applies it to whichever node leads there. */
-const LEADER_TARGETED_INPUTS: readonly SimulationInput['kind'][] = ['crash', 'pause', 'isolate'];
-
 /** Describes an action, such as "Crash n5, the leader" or "Drop the Accept for slot 8 from n5 to n1". */
 export function describeWhatIfAction({ directive, leader, protocol }: Pick<WhatIfAction, 'directive' | 'leader' | 'protocol'>): string {
   if (directive.kind === 'input') {
     const { input } = directive;
-    const onLeader = LEADER_TARGETED_INPUTS.includes(input.kind) && 'node' in input && input.node === leader;
+    // The replay applies a fault of the leader to whichever node leads there.
+    const onLeader = isFaultOf(input, 'node', 'link') && 'node' in input && input.node === leader;
     return `${describeInput(input, termsOf({ protocol }))}${onLeader ? ', the leader' : ''}`;
   }
   const which = directive.which === 'all' ? 'every' : typeof directive.which === 'number' ? `the ${formatOrdinal(directive.which)}` : 'the';
@@ -147,8 +146,8 @@ export function adaptActionToOtherProtocol(step: WhatIfAction): WhatIfAction {
   if (directive.input.kind === 'go-on') return step;
   if (directive.input.kind === 'campaign')
     return { ...timed, directive: { kind: 'input', input: { kind: 'campaign', node: directive.input.node } }, trigger: null };
-  const needsLeader =
-    ('node' in directive.input && directive.input.node === leader) || ['transfer', 'reconfigure'].includes(directive.input.kind);
+  const isOnLeader = 'node' in directive.input && directive.input.node === leader;
+  const needsLeader = isOnLeader || traitsOf(directive.input).goesToLeader === true;
   return { ...timed, trigger: needsLeader ? { kind: 'leader', node: null, ballot: null } : null };
 }
 

@@ -13,6 +13,7 @@ import { isDiskFull, type EventContext } from './event-context.ts';
 import { draftDeliveryChange, draftLoss } from './message-drafts.ts';
 import { draftNeutral } from './neutral-claims.ts';
 import { claimOutcome, findAvailableAcceptors, readAcceptor } from './state-claims.ts';
+import { isFaultOrRepairOf } from '../../../../core/sim/input-kinds.ts';
 
 const MAX_NAMED_PROPOSERS = 2;
 
@@ -48,21 +49,10 @@ function claimResultingState(c: EventContext, fault: Claim): Claims {
   if (c.hasCode) return [];
   if (fault.kind === 'crash') return fault.node > c.world.config.nodes ? [claimOutcome(c)] : claimAcceptorsUp(c, fault.node);
   if (fault.kind !== 'input') return [];
-  switch (fault.input.kind) {
-    case 'pause':
-    case 'resume':
-      return claimAcceptorsUp(c, fault.input.node);
-    case 'partition':
-    case 'isolate':
-    case 'cut':
-    case 'mend':
-    case 'heal':
-      return claimProposersReach(c);
-    case 'power-failure':
-      return [claimOutcome(c)];
-    default:
-      return [];
-  }
+  const { input } = fault;
+  if (isFaultOrRepairOf(input, 'link')) return claimProposersReach(c);
+  if (!isFaultOrRepairOf(input, 'node')) return [];
+  return 'node' in input ? claimAcceptorsUp(c, input.node) : [claimOutcome(c)];
 }
 
 /** A run for one value has proposers instead of a leader. */

@@ -8,6 +8,7 @@ import { claim, deliveredMessages, claimIdeaOnce, type Claims } from '../../../.
 import { actionsOf, type Action } from './action.ts';
 import type { Draft } from './draft.ts';
 import { actorOf, type EventContext } from './event-context.ts';
+import { traitsOf } from '../../../../core/sim/input-kinds.ts';
 
 /** For each type of reply and behavior of a disk, the group of the drafts that tell its wait for fsync. */
 export type ExplainedSyncs = Map<string, Draft['group']>;
@@ -27,7 +28,7 @@ function keepsRules(c: EventContext): boolean {
 function explainBallot(c: EventContext): Claims {
   if (!c.memory.takeIdea('ballot')) return [];
   const mayBeLower = hasHadInput(c, (input) =>
-    input.kind === 'propose' ? input.round !== undefined : ['restart', 'free-disk', 'power-failure'].includes(input.kind),
+    input.kind === 'propose' ? input.round !== undefined : traitsOf(input).restartsNodes === true,
   );
   return [claim(c, 'idea', { name: mayBeLower ? 'ballot-parts' : 'ballot' })];
 }

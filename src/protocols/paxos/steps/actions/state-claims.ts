@@ -16,12 +16,13 @@ import {
 import type { Claim, ClaimFields, ClaimKind } from '../../../../core/claims/claim.ts';
 import { intactRecords, newestRecords } from '../../../../core/sim/cluster/disk.ts';
 import { configuredQuorumSize } from '../../../../core/sim/config/quorums.ts';
-import type { InputJournalEntry, InvariantChecks, SimNode, World } from '../../../../core/sim/types.ts';
+import type { InputJournalEntry, InvariantChecks, SimNode, World, SimulationInput } from '../../../../core/sim/types.ts';
 import type { Claims } from '../../../../core/steps/step-context.ts';
 import { requiredVotes } from '../../algorithm/configuration.ts';
 import type { Message } from '../../algorithm/messages.ts';
 import type { PaxosNode } from '../../algorithm/node.ts';
 import type { MultiPaxos } from '../../simulation/multi-paxos.ts';
+import { erasesRecords } from '../../../../core/sim/input-kinds.ts';
 
 export interface RunState {
   readonly world: World<MultiPaxos>;
@@ -87,13 +88,16 @@ function hasWrittenVote({ disk, node }: SimNode<MultiPaxos>, { ballot, entry }: 
   return false;
 }
 
-/** A vote that these inputs erase after its fsync still counts toward a choice, so the disks no longer tell how many are missing. */
-const ERASING_INPUTS: readonly string[] = ['lose-disk', 'damage', 'battery-failure', 'fail-sync'];
+/**
+ * A vote that is erased after its fsync still counts toward a choice, so the disks no longer tell how many are missing. A failed fsync
+ * erases votes if a broken rule retries it.
+ */
+const mayEraseVotes = (input: SimulationInput): boolean => erasesRecords(input) || input.kind === 'fail-sync';
 
 /** Says how far the proposal is from being chosen, or what is chosen. */
 export function claimProgress(run: RunState, vote: Vote): Claim {
   const { world, journal } = run;
-  const mayLackVotes = journal.some(({ event, input }) => event < world.events && ERASING_INPUTS.includes(input.kind));
+  const mayLackVotes = journal.some(({ event, input }) => event < world.events && mayEraseVotes(input));
   if (chosenVoteOf(run) !== null || mayLackVotes) return claimOutcome(run);
   const nodes = acceptorsOf(run).flatMap((n) => (hasWrittenVote(n, vote) ? n.id : []));
   return claimAtLatestEvent(run, 'vote-count', { ...toVote(vote), nodes, needed: configuredQuorumSize(world.config, 'phase2') });
