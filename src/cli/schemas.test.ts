@@ -11,6 +11,7 @@ import { makeEventLinesWriter } from '../core/trace/exports/event-lines.ts';
 import { replayFlattenedRun } from '../core/trace/exports/replay-events.ts';
 import { writeExportLines } from '../core/trace/exports/testing.ts';
 import { traceBookmarkLineSchema, traceHeaderLineSchema } from '../core/trace/trace-reader.ts';
+import { INPUT_EXAMPLES } from '../core/sim/input-testing.ts';
 
 interface Schema {
   readonly $ref?: string;
@@ -114,6 +115,12 @@ describe('public/synod-trace.schema.json', () => {
 });
 
 describe('public/synod-scenario.schema.json', () => {
+  it('accepts every kind of input, except those that name a message by its ID', () => {
+    const schema = load('synod-scenario.schema.json');
+    const rejected = INPUT_EXAMPLES.filter((input) => !matchesSchema(schema, schema.$defs!['input']!, input));
+    expect(rejected).toEqual(INPUT_EXAMPLES.filter((input) => 'flight' in input));
+  });
+
   it('accepts every built-in scenario as JSON, and rejects an extra field', { tags: ['slow'] }, () => {
     const schema = load('synod-scenario.schema.json');
     for (const { id, text } of BUILT_IN_SCENARIOS) {

@@ -17,6 +17,7 @@ import { matchesEventCondition, type EventCondition, type EventConditionName } f
 import { throwUnexpectedToken, printMicros } from '../syntax/token-reader.ts';
 import { makeMessagePattern } from './message-pattern.ts';
 import { printInputDirective } from './input-lines.ts';
+import { traitsOf } from '../sim/input-kinds.ts';
 
 /** Above this number of events, the generated scenario line uses a duration instead of a `run until` condition. */
 const MAX_EVENTS_FOR_CONDITION = 20_000;
@@ -130,4 +131,4 @@ export class ScenarioTranscriber {
   }
 }
 
-const isSelfLinkInput = (i: SimulationInput): boolean => (i.kind === 'cut' || i.kind === 'mend') && i.from === i.to;
+const isSelfLinkInput = (i: SimulationInput): boolean => traitsOf(i).subject === 'link' && 'from' in i && i.from === i.to;
