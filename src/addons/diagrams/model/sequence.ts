@@ -124,10 +124,8 @@ export const NO_CAVEATS: ReadingCaveats = {
 };
 
 export interface Sequence extends ReadingCaveats {
-  /** The acceptors, then the separate proposers, then the learners. */
+  /** The acceptors, then the separate proposers, then the learners. It includes the acceptors that a note counts but no arrow names. */
   readonly actors: readonly Actor[];
-  /** True if the user or a note such as “3 of 5” states the number of acceptors. `actors` then includes those that are not drawn. */
-  readonly isAcceptorCountStated: boolean;
   /** The slot that all messages are about, if the text names one. */
   readonly slot?: string;
   /** Lowest first. */

@@ -28,6 +28,18 @@ it.each(CASES)('judges $title', ({ result, text }) => {
 });
 
 it.each([
+  ['S1', 5, 5, 'Slots 1–4 are assumed to be chosen'],
+  ['P1', 5, 5, 'Slots 1–4 are assumed to be chosen'],
+  ['S1', 0, 1, 'In the run, slot 0 is slot 1'],
+])('plays the Accepts of %s from slot %i in slot %i', (leader, slot, runSlot, note) => {
+  const { scenario, runNotes } = judgeDiagram(
+    `${leader} -> S2, S3: Accept(1, slot=${slot}, red)\n${leader} -> S2, S3: Accept(1, slot=${slot + 1}, blue)`,
+  );
+  expect(scenario, runNotes!.join(' ')).toContain(`expect chosen ${runSlot} v=red in fact\nexpect chosen ${runSlot + 1} v=blue in fact`);
+  expect(scenario).toContain(note);
+});
+
+it.each([
   ['a command in a gap', /cannot play line 4\..*filled that slot with a no-op\.$/, 'The run ends before line 4.'],
   ['slots out of order', /cannot play line 1\..*next free slot\.$/, undefined],
   ['a no-op without a gap', /cannot play line 1\..*only in a gap\.$/, undefined],

@@ -46,7 +46,7 @@ it('lists its guesses, and applies the user’s choices', () => {
     maxAcceptorCount: 9,
   });
   const larger = read('P | A1 | A2', { roles: [{ lifelineId: 'P', isAcceptor: true }], acceptorCount: 4 });
-  expect([describeActors(larger), larger.isAcceptorCountStated]).toEqual(['Acceptors: P, A1, A2, A3.', true]);
+  expect(describeActors(larger)).toBe('Acceptors: P, A1, A2, A3.');
   const separate = read('S1 | S2 | S3', { roles: [{ lifelineId: 'S1', isAcceptor: false }], acceptorCount: 1 });
   expect(describeActors(separate)).toBe('Acceptors: S2, S3. Proposer: S1.');
 });

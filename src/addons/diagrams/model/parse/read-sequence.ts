@@ -34,7 +34,6 @@ function readOrRefuse(text: string, choices: ClusterChoices): Sequence {
   recordGuesses(statements, ballots, log);
   return {
     actors: actorList.actors,
-    isAcceptorCountStated: actorList.countSource !== null || choices.acceptorCount !== null,
     ...(slot !== undefined && { slot }),
     ballots,
     events: events.map((event) =>

@@ -141,10 +141,7 @@ export function findSwitchOffersForRows(messages: MessageRows): SwitchOffer[] {
     const reply = statedReplyTo(delivery, messages);
     return reply === null ? [request] : [request, { ...event, from: event.to, to: event.from, message: reply }];
   });
-  return findSwitchOffers(
-    toSolverProblem({ actors, ballots, events, isAcceptorCountStated: true, ignoredLines: [], ...NO_CAVEATS, assumptions: [] }),
-    false,
-  );
+  return findSwitchOffers(toSolverProblem({ actors, ballots, events, ignoredLines: [], ...NO_CAVEATS, assumptions: [] }), 'none');
 }
 
 function statedReplyTo({ kind, rank: ballot, mark, reportedVote }: Delivery, { ballots }: MessageRows): SequenceMessage | null {

@@ -24,24 +24,15 @@ export function answerChosen(
   );
   const chosen = findings.find(({ outcome }) => outcome === 'Chosen');
   const open = findings.findLast(({ verdict }) => verdict === 'undecided');
-  const condition = needsInferredAccept(completion) ? ', with an Accept that the text does not show' : '';
   const { successLines } = caveats;
   const none = successLines.length === 0 ? 'None.' : `None by the messages alone, but ${nameLines(successLines)} may state more.`;
   const otherwise = open === undefined ? none : `${open.outcome}: ${open.subject}.`;
   return {
     question: 'chosen',
     title: 'Which value is chosen?',
-    summary: chosen ? `Chosen: ${chosen.subject}${condition}.` : otherwise,
+    summary: chosen ? `Chosen: ${chosen.subject}.` : otherwise,
     findings,
   };
-}
-
-/** True if the text draws some Accepts of the first chosen ballot, but too few for a majority. */
-function needsInferredAccept(completion: Completion): boolean {
-  const majority = majorityOf(listAcceptors(completion).length);
-  const votes = completion.ballots.map((_, ballot) => listGranted(completion, 'Accept', ballot)).find(({ length }) => length >= majority);
-  const drawn = votes?.filter(({ line, isOwn }) => line !== undefined || isOwn).length ?? 0;
-  return drawn > 0 && drawn < majority;
 }
 
 function decideChosen(

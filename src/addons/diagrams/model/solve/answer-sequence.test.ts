@@ -31,7 +31,7 @@ describe('a possible sequence', () => {
       'Not determined: X in ballot old1.',
     ],
     ['a Reject without a cause', [...PREPARED, 'C -> P: Reject'], 'Prepare(1+) from Other reaches C.', 'None.'],
-    ['an omitted acceptor', ['P -> A1: Prepare(1)', 'P -x A2: Prepare(1)', 'P -> A1: Accept(1, X)'], 'called A3', 'None.'],
+    ['an omitted Phase 2', [...PREPARED, 'P -> C: Decided(X)'], 'Accept(1) from P reaches A and B.', 'Chosen: X in ballot 1.'],
     [
       'a promise that must be lost',
       [...SEEN, 'Q -> C: Prepare(2)', 'Q -> B: Accept(2, Y)'],
@@ -43,12 +43,6 @@ describe('a possible sequence', () => {
       [...SEEN, 'Q -> C: Prepare(2)', ...replies('B C A', 'Q', 'Promise(2)'), 'Q -> B: Accept(2, Y)'],
       'without Promise(2) from A',
       'None.',
-    ],
-    [
-      'a decision that needs another vote',
-      [...PREPARED, 'P -> A: Accept(1, X)', 'P -> C: Decided(X)'],
-      'Accept(1) from P reaches B.',
-      'Chosen: X in ballot 1, with an Accept that the text does not show.',
     ],
     [
       'a value that depends on the promises',

@@ -2,18 +2,25 @@
 import { majorityOf } from '../../../../base/index.ts';
 import { undecided, yes } from '../../../../core/table/table-solver.ts';
 import type { Sequence } from '../sequence.ts';
-import { answerBrokenLine, nullIfSearchLimitReached } from './answer-broken-line.ts';
+import { answerBrokenLine, nullIfSearchLimitReached, toFootnote, type Violation } from './answer-broken-line.ts';
 import { answerChosen } from './answer-chosen.ts';
 import { describeCoverage, findNoteConflict, findUnrequestedReply } from './caveats.ts';
 import { CompletionSearch, withDelays, type BrokenLine } from './completion-search.ts';
 import type { Completion } from './completion.ts';
-import { describeCondition, listInferences, summarizeOmittedRejects } from './describe-completion.ts';
+import {
+  describeCondition,
+  describeMissingRequests,
+  listInferences,
+  listMissingRequests,
+  summarizeOmittedRejects,
+} from './describe-completion.ts';
 import { listAcceptors } from './example.ts';
 import { explainWrongActor } from './explain-line.ts';
 import { answerPossible, type MessageAnswer, type MessageFinding } from './message-answer.ts';
 import { withOwnRequests } from './own-requests.ts';
+import type { RequestAllowance } from './pending-requests.ts';
 import { playExample } from './play-example.ts';
-import { endBefore, toSolverProblem } from './problem.ts';
+import { endBefore, toSolverProblem, type CompletionProblem } from './problem.ts';
 
 /** Bounds each search: that for the first line that breaks a rule, and that for a completion. */
 const MAX_WORK = 30_000_000;
@@ -29,26 +36,34 @@ function judgeSequence(sequence: Sequence, maxWork: number): MessageAnswer[] {
   if (listAcceptors(whole).length === 0) return [answerPossible(undecided('The text has no acceptor.'))];
   const unexpected = whole.statements.find((statement) => explainWrongActor(whole, statement) !== null);
   const problem = unexpected === undefined ? whole : endBefore(unexpected, whole);
-  const literal = new CompletionSearch(problem, sequence.isAcceptorCountStated, maxWork);
-  const { search, broken } = judgeWithOwnRequests(literal, sequence);
-  if (broken !== null && broken.rule !== null)
-    return answerBrokenLine({ ...broken, rule: broken.rule, search }, unexpected === undefined ? literal : null, sequence);
+  const judge: Judge = (allowance) => judgeWithOwnRequests(problem, allowance, maxWork);
+  // A diagram is impossible only if drawing more requests cannot make it legal.
+  const { search, broken } = judge('any');
+  const literal = search.problem === problem ? search : new CompletionSearch(problem, 'any', maxWork);
+  const answerViolation = (violation: Violation): MessageAnswer[] =>
+    answerBrokenLine(blameAsDrawn(violation, judge), unexpected === undefined ? literal : null, sequence);
+  if (broken !== null && broken.rule !== null) return answerViolation({ ...broken, rule: broken.rule, search });
   if (unexpected !== undefined) {
     const { rule, reason } = explainWrongActor(whole, unexpected)!;
     const { line } = unexpected;
     if (broken !== null || rule === null) return [answerUncheckedLine(broken ?? { line, reason })];
-    return answerBrokenLine({ line, rule, reason, index: problem.statements.length, scopes: search.allScopes, search }, null, sequence);
+    return answerViolation({ line, rule, reason, index: problem.statements.length, scopes: search.allScopes, search });
   }
   if (broken !== null) {
     // The line needs a variant of Paxos, but breaks no rule, so a delay may explain it.
-    const delayed = nullIfSearchLimitReached(() => search.complete(withDelays(search.allScopes)));
-    return delayed === null ? [answerUncheckedLine(broken)] : answerCompleted(search, delayed, sequence);
+    const strict = new CompletionSearch(search.problem, 'assumable', maxWork);
+    const delayed = nullIfSearchLimitReached(() => strict.complete(withDelays(strict.allScopes)));
+    return delayed === null ? [answerUncheckedLine(broken)] : answerCompleted(strict, delayed, sequence);
   }
   const completion = search.completeAll()!;
   const overtaken = completion.delayedRequests.length > 0 ? search.findBrokenLine(search.replyScopes) : null;
   if (overtaken !== null && overtaken.rule !== null)
     return answerBrokenLine({ ...overtaken, rule: overtaken.rule, search }, literal, sequence);
-  return answerCompleted(search, completion, sequence);
+  if (listMissingRequests(problem, completion).length === 0) return answerCompleted(search, completion, sequence);
+  const strict = judge('assumable');
+  return strict.broken === null
+    ? answerCompleted(strict.search, strict.search.complete(strict.search.allScopes)!, sequence)
+    : [answerMissingRequests(strict.broken, search.problem, completion)];
 }
 
 interface Judgment {
@@ -56,14 +71,34 @@ interface Judgment {
   readonly broken: BrokenLine | null;
 }
 
+type Judge = (allowance: RequestAllowance) => Judgment;
+
 /** Assumes that each server handles its own requests as it sends them, unless a line is legal only otherwise. Rule L3 is never excused. */
-function judgeWithOwnRequests(literal: CompletionSearch, { isAcceptorCountStated }: Sequence): Judgment {
-  const problem = withOwnRequests(literal.problem);
-  const search = problem === literal.problem ? literal : new CompletionSearch(problem, isAcceptorCountStated, literal.maxWork);
+function judgeWithOwnRequests(problem: CompletionProblem, allowance: RequestAllowance, maxWork: number): Judgment {
+  const search = new CompletionSearch(withOwnRequests(problem), allowance, maxWork);
   const broken = search.findBrokenLineAsDrawn();
-  if (search === literal || broken === null || broken.rule === 'L3') return { search, broken };
+  if (search.problem === problem || broken === null || broken.rule === 'L3') return { search, broken };
+  const literal = new CompletionSearch(problem, allowance, maxWork);
   const literallyBroken = literal.findBrokenLineAsDrawn();
   return (literallyBroken?.index ?? Infinity) > broken.index ? { search: literal, broken: literallyBroken } : { search, broken };
+}
+
+/** A request that the solver adds for one line can make a correct later line illegal. The line that needs the request gets the blame. */
+function blameAsDrawn(violation: Violation, judge: Judge): Violation {
+  if (violation.scopes.every(({ allowance }) => allowance === 'none')) return violation;
+  const { search, broken } = judge('answered');
+  if (broken === null || broken.index > violation.index) return { ...violation, scopes: search.allScopes, search };
+  if (broken.rule === null) return violation;
+  const isSame = broken.line === violation.line && broken.rule === violation.rule;
+  return { ...broken, rule: broken.rule, search, ...(!isSame && { remaining: violation }) };
+}
+
+const describeConsequence = ({ line, rule, reason }: BrokenLine): string =>
+  `line ${line} would ${rule === null ? 'need a variant of Paxos' : `break rule ${rule}`}. ${reason}`;
+
+function answerMissingRequests(broken: BrokenLine, problem: CompletionProblem, completion: Completion): MessageAnswer {
+  const reason = `Without more requests, ${describeConsequence(broken)} ${describeMissingRequests(problem, completion)}`;
+  return answerPossible(undecided(reason), { line: broken.line, completion: toFootnote(problem, completion) });
 }
 
 const answerUncheckedLine = ({ line, reason }: Pick<BrokenLine, 'line' | 'reason'>, details: Partial<MessageFinding> = {}): MessageAnswer =>
@@ -92,6 +127,5 @@ function explainCompleted(search: CompletionSearch, completion: Completion, { un
   const broken = search.findBrokenLine(search.replyScopes);
   if (broken === null) return `Every ${result}`;
   const inferred = completion.delayedRequests.length > 0 ? 'arrivals' : 'requests';
-  const consequence = broken.rule === null ? 'need a variant of Paxos' : `break rule ${broken.rule}`;
-  return `With the inferred ${inferred}, every ${result} Without those ${inferred}, line ${broken.line} would ${consequence}. ${broken.reason}`;
+  return `With the inferred ${inferred}, every ${result} Without those ${inferred}, ${describeConsequence(broken)}`;
 }

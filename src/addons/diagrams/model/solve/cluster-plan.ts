@@ -74,7 +74,7 @@ function listNodes(example: Example, used: readonly BallotIndex[], separations: 
     const ballots = used.filter((ballot) => example.ballots[ballot]!.proposer === actor);
     const separation = separations.get(actor);
     const own = { name, role, actor, isSeparated: false, ballots };
-    if (isInferred && role === 'proposer' && ballots.length === 0) return [];
+    if (isInferred && ballots.length === 0) return [];
     if (separation === undefined) return [own];
     const groups = separation === 'one-node' ? [ballots] : ballots.map((ballot) => [ballot]);
     const crashes = example.steps.some((step) => step.kind === 'crash' && step.actor === actor);

@@ -3,43 +3,37 @@ import { partitionPoint } from '../../../../base/index.ts';
 import { findCompletion, hasCompletion, type Completion } from './completion.ts';
 import { listAddedRequests } from './describe-completion.ts';
 import { explainStatement, type Explanation } from './explain-line.ts';
-import { withOmittedAcceptor, type CompletionProblem, type Statement } from './problem.ts';
+import type { RequestAllowance } from './pending-requests.ts';
+import type { CompletionProblem, Statement } from './problem.ts';
 import type { Budget } from './sat-solver.ts';
 import type { CompletionRules } from './symbolic-run.ts';
-
-/** What a completion may add. */
-export interface CompletionScope extends CompletionRules {
-  readonly actors: CompletionProblem['actors'];
-}
 
 export interface BrokenLine extends Explanation {
   readonly line: number;
   /** The index of the first statement that has no completion in `scopes`. */
   readonly index: number;
-  readonly scopes: readonly CompletionScope[];
+  readonly scopes: readonly CompletionRules[];
 }
 
-export const withDelays = (scopes: readonly CompletionScope[]): CompletionScope[] =>
+export const withDelays = (scopes: readonly CompletionRules[]): CompletionRules[] =>
   scopes.map((scope) => ({ ...scope, delaysRequests: true }));
 
 /** Its methods throw `BudgetExceededError`. */
 export class CompletionSearch {
   readonly problem: CompletionProblem;
   /** The one scope that adds only replies. */
-  readonly replyScopes: readonly CompletionScope[];
-  /** Each scope includes the previous one: only replies, also requests, and also an acceptor. */
-  readonly allScopes: readonly CompletionScope[];
+  readonly replyScopes: readonly CompletionRules[];
+  /** That scope, and then one that also adds requests. */
+  readonly allScopes: readonly CompletionRules[];
   /** Bounds each search. */
   readonly maxWork: number;
 
-  constructor(problem: CompletionProblem, isAcceptorCountStated: boolean, maxWork: number) {
-    const onlyReplies = { actors: problem.actors, addsRequests: false, delaysRequests: false, ruleSwitch: null };
-    const withRequests = { ...onlyReplies, addsRequests: true };
-    const larger = isAcceptorCountStated ? null : withOmittedAcceptor(problem);
+  constructor(problem: CompletionProblem, allowance: RequestAllowance, maxWork: number) {
+    const onlyReplies: CompletionRules = { allowance: 'none', delaysRequests: false, ruleSwitch: null };
     this.problem = problem;
     this.maxWork = maxWork;
     this.replyScopes = [onlyReplies];
-    this.allScopes = [onlyReplies, withRequests, ...(larger === null ? [] : [{ ...withRequests, actors: larger.actors }])];
+    this.allScopes = [onlyReplies, { ...onlyReplies, allowance }];
   }
 
   /**
@@ -55,7 +49,7 @@ export class CompletionSearch {
     return this.findBrokenLine(this.allScopes, withRequests.index);
   }
 
-  findBrokenLine(scopes: readonly CompletionScope[], knownLegal = 0): BrokenLine | null {
+  findBrokenLine(scopes: readonly CompletionRules[], knownLegal = 0): BrokenLine | null {
     const index = countLegalStatements(this.problem, scopes, { remaining: this.maxWork }, knownLegal);
     const statement = this.problem.statements[index];
     if (statement === undefined) return null;
@@ -70,7 +64,7 @@ export class CompletionSearch {
     return (addsAttempt ? this.complete(withDelays(this.replyScopes)) : null) ?? completion;
   }
 
-  complete(scopes: readonly CompletionScope[], statements: readonly Statement[] = this.problem.statements): Completion | null {
+  complete(scopes: readonly CompletionRules[], statements: readonly Statement[] = this.problem.statements): Completion | null {
     return completeInScopes({ ...this.problem, statements }, scopes, { remaining: this.maxWork });
   }
 }
@@ -78,15 +72,14 @@ export class CompletionSearch {
 /** Returns the length of the longest prefix that has a completion. */
 export function countLegalStatements(
   problem: CompletionProblem,
-  scopes: readonly CompletionScope[],
+  scopes: readonly CompletionRules[],
   budget: Budget,
   knownLegal: number,
 ): number {
   const { statements } = problem;
   let count = knownLegal;
   for (const scope of scopes) {
-    const isLegal = (length: number): boolean =>
-      hasCompletion({ ...problem, actors: scope.actors, statements: statements.slice(0, length) }, scope, budget);
+    const isLegal = (length: number): boolean => hasCompletion({ ...problem, statements: statements.slice(0, length) }, scope, budget);
     // A line that fails in one scope often fails in the next one, which a single short search shows.
     if (!isLegal(count + 1)) continue;
     if (isLegal(statements.length)) return statements.length;
@@ -97,9 +90,9 @@ export function countLegalStatements(
 }
 
 /** Uses the first scope that has a completion. */
-export function completeInScopes(problem: CompletionProblem, scopes: readonly CompletionScope[], budget: Budget): Completion | null {
+export function completeInScopes(problem: CompletionProblem, scopes: readonly CompletionRules[], budget: Budget): Completion | null {
   for (const scope of scopes) {
-    const completion = findCompletion({ ...problem, actors: scope.actors }, scope, budget);
+    const completion = findCompletion(problem, scope, budget);
     if (completion !== null) return completion;
   }
   return null;

@@ -1,12 +1,30 @@
 // Says what a completion adds to its text.
-import { groupBy, formatWordList, maxOf, phrase, pluralize } from '../../../../base/index.ts';
+import { capitalize, groupBy, formatWordList, maxOf, phrase, pluralize } from '../../../../base/index.ts';
 import type { Completion } from './completion.ts';
-import { isMessageStep, envelopeKeyOf, listAcceptors, listGranted, replyTo, type MessageStep } from './example.ts';
+import { isMessageStep, envelopeKeyOf, listGranted, replyTo, type MessageStep } from './example.ts';
+import { isAssumable } from './pending-requests.ts';
 import type { CompletionProblem } from './problem.ts';
-import { nameActors, nameBallot, nameLines, nameMessage } from './wording.ts';
+import { describeRequestsToDraw, nameActors, nameBallot, nameLines, nameMessage } from './wording.ts';
 
 export const listAddedRequests = ({ steps }: Completion): MessageStep[] =>
   steps.filter(isMessageStep).filter(({ kind, line, isOwn }) => kind === 'deliver' && line === undefined && isOwn !== true);
+
+/** Lists the added requests that the text must draw before the diagram is possible. */
+export const listMissingRequests = (problem: CompletionProblem, completion: Completion): MessageStep[] =>
+  listAddedRequests(completion).filter(({ envelope }) => !isAssumable(problem, envelope));
+
+export function describeMissingRequests(problem: CompletionProblem, completion: Completion): string {
+  const groups = groupBy(
+    listMissingRequests(problem, completion),
+    (step) => `${describePlace(completion, step)} ${step.envelope.type} ${step.envelope.ballot}`,
+  );
+  const requests = Array.from(groups.values(), (group) => {
+    const { envelope } = group[0]!;
+    const receivers = nameActors(problem, ...group.map((step) => step.envelope.to));
+    return `${nameMessage(problem, envelope)} from ${nameActors(problem, envelope.from)} to ${receivers} ${describePlace(completion, group[0]!)}`;
+  });
+  return describeRequestsToDraw(requests);
+}
 
 /** Returns, for example, “with 1 request that the text does not show”, or null if no request is added or delayed. */
 export function describeCondition(completion: Completion): string | null {
@@ -29,12 +47,7 @@ export function describeOwnRequests(completion: Completion): string[] {
 }
 
 export function listInferences(problem: CompletionProblem, completion: Completion): string[] {
-  const acceptors = listAcceptors(completion);
-  const omitted = acceptors.filter((actor) => completion.actors[actor]!.isInferred);
   return [
-    ...omitted.map(
-      (actor) => `The text omits one of ${acceptors.length} acceptors, which is called ${nameActors(completion, actor)} here.`,
-    ),
     ...describeOmittedAttempts(problem, completion),
     ...describeAddedRequests(completion),
     ...describeOwnRequests(completion),
@@ -57,12 +70,21 @@ function describeOmittedAttempts(problem: CompletionProblem, completion: Complet
 }
 
 function describeTime({ steps }: Completion, step: MessageStep): string {
-  if (step.line !== undefined && !step.isLate) return `At line ${step.line}`;
+  if (step.line !== undefined && !step.isLate) return `at line ${step.line}`;
   const earlierLines = steps
     .slice(0, steps.indexOf(step))
     .filter(isMessageStep)
     .flatMap(({ line }) => line ?? []);
-  return earlierLines.length === 0 ? 'Before the first message' : `After line ${maxOf(earlierLines)}`;
+  return earlierLines.length === 0 ? 'before the first message' : `after line ${maxOf(earlierLines)}`;
+}
+
+/** Says where to draw an added request. One that arrives between two messages of a line belongs before that line. */
+function describePlace(completion: Completion, step: MessageStep): string {
+  const steps = completion.steps.filter(isMessageStep);
+  const index = steps.indexOf(step);
+  const previous = steps.slice(0, index).findLast(({ line }) => line !== undefined)?.line;
+  const next = steps.slice(index).find(({ line }) => line !== undefined)?.line;
+  return next !== undefined && next === previous ? `before line ${next}` : describeTime(completion, step);
 }
 
 function describeDelays(completion: Completion): string[] {
@@ -70,7 +92,9 @@ function describeDelays(completion: Completion): string[] {
   const groups = groupBy(completion.delayedRequests, ({ envelope, line }) => {
     const arrival = arrivals.find((step) => step.line === line && envelopeKeyOf(step.envelope) === envelopeKeyOf(envelope));
     const request = `${nameMessage(completion, envelope)} of line ${line!}`;
-    return arrival === undefined ? `${request} never reaches` : `${describeTime(completion, arrival)}, the delayed ${request} reaches`;
+    return arrival === undefined
+      ? `${request} never reaches`
+      : `${capitalize(describeTime(completion, arrival))}, the delayed ${request} reaches`;
   });
   return Array.from(groups, ([start, group]) => `${start} ${nameActors(completion, ...group.map(({ envelope }) => envelope.to))}.`);
 }
@@ -78,7 +102,7 @@ function describeDelays(completion: Completion): string[] {
 function describeAddedRequests(completion: Completion): string[] {
   const groups = groupBy(
     listAddedRequests(completion),
-    (step) => `${describeTime(completion, step)}, ${nameMessage(completion, step.envelope)}`,
+    (step) => `${capitalize(describeTime(completion, step))}, ${nameMessage(completion, step.envelope)}`,
   );
   return Array.from(groups, ([subject, group]) => {
     const receivers = nameActors(completion, ...group.map(({ envelope }) => envelope.to));
@@ -118,7 +142,7 @@ const listOmittedRejects = ({ shown }: CompletionProblem, { steps }: Completion)
 const describeOmittedRejects = (problem: CompletionProblem, completion: Completion): string[] =>
   listOmittedRejects(problem, completion).map((step) => {
     const { envelope, reaction } = step;
-    return `${describeTime(completion, step)}, ${nameActors(problem, envelope.to)} rejects ${nameMessage(problem, envelope)}, because it has promised ${nameBallot(problem, reaction!.promised)}.`;
+    return `${capitalize(describeTime(completion, step))}, ${nameActors(problem, envelope.to)} rejects ${nameMessage(problem, envelope)}, because it has promised ${nameBallot(problem, reaction!.promised)}.`;
   });
 
 /** Returns one sentence, or none if the text shows every Reject. */

@@ -80,7 +80,7 @@ function toSequence({ actors, records }: RandomRun, isKept: () => boolean): Sequ
     }
   }
   const labeled = ballots.map(({ round, node }) => ({ label: `${round}.${node}`, round, proposer: node - 1 }));
-  return { actors, ballots: labeled, events, isAcceptorCountStated: true, ignoredLines: [], ...NO_CAVEATS, assumptions: [] };
+  return { actors, ballots: labeled, events, ignoredLines: [], ...NO_CAVEATS, assumptions: [] };
 }
 
 eachByTier(it, { slow: 1 }, [[2, propertySeed(1)], ...propertySeeds(2).map((seed): [number, number] => [6, seed])])(
@@ -91,8 +91,8 @@ eachByTier(it, { slow: 1 }, [[2, propertySeed(1)], ...propertySeeds(2).map((seed
       const run = runAtRandom(random);
       for (const percent of [100, 80, 40]) {
         const finding = answerSequence(toSequence(run, () => randomBelow(random, 100) < percent))[0]!.findings[0]!;
-        // Without some requests, a value can break rule L3 as drawn. The footnote must then restore them.
-        const footnote = percent < 100 && finding.rule === 'L3' ? finding.completion : undefined;
+        // Without some requests, the diagram is undecided, or a value breaks rule L3 as drawn. The footnote must then restore them.
+        const footnote = percent < 100 && (finding.verdict === 'undecided' || finding.rule === 'L3') ? finding.completion : undefined;
         if (footnote === undefined) expect.soft(finding.verdict, `run ${n}, ${percent}%: ${finding.reason}`).toBe('yes');
         expect.soft((footnote ?? finding).scenario, `run ${n}, ${percent}%: ${finding.runNotes?.join(' ') ?? ''}`).not.toBeNull();
         if (percent === 100) expect.soft(finding.runNotes?.join(' '), `run ${n}`).not.toContain('separate proposer');

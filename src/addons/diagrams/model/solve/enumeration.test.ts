@@ -76,11 +76,25 @@ const contradicts = (line: Line, reply: Line): boolean =>
   isPhase1(line) === isPhase1(reply) &&
   print(line) !== print(reply);
 
+/** Says whether a completion may add a request that the lines do not draw. */
+type MayAdd = (lines: readonly Line[], request: Line) => boolean;
+
+const ANY_REQUEST: MayAdd = () => true;
+const OMITTED_PHASE: MayAdd = (lines, { type, ballot }) => !lines.some((line) => line.type === type && line.ballot === ballot);
+const ANSWERED_REQUEST: MayAdd = (lines, request) =>
+  OMITTED_PHASE(lines, request) ||
+  lines.some((line) => line.acceptor === request.acceptor && line.ballot === request.ballot && isPhase1(line) === isPhase1(request));
+
 /**
  * Returns the first line without a completion, or else the fewest requests that a completion adds. To save time, it drops the states that
  * contradict one of `legalLines`. If those lines have no completion, it still returns one of them.
  */
-function enumerate(lines: readonly Line[], allowsDelays: boolean, legalLines: readonly Line[] = []): { line: number } | { added: number } {
+function enumerate(
+  lines: readonly Line[],
+  mayAdd: MayAdd,
+  allowsDelays: boolean,
+  legalLines: readonly Line[] = [],
+): { line: number } | { added: number } {
   let states = [START];
   for (const [i, line] of lines.entries()) {
     const arrived = lines.slice(0, i).filter(({ isLost }) => isLost !== true);
@@ -112,6 +126,7 @@ function enumerate(lines: readonly Line[], allowsDelays: boolean, legalLines: re
             const isDelayed = allowsDelays && find(arrived, type, a, b) !== undefined;
             if ((find(lines, type, a, b) && !isDelayed) || find(state.replies, reply, a, b) || find(state.replies, `Reject${type}`, a, b))
               continue;
+            if (!isDelayed && !mayAdd(lines, lineOf(type, a, b))) continue;
             if (b < state.promised[a]! && !find(lines, `Reject${type}`, a, b)) continue;
             for (const next of type === 'Accept' ? pick(state, b) : [state])
               visit({ ...receive(next, type, a, b), added: state.added + 1 });
@@ -162,7 +177,8 @@ function randomLines(random: RandomStream): Line[] {
     if (line.type === 'Accepted') return { ...line, type: 'RejectAccept', other: 2, value: '' };
     return line.type === 'RejectAccept' ? { ...line, type: 'Accepted', other: -1, value: 'X' } : line;
   };
-  const kept = lines.filter(() => chance(70)).map((line) => (chance(5) ? corrupt(line) : line));
+  const keptPercent = pickRandom(random, [70, 95]);
+  const kept = lines.filter(() => chance(keptPercent)).map((line) => (chance(5) ? corrupt(line) : line));
   if (chance(20)) kept.splice(randomBelow(random, kept.length), 0, kept.splice(randomBelow(random, kept.length), 1)[0]!);
   return kept;
 }
@@ -189,7 +205,6 @@ const toSequence = (lines: readonly Line[]): Sequence => ({
       delivery: line.isLost === true ? 'lost' : 'immediate',
     };
   }),
-  isAcceptorCountStated: true,
   ignoredLines: [],
   ...NO_CAVEATS,
   assumptions: [],
@@ -203,18 +218,22 @@ eachByTier(it, { slow: 1 }, [[8, propertySeed(1)], ...propertySeeds(2).map((seed
     for (let n = 0; n < count; n++) {
       const lines = randomLines(random);
       const { summary, findings } = answerSequence(toSequence(lines))[0]!;
-      const { verdict, line, rule, scenario, runNotes, completion } = findings[0]!;
+      const { verdict, line, reason, scenario, runNotes, completion } = findings[0]!;
       const text = lines.map((other) => `${print(other)}${other.isLost === true ? ' lost' : ''}`).join('\n');
       counts[verdict]++;
-      const asDrawn = enumerate(lines, false);
-      const lineWithRequests = 'line' in asDrawn ? asDrawn.line : undefined;
+      const withAny = enumerate(lines, ANY_REQUEST, false);
+      const asDrawn = enumerate(lines, verdict === 'no' ? ANSWERED_REQUEST : OMITTED_PHASE, false);
+      const firstLine = 'line' in asDrawn ? asDrawn.line : undefined;
       // Added requests do not excuse a value that breaks rule L3.
-      if (rule === 'L3') expect(line, text).toBeLessThanOrEqual(lineWithRequests ?? Infinity);
-      else expect(line, text).toBe(lineWithRequests);
-      if ('added' in asDrawn) expect(Number(/(\d+) request/.exec(completion?.description ?? summary)?.[1] ?? 0), text).toBe(asDrawn.added);
-      else expect(completion !== undefined, text).toBe('added' in enumerate(lines, true, lines));
+      const breaksL3 = verdict !== 'yes' && reason.includes('rule L3');
+      if (breaksL3) expect(line, text).toBeLessThanOrEqual(firstLine ?? Infinity);
+      else expect(line, text).toBe(firstLine);
+      if (verdict === 'no' && !breaksL3) expect(withAny, text).toHaveProperty('line');
+      const fewest = verdict === 'yes' ? asDrawn : withAny;
+      if ('added' in fewest) expect(Number(/(\d+) request/.exec(completion?.description ?? summary)?.[1] ?? 0), text).toBe(fewest.added);
+      else expect(completion !== undefined, text).toBe('added' in enumerate(lines, ANY_REQUEST, true, lines));
       if (verdict === 'yes') expect(scenario, `${text}\n${runNotes!.join(' ')}`).not.toBeNull();
     }
-    if (USES_DEFAULT_SEEDS) expect(Math.min(counts.yes, counts.no)).toBeGreaterThan(count / 8);
+    if (USES_DEFAULT_SEEDS) expect(Math.min(counts.yes + counts.undecided, counts.no)).toBeGreaterThan(count / 8);
   },
 );

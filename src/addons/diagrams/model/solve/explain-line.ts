@@ -15,6 +15,7 @@ import {
   type Envelope,
   type MessageStep,
 } from './example.ts';
+import { isAssumable } from './pending-requests.ts';
 import { isMessageStatement, statedValueOf, type MessageStatement, type CompletionProblem, type Statement } from './problem.ts';
 import {
   describeBorrowedBallot,
@@ -161,7 +162,18 @@ function explainMissingQuorum(problem: CompletionProblem, before: Completion, ba
     return describeObstacle(problem, before, promise) ?? describeUndelivered(problem, before, promise) ?? [];
   });
   const rule = `${nameActors(problem, proposer)} needs promises from a majority (${majorityOf(acceptors.length)} of ${acceptors.length}) before it sends ${nameMessage(problem, { type: 'Accept', ballot })}, and cannot have them.`;
-  return { rule: 'L1', reason: [rule, ...obstacles].join(' ') };
+  const prepares = acceptors.map((to): Envelope => ({ type: 'Prepare', ballot, from: proposer, to }));
+  return { rule: 'L1', reason: [rule, ...obstacles, describeUndrawn(problem, before, prepares) ?? []].flat().join(' ') };
+}
+
+/** Returns a sentence if the text draws some copies of a request, but omits one of these, and the completion does not add it. */
+function describeUndrawn(problem: CompletionProblem, before: Completion, copies: readonly Envelope[]): string | null {
+  const undrawn = copies.filter(
+    (copy) =>
+      !problem.shown.has(envelopeKeyOf(copy)) && !isAssumable(problem, copy) && findRequest(before, replyTo(copy, false)) === undefined,
+  );
+  if (undrawn.length === 0) return null;
+  return `The text does not draw ${nameMessage(problem, undrawn[0]!)} to ${nameActors(problem, ...undrawn.map(({ to }) => to))}.`;
 }
 
 /** Returns a sentence if the text shows the message, but has not delivered it. */
@@ -197,7 +209,10 @@ function explainReply(problem: CompletionProblem, before: Completion, { envelope
   const request = findRequest(before, envelope);
   if (envelope.type !== 'Reject' || request === undefined) {
     const noTime = `The earlier lines leave no time at which ${acceptor} can have received ${requestName} and given this reply.`;
-    return { rule, reason: describeObstacle(problem, before, envelope) ?? noTime };
+    return {
+      rule,
+      reason: describeObstacle(problem, before, envelope) ?? describeUndrawn(problem, before, [requestOf(before, envelope)]) ?? noTime,
+    };
   }
   const received = listReceived(before, envelope.from);
   const isSecondReply = before.steps

@@ -15,7 +15,7 @@ export interface RunOffer {
   readonly scenario: string;
 }
 
-/** The added or delayed requests with which an example that is impossible as drawn would be legal. */
+/** The added or delayed requests with which an example that is not possible as drawn would be legal. */
 export interface CompletionFootnote {
   readonly description: string;
   readonly inferences: readonly string[];

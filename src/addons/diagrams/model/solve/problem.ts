@@ -1,5 +1,4 @@
-// Prepares a sequence for the solver: splits its lines into statements, and adds the actors and ballots that a completion may need.
-import { MAX_TABLE_NODES } from '../../../../core/table/log-table.ts';
+// Prepares a sequence for the solver: splits its lines into statements, and adds the proposer and the ballots that a completion may need.
 import type { SourceLine } from '../../../../core/syntax/source-line.ts';
 import {
   mapBallots,
@@ -15,7 +14,6 @@ import {
 import {
   envelopeKeyOf,
   isRequest,
-  listAcceptors,
   NO_BALLOT_INDEX,
   unusedName,
   type Envelope,
@@ -103,15 +101,6 @@ export function endBefore(statement: Statement, problem: CompletionProblem): Com
     statements: problem.statements.slice(0, problem.statements.indexOf(statement)),
     shown: new Set(shown.map(({ envelope }) => envelopeKeyOf(envelope))),
   };
-}
-
-/** An even number of acceptors has the same majority as the next odd number, so the text may omit one. Returns null for an odd number. */
-export function withOmittedAcceptor(problem: CompletionProblem): CompletionProblem | null {
-  const count = listAcceptors(problem).length;
-  if (count % 2 === 1 || count >= MAX_TABLE_NODES) return null;
-  const names = problem.actors.map(({ name }) => name);
-  const prefix = /^(\D+)\d+$/.exec(names[0]!)?.[1] ?? 'A';
-  return { ...problem, actors: [...problem.actors, { name: unusedName(prefix, names), role: 'acceptor', isInferred: true }] };
 }
 
 export function statedValueOf(statement: Statement): string | null {

@@ -3,6 +3,7 @@ import { oneValueMode } from '../../../../core/sim/protocol/protocol-catalog.ts'
 import { findCompletion } from './completion.ts';
 import { MODELED_SWITCHES, RESTART_SWITCHES, type ModeledSwitch } from './example.ts';
 import type { SwitchOffer } from './message-answer.ts';
+import type { RequestAllowance } from './pending-requests.ts';
 import { playExample } from './play-example.ts';
 import type { CompletionProblem } from './problem.ts';
 import { splitReusedBallot } from './reused-ballot.ts';
@@ -19,14 +20,14 @@ function adaptProblem(problem: CompletionProblem, ruleSwitch: ModeledSwitch): Co
   return needsRestart && !problem.statements.some(({ kind }) => kind === 'restart') ? null : problem;
 }
 
-/** Requests are added only if `mayAddRequests` is set, and no switch is enough without them. */
-export function findSwitchOffers(problem: CompletionProblem, mayAddRequests: boolean): SwitchOffer[] {
+/** Requests are added only if no switch is enough without them. */
+export function findSwitchOffers(problem: CompletionProblem, allowance: RequestAllowance): SwitchOffer[] {
   const budget: Budget = { remaining: MAX_WORK };
   const offers: SwitchOffer[] = [];
-  const trySwitches = (addsRequests: boolean): void => {
+  const trySwitches = (tried: RequestAllowance): void => {
     for (const ruleSwitch of MODELED_SWITCHES) {
       const adapted = adaptProblem(problem, ruleSwitch);
-      const completion = adapted && findCompletion(adapted, { addsRequests, delaysRequests: false, ruleSwitch }, budget);
+      const completion = adapted && findCompletion(adapted, { allowance: tried, delaysRequests: false, ruleSwitch }, budget);
       // A switch that works only if a proposer also ignores a promise does not explain the example.
       if (completion === null || (completion.unusedPromises.length > 0 && offers.length > 0)) continue;
       const { scenario } = playExample(completion);
@@ -34,8 +35,8 @@ export function findSwitchOffers(problem: CompletionProblem, mayAddRequests: boo
     }
   };
   try {
-    trySwitches(false);
-    if (offers.length === 0 && mayAddRequests) trySwitches(true);
+    trySwitches('none');
+    if (offers.length === 0 && allowance !== 'none') trySwitches(allowance);
   } catch (error) {
     if (!(error instanceof BudgetExceededError)) throw error;
   }

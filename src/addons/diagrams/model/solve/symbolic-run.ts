@@ -14,14 +14,20 @@ import {
   type ModeledSwitch,
   type RequestType,
 } from './example.ts';
-import { listOptionalRequests, type DelayableRequest, type OptionalRequest, type PendingRequest } from './pending-requests.ts';
+import {
+  listOptionalRequests,
+  type DelayableRequest,
+  type OptionalRequest,
+  type PendingRequest,
+  type RequestAllowance,
+} from './pending-requests.ts';
 import { isMessageStatement, type MessageStatement, type CompletionProblem, type Statement } from './problem.ts';
 import { FALSE, not, TRUE, type Literal } from './sat-solver.ts';
 import { SymbolicAcceptor, type SymbolicReaction } from './symbolic-acceptor.ts';
 import { forgetVoteBallot, SymbolicDisks } from './symbolic-disks.ts';
 
 export interface CompletionRules {
-  readonly addsRequests: boolean;
+  readonly allowance: RequestAllowance;
   /** Whether a request may arrive later than its arrow. */
   readonly delaysRequests: boolean;
   /** If set, an added request cannot be the only reason why a drawn request is rejected without a drawn Reject. */
@@ -95,7 +101,7 @@ export class SymbolicRun {
       shownPromisers: null,
       wanted: null,
     }));
-    this.optionalRequests = rules.addsRequests ? listOptionalRequests(problem) : [];
+    this.optionalRequests = listOptionalRequests(problem, rules.allowance);
     this.pendingRequests = this.optionalRequests;
     for (const [i, statement] of problem.statements.entries()) {
       if (i === 0 || this.dependsOnRequests(statement)) this.offerRequests(i === 0);

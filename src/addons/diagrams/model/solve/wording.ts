@@ -17,6 +17,7 @@ export const nameMessage = ({ ballots }: Named, { type, ballot }: Pick<Envelope,
   type === 'Decided' ? type : `${type}(${ballots[ballot]!.label})`;
 
 const MAX_NAMED_LINES = 12;
+const MAX_NAMED_REQUESTS = 6;
 
 export function nameLines(lines: readonly number[]): string {
   const sorted = [...new Set(lines)].sort((a, b) => a - b);
@@ -29,6 +30,10 @@ export function nameVote(completion: Completion, ballot: BallotIndex): string {
   if (completion.openBallots.includes(ballot)) return `the value of ${nameBallot(completion, ballot)}`;
   return `${completion.ballots[ballot]!.value!} ${phrase('in:ballot')} ${nameBallot(completion, ballot)}`;
 }
+
+/** Each of the `requests` is a phrase such as `Prepare(1) from P1 to A2 after line 3`. */
+export const describeRequestsToDraw = (requests: readonly string[]): string =>
+  `Draw ${formatWordList(requests, MAX_NAMED_REQUESTS)}. If a request does not arrive, draw it as lost with “-x”.`;
 
 export const describeProposalRule = (): string =>
   `A proposer must propose the value with the highest ${phrase('ballot')} among the ${phrase('votes')} that its promises report.`;

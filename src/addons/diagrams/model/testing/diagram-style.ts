@@ -159,7 +159,7 @@ export function writeDiagram({ acceptorCount, arrows }: RandomDiagram, style: Di
   const idOf = (actor: number): string => (dialect === 'aliases' ? `x${'qwrtyzkj'[actor]!}` : nameOf(actor));
   const writeArrow = ({ from, to, isLost }: Omit<DrawnArrow, 'message'>, label: string): string =>
     `${idOf(from)} ${isLost ? '-x' : '->>'} ${idOf(to)}: ${label}`;
-  const actors = [...new Set(arrows.flatMap(({ from, to }) => [from, to]))].sort((a, b) => a - b);
+  const actors = [...new Set([...Array(acceptorCount).keys(), ...arrows.flatMap(({ from, to }) => [from, to])])].sort((a, b) => a - b);
   const text = dialect === 'plain' ? [] : ['sequenceDiagram', ...actors.map((actor) => `participant ${idOf(actor)} as ${nameOf(actor)}`)];
   const lines = arrows.map((arrow, index) => {
     if (insertion?.index === index)

@@ -50,7 +50,7 @@ class DiagramMaker {
 
   constructor(random: RandomStream) {
     this.random = random;
-    this.acceptors = [...Array(pickRandom(random, [3, 3, 5])).keys()];
+    this.acceptors = [...Array(pickRandom(random, [3, 3, 4, 5])).keys()];
     this.hasSeparateProposers = this.tossCoin();
     this.slotCount = pickRandom(random, [0, 1, 1, 2, 3]);
     this.votes = this.acceptors.map(() => new Map<number, Vote>());
@@ -61,7 +61,9 @@ class DiagramMaker {
     const leaders = hasSeparateProposers ? [0, 1, 2].map((i) => acceptors.length + i) : shuffled(random, acceptors);
     const ballotCount = randomBetween(random, 2, 3);
     const planned = this.tossCoin() ? pickRandom(random, MISTAKES) : null;
-    const first = randomBelow(random, 3) === 0 ? 2 : 1;
+    // A server that only leads receives no request, and its name alone does not make it one of an even number of acceptors.
+    const mayStartLate = hasSeparateProposers || acceptors.length % 2 === 1;
+    const first = mayStartLate && randomBelow(random, 3) === 0 ? 2 : 1;
     // The diagram may begin after ballot 1, of which one vote is left.
     const earlierVoter = first === 2 ? acceptors.find((each) => each !== leaders[1])! : null;
     if (earlierVoter !== null) this.votes[earlierVoter]!.set(1, { slot: 1, ballot: 1, value: ++this.valueCount });

@@ -32,7 +32,6 @@ export function readLogSequence(text: string, choices: ClusterChoices, doubts: r
   const { ballots, order } = context.ballots.sort(log);
   return {
     actors: actorList.actors,
-    isAcceptorCountStated: actorList.countSource !== null || choices.acceptorCount !== null,
     ballots,
     events: context.events.map((event) => sortBallots(event, order)),
     slotLabels: context.slots.labels,

@@ -1,15 +1,16 @@
 // Answers the questions about a Multi-Paxos diagram: whether it is possible, and which entries are chosen.
-import { phrase, type Slot } from '../../../../../base/index.ts';
+import { phrase, pluralize, type Slot } from '../../../../../base/index.ts';
 import { dependsOnHistory, no, undecided, yes } from '../../../../../core/table/table-solver.ts';
 import { describeCoverage } from '../../solve/caveats.ts';
 import { answerPossible, summarizeOutcomes, type MessageAnswer, type MessageFinding } from '../../solve/message-answer.ts';
 import { CHOSEN_IF_ACCEPTS_ARRIVE, describePossibleLoss } from '../../solve/unread-notes.ts';
-import { describeChoiceRule, nameActors } from '../../solve/wording.ts';
+import { describeChoiceRule, describeRequestsToDraw, nameActors } from '../../solve/wording.ts';
 import { nameSlot } from '../describe-log-sequence.ts';
 import { isMessage, listMessages, type Doubt, type LogSequence, type RequestEvent } from '../log-sequence.ts';
 import { completeLog } from './complete-log.ts';
 import { playCorrectedLog } from './corrected-log.ts';
 import { isEstablished, judgeLog, type LineObjection } from './judge-log.ts';
+import { nameMissingRequest } from './missing-requests.ts';
 import { nameEntry } from './objection.ts';
 import { playLog } from './play-log.ts';
 import { VotingHistory, type CastVote } from './voting-history.ts';
@@ -23,6 +24,7 @@ export function answerLogSequence(sequence: LogSequence): readonly MessageAnswer
   const doubt = sequence.doubts.find(({ line }) => line <= (objection?.line ?? Infinity));
   if (doubt !== undefined) return [answerDoubt(doubt)];
   if (objection !== null) return [answerObjection(objection, history)];
+  if (history.log.missingRequests.length > 0) return [answerMissingRequests(history)];
   const details = { ...playLog(history), inferences: history.log.inferences };
   const conflict = findNoteConflict(history);
   if (conflict !== null) return [answerDoubt(conflict, details)];
@@ -37,6 +39,17 @@ export function answerLogSequence(sequence: LogSequence): readonly MessageAnswer
 
 const answerDoubt = ({ line, reason }: Doubt, details: Partial<MessageFinding> = {}): MessageAnswer =>
   answerPossible(undecided(`Synod cannot check line ${line}. ${reason}`), { ...details, line });
+
+function answerMissingRequests(history: VotingHistory): MessageAnswer {
+  const { log } = history;
+  const missing = log.missingRequests.toSorted((a, b) => a.line - b.line);
+  const { line, receivers } = missing[0]!;
+  const advice = describeRequestsToDraw(missing.map((each) => nameMissingRequest(log, each)));
+  const reason = `Line ${line} needs a request to ${nameActors(log, ...receivers)} that the text draws only to others. ${advice}`;
+  const description = `The lines would be legal with ${pluralize(missing.length, 'request')} that the text does not show.`;
+  const completion = { description, inferences: log.inferences, scenario: playLog(history).scenario };
+  return answerPossible(undecided(reason), { line, completion });
+}
 
 function answerObjection(objection: LineObjection, history: VotingHistory): MessageAnswer {
   const { log } = history;
@@ -59,7 +72,9 @@ function answerObjection(objection: LineObjection, history: VotingHistory): Mess
 function describeUncertainty(objection: LineObjection, guesses: readonly string[], history: VotingHistory): string {
   if (isEstablished(objection, history)) return ['The reading is uncertain.', ...guesses].join(' ');
   const loss = describeLosableAccepts(objection.premises ?? [], history);
-  return objection.isContradiction && loss !== null ? loss : 'Messages or roles that the text omits may explain it.';
+  if (objection.isContradiction && loss !== null) return loss;
+  if (objection.missing !== undefined) return describeRequestsToDraw([nameMissingRequest(history.log, objection.missing)]);
+  return 'Messages that the text omits may explain it.';
 }
 
 /** Returns null unless an unread line may say that one of the requests is a lost Accept. */
@@ -127,11 +142,6 @@ function decideSlot(slot: Slot, history: VotingHistory): MessageFinding {
     const reason = `As read, ${nameActors(log, ...voters)} ${phrase('voted for')} ${nameEntry(log, shown)}, but the reading of their promises is uncertain.`;
     return { ...finding, ...dependsOnHistory(reason, nodes), outcome: 'Depends on the history' };
   }
-  const leader = proposal.ballot === null ? null : log.ballots[proposal.ballot]!.proposer;
-  // One more acceptor does not raise the majority of an even number.
-  const mayBeServer = leader !== null && !acceptors.includes(leader) && acceptors.length % 2 === 0 && !log.isAcceptorCountStated;
-  if (mayBeServer && voters.length + 1 === majority)
-    return { ...finding, ...dependsOnHistory(votes, nodes), outcome: 'Chosen only if the leader is also an acceptor' };
   if (log.earlierVotes.some((vote) => vote.slot === slot) && mayHaveMajority(slot, history))
     return {
       ...finding,
@@ -151,7 +161,5 @@ function mayHaveMajority(slot: Slot, history: VotingHistory): boolean {
   const nonVoters = acceptors.filter(
     (actor) => denials.some(({ from }) => from === actor) && !votes.some(({ acceptor }) => acceptor === actor),
   );
-  // With an even number of drawn acceptors, a leader may be one more.
-  const total = acceptors.length + Number(acceptors.length % 2 === 0 && !log.isAcceptorCountStated);
-  return total - nonVoters.length >= history.majority;
+  return acceptors.length - nonVoters.length >= history.majority;
 }

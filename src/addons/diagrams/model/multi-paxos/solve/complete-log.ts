@@ -16,6 +16,7 @@ import {
   type RequestEvent,
   type SlotVote,
 } from '../log-sequence.ts';
+import type { MissingRequest } from './missing-requests.ts';
 
 /** A vote from before the first line, which a Promise reports. Without a ballot, it is below all others. */
 interface EarlierVote extends SlotVote {
@@ -26,6 +27,8 @@ interface EarlierVote extends SlotVote {
 
 export interface CompletedLog extends LogSequence {
   readonly earlierVotes: readonly EarlierVote[];
+  /** The added requests that only a reply implies, although others of their kind are drawn. A diagram with one is never possible. */
+  readonly missingRequests: readonly MissingRequest[];
   /** What has been added to the text, as sentences. */
   readonly inferences: readonly string[];
 }
@@ -36,6 +39,7 @@ class LogCompleter {
   private readonly sequence: LogSequence;
   private readonly events: LogEvent[];
   private readonly earlierVotes: EarlierVote[] = [];
+  private readonly missingRequests: MissingRequest[] = [];
   private readonly inferences = new Set<string>();
 
   constructor(sequence: LogSequence) {
@@ -44,7 +48,7 @@ class LogCompleter {
   }
 
   complete(): CompletedLog {
-    const { sequence, events, earlierVotes } = this;
+    const { sequence, events, earlierVotes, missingRequests } = this;
     for (const ballot of sequence.ballots.keys()) this.addElection(ballot);
     for (const request of this.listRequests()) this.addOwnRequest(request);
     for (const reply of listMessages(events, 'Promise', 'Accepted')) {
@@ -52,7 +56,8 @@ class LogCompleter {
       this.addArrival(copies, reply);
       if (isMessage(reply, 'Promise')) for (const vote of reply.message.votes) this.addReportedVote(reply, vote);
     }
-    return { ...sequence, events, earlierVotes, inferences: [...this.inferences] };
+    for (const reject of listMessages(events, 'Reject')) this.requireRejectedRequest(reject);
+    return { ...sequence, events, earlierVotes, missingRequests, inferences: [...this.inferences] };
   }
 
   private listRequests(before?: LogEvent): RequestEvent[] {
@@ -100,11 +105,24 @@ class LogCompleter {
     const [request] = copies;
     const drawn = copies.filter(({ to }) => to === reply.from);
     if (request === undefined || drawn.some(({ delivery }) => delivery !== 'delayed')) return;
+    if (drawn.length === 0) this.requireDrawn(copies, reply);
     const index = drawn.length > 0 ? events.indexOf(reply) : events.indexOf(copies.at(-1)!) + 1;
     if (!this.isUp(reply.from, index)) return;
     this.insert(index, request, reply.from);
     const message = describeLogMessage(sequence, request.message);
     this.inferences.add(`${message} reaches ${nameActors(sequence, reply.from)} before line ${reply.line}.`);
+  }
+
+  /** A Reject does not say which request of its ballot it answers, so any of them will do. */
+  private requireRejectedRequest(reject: LogMessageEvent<'Reject'>): void {
+    const requests = this.listRequests(reject).filter(({ message }) => message.ballot === reject.message.ballot);
+    if (requests.every(({ to }) => to !== reject.from)) this.requireDrawn(requests, reject);
+  }
+
+  /** None of the `requests` goes to the sender of the reply. If the text draws one of them, it must also draw that copy. */
+  private requireDrawn(requests: readonly RequestEvent[], { from, line }: LogMessageEvent): void {
+    const request = requests.findLast(({ isInferred }) => isInferred !== true);
+    if (request !== undefined) this.missingRequests.push({ request, receivers: [from], neededCount: 1, line });
   }
 
   private addReportedVote(promise: LogMessageEvent<'Promise'>, { slot, ballot, value }: SlotVote): void {

@@ -13,6 +13,7 @@ import {
   type SlotValue,
 } from '../log-sequence.ts';
 import { judgeGrant, judgeReject } from './judge-replies.ts';
+import { findMissingRequest } from './missing-requests.ts';
 import { nameEntry, type Objection } from './objection.ts';
 import type { SlotProposal, VotingHistory } from './voting-history.ts';
 
@@ -66,14 +67,12 @@ function replyStatusOf(request: RequestEvent, now: LogEvent, { log }: VotingHist
   return replies.some((reply) => reply.delivery === 'immediate' && reply.line <= now.line) ? 'arrived' : 'missing';
 }
 
-/** Whether a majority is out of reach, even with the acceptors that no arrow addresses, and with a separate proposer as an acceptor. */
+/** Whether a majority is out of reach, even with the acceptors that no arrow addresses. */
 function lacksMajority(supporters: number, requests: readonly RequestEvent[], history: VotingHistory): boolean {
-  const { acceptors, log } = history;
+  const { acceptors } = history;
   const drawn = requests.filter(({ isInferred, from, to, delivery }) => (isInferred !== true || from === to) && delivery !== 'delayed');
   const unaddressed = acceptors.filter((actor) => drawn.every(({ to }) => to !== actor)).length;
-  const mayHaveAnother = acceptors.length % 2 === 0 && !log.isAcceptorCountStated;
-  const mayVoteItself = requests.some(({ from }) => !acceptors.includes(from));
-  return supporters + unaddressed + Number(mayHaveAnother || mayVoteItself) < history.majority;
+  return supporters + unaddressed < history.majority;
 }
 
 /** Lists the drawn Accepts because of which acceptors reject these requests. */
@@ -111,6 +110,7 @@ function judgeProposal(accept: LogMessageEvent<'Accept'>, history: VotingHistory
       reason,
       isContradiction: lacksMajority(available.length, prepares, history),
       premises: listLosableObstacles(prepares, history),
+      missing: findMissingRequest(log, prepares, majority - available.length, accept.line),
     };
   }
   const received = history.findHighestReport(ballot, slot, arrived);
@@ -144,16 +144,19 @@ function judgeChoice({ slot, value }: SlotValue, now: LogEvent, history: VotingH
     return { rule: 'R1', reason, isContradiction: true };
   }
   const slotAccepts = listMessages(log.events, 'Accept').filter(({ message }) => message.slot === slot);
+  const listAccepts = (proposal: SlotProposal): RequestEvent[] => slotAccepts.filter(({ message }) => message.ballot === proposal.ballot);
   const isOutOfReach = (proposal: SlotProposal): boolean => {
-    const accepts = slotAccepts.filter(({ message }) => message.ballot === proposal.ballot);
     // A note may announce the arrows below it.
-    const counted = accepts.filter(({ line }) => now.kind === 'message' || line <= now.line);
+    const counted = listAccepts(proposal).filter(({ line }) => now.kind === 'message' || line <= now.line);
     return lacksMajority(history.listVotes(proposal).length, counted, history);
   };
+  const proposals = history.proposals.filter((proposal) => proposal.slot === slot);
+  const latest = proposals.findLast((proposal) => proposal.value === (value ?? proposal.value));
   return {
     rule: 'R1',
     reason: `No majority has ${phrase('voted for')} ${nameEntry(log, { slot, ballot: null, value })}. ${describeChoiceRule()}`,
-    isContradiction: history.proposals.filter((proposal) => proposal.slot === slot).every(isOutOfReach),
+    isContradiction: proposals.every(isOutOfReach),
+    missing: latest && findMissingRequest(log, listAccepts(latest), history.majority - history.listVotes(latest).length, now.line),
     premises: listLosableObstacles(slotAccepts, history),
   };
 }

@@ -2,7 +2,7 @@
 import { phrase } from '../../../../../base/index.ts';
 import { nameActors, nameBallot } from '../../solve/wording.ts';
 import { describeLogMessage } from '../describe-log-sequence.ts';
-import { isMessage, isSameExchange, listGrants, listMessages, type LogMessageEvent } from '../log-sequence.ts';
+import { isMessage, isSameExchange, listGrants, listMessages, type LogMessageEvent, type RequestEvent } from '../log-sequence.ts';
 import { nameEntry, type Objection } from './objection.ts';
 import type { Arrival, VotingHistory } from './voting-history.ts';
 
@@ -26,6 +26,9 @@ export function judgeGrant(reply: LogMessageEvent<'Promise' | 'Accepted'>, histo
   return { rule: 'A3', reason, isContradiction: true };
 }
 
+const areDrawnAsLost = (copies: readonly RequestEvent[], { log }: VotingHistory): boolean =>
+  copies.length > 0 && copies.every(({ delivery, line }) => delivery === 'lost' && !log.assumedLossLines.includes(line));
+
 function explainMissingGrant(
   reply: LogMessageEvent<'Promise' | 'Accepted'>,
   arrival: Arrival | undefined,
@@ -34,7 +37,10 @@ function explainMissingGrant(
   const { log } = history;
   const rule = reply.message.type === 'Promise' ? 'A1' : 'A3';
   const name = nameActors(log, reply.from);
-  if (arrival === undefined) return { rule, reason: `${name} answers a request that has not reached it.`, isContradiction: false };
+  if (arrival === undefined) {
+    const copies = listMessages(log.events, 'Prepare', 'Accept').filter((each) => each.to === reply.from && isSameExchange(each, reply));
+    return { rule, reason: `${name} answers a request that has not reached it.`, isContradiction: areDrawnAsLost(copies, history) };
+  }
   const obstacle = arrival.obstacle!;
   const request = describeLogMessage(log, arrival.request.message);
   // Some systems run a separate Paxos, with its own promise, in each slot.
@@ -58,7 +64,11 @@ function findFalseVote({ from, message }: PromiseEvent, { lastVotes }: Arrival, 
     const proposal = reported.ballot === null ? undefined : history.findProposal(reported.ballot, reported.slot);
     if (proposal !== undefined && proposal.value !== reported.value)
       return { rule: 'A2', reason: `${claim}, but line ${proposal.line} has ${nameEntry(log, proposal)}.`, isContradiction: true };
-    if (actual === undefined) return { rule: 'A2', reason: `${claim}, but no such Accept has succeeded there.`, isContradiction: false };
+    const copies = listMessages(log.events, 'Accept').filter(
+      (each) => each.to === from && each.message.ballot === reported.ballot && each.message.slot === reported.slot,
+    );
+    if (actual === undefined || areDrawnAsLost(copies, history))
+      return { rule: 'A2', reason: `${claim}, but no such Accept has succeeded there.`, isContradiction: areDrawnAsLost(copies, history) };
     const isOutdated = proposal !== undefined && proposal.ballot! < (actual.ballot ?? -1);
     const reason = `${claim}, but it last ${phrase('voted for')} ${nameEntry(log, actual)} (line ${actual.line}).`;
     return { rule: 'A2', reason, isContradiction: isOutdated, premises: [actual.request] };

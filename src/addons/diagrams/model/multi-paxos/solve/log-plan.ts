@@ -1,6 +1,7 @@
 // Maps the actors, ballots, slots and values of a Multi-Paxos diagram to those of a run.
-import type { Notation, Slot } from '../../../../../base/index.ts';
+import { minOf, type Notation, type Slot } from '../../../../../base/index.ts';
 import { NO_BALLOT, type Ballot } from '../../../../../consensus/index.ts';
+import { describeChosenPrefix } from '../../../../../core/table/log-table.ts';
 import { entryCommandText, normalizeValue } from '../../../../../core/table/table-value.ts';
 import type { BallotIndex } from '../../sequence.ts';
 import { planNodes } from '../../solve/cluster-plan.ts';
@@ -13,7 +14,10 @@ import type { VotingHistory } from './voting-history.ts';
 export interface LogPlan {
   readonly nodeCount: number;
   readonly ballotOf: (ballot: BallotIndex | null) => Ballot;
-  readonly slotOf: (slot: Slot) => Slot;
+  /** 1 if the text has a slot 0, which the engine lacks. Otherwise 0. */
+  readonly slotShift: number;
+  /** The last slot before those of the text. Every node starts with a checkpoint there, unless it is 0. */
+  readonly chosenPrefix: Slot;
   readonly notation: Notation;
   /** One sentence for each difference from the text. */
   readonly notes: readonly string[];
@@ -34,17 +38,25 @@ export function planLog({ log, proposals }: VotingHistory): LogPlan {
   const cluster = planNodes(example, new Map(), used);
   const notes = [...cluster.notes];
   const firstSlot = proposals.length === 0 ? 1 : Math.min(...proposals.map(({ slot }) => slot));
-  if (nameSlot(log, firstSlot) !== 'slot 1') notes.push(`In the run, ${nameSlot(log, firstSlot)} is slot 1, and so on.`);
+  const slotShift = firstSlot === 0 ? 1 : 0;
+  const chosenPrefix = Math.max(0, firstSlot - 1);
+  const renumbered = proposals.map(({ slot }) => slot).filter((slot) => nameSlot(log, slot) !== `slot ${slot + slotShift}`);
+  if (renumbered.length > 0)
+    notes.push(`In the run, ${nameSlot(log, minOf(renumbered))} is slot ${minOf(renumbered) + slotShift}, and so on.`);
+  if (chosenPrefix > 0) notes.push(describeChosenPrefix({ chosenPrefix }));
   const learners = [...log.actors.keys()].slice(actors.length);
   if (learners.length > 0) notes.push(`The run omits ${nameActors(log, ...learners)}, because every server learns.`);
   return {
     nodeCount: actors.length,
     ballotOf: (ballot) => cluster.ballots.get(positionOf(ballot)) ?? NO_BALLOT,
-    slotOf: (slot) => slot - firstSlot + 1,
+    slotShift,
+    chosenPrefix,
     notation: cluster.notation,
     notes,
   };
 }
+
+export const toRunSlot = ({ slotShift }: LogPlan, slot: Slot): Slot => slot + slotShift;
 
 /** Returns the command that a scenario writes for a value: `v=red`, `x=4` or `no-op`. */
 export const toCommand = (value: string): string =>

@@ -17,7 +17,7 @@ import {
   type LogMessageEvent,
   type RequestEvent,
 } from '../log-sequence.ts';
-import { toCommand, type LogPlan } from './log-plan.ts';
+import { toCommand, toRunSlot, type LogPlan } from './log-plan.ts';
 import { nameEntry } from './objection.ts';
 import type { SlotProposal, VotingHistory } from './voting-history.ts';
 
@@ -35,7 +35,8 @@ function printBallot(plan: LogPlan, ballot: BallotIndex | null): string {
 function printSetup({ log, acceptors }: VotingHistory, plan: LogPlan): string {
   const holds = acceptors.flatMap((actor) => {
     const votes = log.earlierVotes.filter(({ acceptor }) => acceptor === actor);
-    const clauses = votes.map(({ slot, ballot, value }) => `voted ${plan.slotOf(slot)} ${printBallot(plan, ballot)} ${toCommand(value)}`);
+    const voted = votes.map(({ slot, ballot, value }) => `voted ${toRunSlot(plan, slot)} ${printBallot(plan, ballot)} ${toCommand(value)}`);
+    const clauses = plan.chosenPrefix === 0 ? voted : [`checkpoint ${plan.chosenPrefix}`, ...voted];
     return clauses.length === 0 ? [] : `holds ${spellNode(actor + 1)} ${clauses.join(', ')}`;
   });
   return [`cluster ${acceptors.length} ${OPTIONS}`, ...holds].join('\n');
@@ -80,7 +81,7 @@ export class LogPlayer {
     if ('actor' in event && event.actor < this.plan.nodeCount) this.scenario.writeAndSync(`${event.kind} ${spellNode(event.actor + 1)}`);
     if (isMessage(event, 'Decided')) {
       this.notes.add('Synod has no Commit message. Its followers learn from the next Accept or heartbeat that an entry is chosen.');
-      if (!this.scenario.holds(`chosen ${this.plan.slotOf(event.message.slot)} on ${spellNode(event.from + 1)}`))
+      if (!this.scenario.holds(`chosen ${toRunSlot(this.plan, event.message.slot)} on ${spellNode(event.from + 1)}`))
         this.deliverOmittedReplies(accepts.filter(({ from, message }) => from === event.from && message.slot === event.message.slot));
     }
     if (isMessage(event, 'Prepare')) this.startElection(event);
@@ -118,7 +119,7 @@ export class LogPlayer {
     const { history, plan, scenario } = this;
     const { log } = history;
     const name = nameActors(log, leader);
-    const slot = plan.slotOf(proposal.slot);
+    const slot = toRunSlot(plan, proposal.slot);
     const ballot = printBallot(plan, proposal.ballot);
     const command = toCommand(proposal.value);
     const hasProposed = (entry = ''): boolean => scenario.holds(`voted ${slot} ${ballot} ${entry} on ${spellNode(leader + 1)}`);
@@ -146,8 +147,13 @@ export class LogPlayer {
   private letLeaderCatchUp(leader: number): void {
     const request = this.listDeliverable().find(({ from, message }) => from === leader && message.type === 'CatchUpRequest');
     if (request === undefined) return;
-    for (const reply of this.scenario.deliver(request)) if (reply.message.type === 'CatchUpReply') this.scenario.deliver(reply);
+    const replies = this.scenario
+      .deliver(request)
+      .filter(({ message }) => message.type === 'CatchUpReply' || message.type === 'InstallCheckpoint');
+    for (const reply of replies) this.scenario.deliver(reply);
     this.notes.add('A new leader also fetches the chosen entries that it lacks.');
+    // The entries after a checkpoint need another request.
+    if (replies.some(({ message }) => message.type === 'InstallCheckpoint')) this.letLeaderCatchUp(leader);
   }
 
   private listDeliverable(): AnyInFlightMessage[] {
@@ -165,7 +171,7 @@ export class LogPlayer {
         flight.to === to + 1 &&
         flight.message.type === type &&
         sameBallot(messageBallotOf(flight.message)!, this.plan.ballotOf(message.ballot)) &&
-        (!('slot' in message) || ('slot' in flight.message && flight.message.slot === this.plan.slotOf(message.slot))),
+        (!('slot' in message) || ('slot' in flight.message && flight.message.slot === toRunSlot(this.plan, message.slot))),
     );
   }
 
@@ -204,7 +210,7 @@ export class LogPlayer {
     const { history, scenario } = this;
     for (const slot of new Set(history.proposals.map((proposal) => proposal.slot))) {
       const value = history.chosenValueOf(slot);
-      const chosen = `chosen ${this.plan.slotOf(slot)}`;
+      const chosen = `chosen ${toRunSlot(this.plan, slot)}`;
       if (value !== undefined) scenario.write(`expect ${chosen} ${toCommand(value)} in fact`);
       else if (scenario.holds(`${chosen} in fact`))
         throw new PlaybackError(
@@ -218,9 +224,9 @@ export class LogPlayer {
     const slots = this.scenario.listFlights().flatMap(({ message }) => {
       if (message.type !== 'Accept') return [];
       const isDrawn = history.proposals.some(
-        ({ slot, ballot }) => plan.slotOf(slot) === message.slot && sameBallot(plan.ballotOf(ballot), message.ballot),
+        ({ slot, ballot }) => toRunSlot(plan, slot) === message.slot && sameBallot(plan.ballotOf(ballot), message.ballot),
       );
-      return isDrawn ? [] : `slot ${message.slot}`;
+      return isDrawn ? [] : nameSlot(history.log, message.slot - plan.slotShift);
     });
     if (slots.length > 0)
       this.notes.add(`A new leader also proposes in ${formatWordList([...new Set(slots)])}. Those Accepts are not delivered.`);

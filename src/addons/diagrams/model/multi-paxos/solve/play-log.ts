@@ -1,4 +1,6 @@
 // Finds the run that is closest to a legal Multi-Paxos diagram, or else one that plays its first lines.
+import { formatInteger } from '../../../../../base/index.ts';
+import { MAX_ENTRIES_PER_NODE } from '../../../../../core/table/holds-line.ts';
 import { PlaybackError } from '../../solve/live-scenario.ts';
 import type { RunOffer } from '../../solve/message-answer.ts';
 import { toExampleRun, type ExampleRun } from '../../solve/play-example.ts';
@@ -32,6 +34,10 @@ interface PlaybackOptions {
 const MAX_PARTIAL_ATTEMPTS = 3;
 
 export function playLog(history: VotingHistory): ExampleRun & { readonly partialRun?: RunOffer } {
+  if (planLog(history).chosenPrefix > MAX_ENTRIES_PER_NODE) {
+    const limit = `A run starts at slot ${formatInteger(MAX_ENTRIES_PER_NODE + 1)} at the latest. Use lower slot numbers to play the diagram.`;
+    return { scenario: null, runNotes: [limit] };
+  }
   const result = playClosestOrder(history, {});
   if (result.ok) return result.run;
   const place = result.line === 0 ? 'start from the reported logs' : `play line ${result.line}`;
