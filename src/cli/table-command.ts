@@ -11,7 +11,7 @@ import { answerSubject, type TableSubject } from '../addons/tables/model/answer-
 import { printMessages, readMessageText, chooseMessageReader, type ReadMessages } from '../addons/tables/model/message-text.ts';
 import { readTableFile } from '../addons/tables/state/read-table-file.ts';
 import { termsOf } from '../core/sim/protocol/protocol-catalog.ts';
-import { tableSolverOf, type TableFinding } from '../core/table/table-solver.ts';
+import { demonstrateClaim, type TableFinding } from '../core/table/table-solver.ts';
 import type { TraceOperationInput } from '../runtime/traces/trace-operations.ts';
 import { isTraceText } from '../runtime/engines/trace-engine.ts';
 import { UserFacingError, unwrapOrReject } from '../runtime/host/rejected-error.ts';
@@ -45,7 +45,7 @@ export async function tableCommand(options: CommandOptions<'table'>): Promise<Ex
   const print = (notation: Notation): string => (table === null ? printMessages(messages, notation) : printDisplayedTable(table, notation));
   const scenarioOf = ({ verdict, claim, scenario }: TableFinding): string | null => {
     if (table === null) return scenario ? withNotationLine(scenario, typed) : null;
-    return verdict === 'yes' ? tableSolverOf(table).demonstrate(table, claim) : null;
+    return verdict === 'yes' ? demonstrateClaim(table, claim) : null;
   };
   if (options.json) {
     const withRuns = answers.map((answer) => ({ ...answer, findings: answer.findings.map((f) => ({ ...f, scenario: scenarioOf(f) })) }));

@@ -2,7 +2,7 @@
 import { nodeName, notate } from '../../base/index.ts';
 import { termsOf } from '../sim/protocol/protocol-catalog.ts';
 import { formatBallot, type Ballot } from '../../consensus/index.ts';
-import { firstSlotOf, type LogTable, type TableEntry, type TableRow } from '../table/log-table.ts';
+import { slotNumberOfColumn, type LogTable, type TableEntry, type TableRow } from '../table/log-table.ts';
 import {
   lineShape,
   makeGroupShape,
@@ -220,6 +220,6 @@ export function drawLogTableFigure(table: LogTable): VectorImage {
   }));
   const legend = `Columns: ${words.slot.singular}. Cells: ${hasValues ? `value above ${words.ballot.singular}` : words.ballot.singular}.`;
   const labelHeadings = ['', ...columns.map(({ heading }) => heading)];
-  const figure = drawLogGridFigure({ labelHeadings, slotName: words.slot.singular, firstSlot: firstSlotOf(table), rows, legend });
+  const figure = drawLogGridFigure({ labelHeadings, slotName: words.slot.singular, firstSlot: slotNumberOfColumn(table, 0), rows, legend });
   return { ...figure, title: 'Table of logs', description: notate(figure.description) };
 }

@@ -1,6 +1,6 @@
 // A table of logs, as an exam prints it: one row for each node, one column for each slot. A scenario declares one with `holds` lines.
 import type { NodeId, Slot } from '../../base/index.ts';
-import { protocolInfoOf } from '../sim/protocol/protocol-catalog.ts';
+import { protocolInfoOf, termsOf } from '../sim/protocol/protocol-catalog.ts';
 import type { Ballot, QuorumSettings } from '../../consensus/index.ts';
 import type { SlotEntry } from '../sim/protocol/table-disks.ts';
 import { entriesOfLine, entriesToRanges, printHoldsLine, type HoldsLine } from './holds-line.ts';
@@ -31,12 +31,22 @@ export interface LogTable {
   readonly quorums?: Pick<QuorumSettings, 'quorum1' | 'quorum2' | 'witnesses'>;
   /** Paxos only: every node knows that the slots up to this one are chosen. Their entries are null, and are not displayed. */
   readonly chosenPrefix?: Slot;
+  /** Present if the table's text starts at slot 0. Slots in code and in runs still count from 1; see `writtenSlotOf`. */
+  readonly countsFromZero?: true;
 }
+
+type SlotNumbering = Pick<LogTable, 'chosenPrefix' | 'countsFromZero'>;
+
+/** Returns the number that the table's headings and answers give to a slot. */
+export const writtenSlotOf = ({ countsFromZero }: SlotNumbering, slot: Slot): number => (countsFromZero ? slot - 1 : slot);
 
 /** True if the protocol's tables have terms and logs without gaps, false if they have ballots and votes. */
 export const hasTerms = (table: HasProtocolName): boolean => !protocolInfoOf(table).supportsLogGaps;
 
-export const firstSlotOf = ({ chosenPrefix = 0 }: Pick<LogTable, 'chosenPrefix'>): Slot => chosenPrefix + 1;
+export const firstSlotOf = ({ chosenPrefix = 0 }: SlotNumbering): Slot => chosenPrefix + 1;
+
+/** Returns the written number of a column of entries, counting the columns from 0. */
+export const slotNumberOfColumn = (table: SlotNumbering, column: number): number => writtenSlotOf(table, firstSlotOf(table) + column);
 
 /** Lists the slots from the first one after the chosen prefix to the end of the longest log. */
 export function listTableSlots(table: LogTable): Slot[] {
@@ -45,10 +55,19 @@ export function listTableSlots(table: LogTable): Slot[] {
 }
 
 /** Returns '' if the table starts at slot 1. */
-export const describeChosenPrefix = ({ chosenPrefix = 0 }: Pick<LogTable, 'chosenPrefix'>): string =>
-  chosenPrefix === 0
-    ? ''
-    : `${chosenPrefix === 1 ? 'Slot 1 is' : `Slots 1–${chosenPrefix} are`} assumed to be chosen, and known to every node.`;
+export function describeChosenPrefix(table: SlotNumbering): string {
+  const { chosenPrefix = 0 } = table;
+  if (chosenPrefix === 0) return '';
+  const [first, last] = [writtenSlotOf(table, 1), writtenSlotOf(table, chosenPrefix)];
+  return `${first === last ? `Slot ${first} is` : `Slots ${first}–${last} are`} assumed to be chosen, and known to every node.`;
+}
+
+/** Makes a run from the table state how it numbers the slots, if the table numbers them otherwise. */
+export function withSlotShiftLine(table: LogTable, scenario: string): string {
+  if (table.countsFromZero !== true) return scenario;
+  const slot = termsOf(table).slot.singular;
+  return `about The table’s ${slot} 0 is ${slot} 1 in this run, and so on.\n${scenario}`;
+}
 
 /** Lists the table's quorum settings as cluster options, such as `quorum1=3`. */
 export const quorumOptionsOf = ({ quorums }: Pick<LogTable, 'quorums'>): readonly string[] =>

@@ -1,7 +1,7 @@
 // The interface through which a protocol decides claims about a table of logs, and the builders of its decisions. A reason cites no rule
 // codes, because students read it without the specification.
 import { formatNodeList, type NodeId, type Slot } from '../../base/index.ts';
-import type { LogTable } from './log-table.ts';
+import { withSlotShiftLine, type LogTable } from './log-table.ts';
 import { ProtocolRegistry, type HasProtocolName } from '../sim/protocol/protocol-registry.ts';
 
 export interface TableElection {
@@ -95,3 +95,10 @@ export const formatNodesWithVerb = (nodes: readonly NodeId[], singular: string, 
 export const TABLE_SOLVERS = new ProtocolRegistry<TableSolver>('table solver');
 
 export const tableSolverOf = ({ protocol }: HasProtocolName): TableSolver => TABLE_SOLVERS.get(protocol);
+
+/** Returns the solver's scenario for the claim. Its comments number the slots as its run does. */
+export function demonstrateClaim(table: LogTable, claim: TableClaim): string | null {
+  const { countsFromZero, ...fromOne } = table;
+  const scenario = tableSolverOf(table).demonstrate(countsFromZero ? fromOne : table, claim);
+  return scenario === null ? null : withSlotShiftLine(table, scenario);
+}

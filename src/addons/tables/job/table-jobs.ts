@@ -5,7 +5,7 @@ import { toTikz } from '../../../core/print/to-tikz.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
 import { runToTable } from '../../../core/scenario/run-table.ts';
 import { toSvg } from '../../../core/view/drawing/to-svg.ts';
-import { tableSolverOf, type TableClaim } from '../../../core/table/table-solver.ts';
+import { demonstrateClaim, type TableClaim } from '../../../core/table/table-solver.ts';
 import { UserFacingError, unwrapOrReject } from '../../../runtime/host/rejected-error.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 import { openTraceOrScenario } from '../../../runtime/traces/open-source.ts';
@@ -24,7 +24,7 @@ export const solveTable = ({ subject, notation }: SolveTableRequest): readonly M
 
 /** Returns a scenario that shows the claim happening. */
 export function demonstrateTableClaim({ table, claim }: { readonly table: LogTable; readonly claim: TableClaim }): string {
-  const scenario = tableSolverOf(table).demonstrate(table, claim);
+  const scenario = demonstrateClaim(table, claim);
   if (scenario === null) throw new UserFacingError('The solver found no run that shows this answer.');
   return scenario;
 }

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
-import { tableSolverOf, type TableAnswer } from '../../../core/table/table-solver.ts';
+import { demonstrateClaim, tableSolverOf, type TableAnswer } from '../../../core/table/table-solver.ts';
 import { answerTable } from './table-answers.ts';
 import { tableFromText } from './testing.ts';
+import { printMarkdownTable } from './text/markdown-table.ts';
 
 function answersTo(text: string): readonly TableAnswer[] {
   const table = tableFromText(text);
@@ -46,4 +47,24 @@ it('says that an entry of an old term on a majority can be lost', () => {
     elected: 'Can be elected: n1, n2, n3 and n5. Cannot be elected: n4.',
     lost: 'Can be lost: index 2 (term 3), index 2 (term 2), index 3 (term 4). Cannot be lost: index 1 (term 1).',
   });
+});
+
+it.each([
+  ['Multi-Paxos', 'S1 1:x 1:y\nS2 1:x -\nS3 - -'],
+  ['Multi-Paxos with two values in a ballot', 'S1 1:x 1:y\nS2 1:x 1:z\nS3 - -'],
+  ['Raft', 'S1 1 2\nS2 1 -\nS3 1 3'],
+  ['Raft against Log Matching', 'S1 1 3\nS2 2 3\nS3 1 -'],
+])('answers a table of %s from slot 0 in its own numbers', (_title, rows) => {
+  const wordsOf = (text: string): string =>
+    answersTo(text)
+      .flatMap(({ summary, findings }) => [summary, ...findings.map(({ subject, reason }) => `${subject}: ${reason}`)])
+      .join('\n');
+  const lowered = wordsOf(`node 1 2\n${rows}`).replace(/(?<=(?:slot|index) (?:\d–)?)\d/gi, (slot) => String(Number(slot) - 1));
+  expect(wordsOf(`node 0 1\n${rows}`)).toBe(lowered);
+});
+
+it('prints a table from slot 0 as it was written, and states the shift of its runs', () => {
+  const table = tableFromText('node 0 1\nS1 1:x 1:y\nS2 1:x -\nS3 - -');
+  expect(tableFromText(printMarkdownTable(table))).toEqual(table);
+  expect(demonstrateClaim(table, { kind: 'chosen', node: 1, slot: 1 })).toMatch(/^about The table’s slot 0 is slot 1 in this run/);
 });

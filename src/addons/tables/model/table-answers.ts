@@ -2,7 +2,7 @@
 import { capitalize, formatNodeList, nodeName, type NodeId, type Slot } from '../../../base/index.ts';
 import { termsOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import { compareBallots } from '../../../consensus/index.ts';
-import { hasTerms, listTableSlots, type LogTable, type TableEntry } from '../../../core/table/log-table.ts';
+import { hasTerms, listTableSlots, writtenSlotOf, type LogTable, type TableEntry } from '../../../core/table/log-table.ts';
 import { formatTableBallot } from '../../../core/table/table-value.ts';
 import type { TableAnswer, TableClaim, TableDecision, TableFinding, TableSolver } from '../../../core/table/table-solver.ts';
 
@@ -88,7 +88,7 @@ function answerSlotQuestion(table: LogTable, solver: TableSolver, question: Slot
   const [title, emptySummary] = {
     chosen: [
       `Which entries are ${choose.participle}?`,
-      table.chosenPrefix === undefined ? 'None.' : `None after slot ${table.chosenPrefix}.`,
+      table.chosenPrefix === undefined ? 'None.' : `None after slot ${writtenSlotOf(table, table.chosenPrefix)}.`,
     ],
     proposed: [
       `Which entries must or may a new leader ${leaderVerbOf(table)}?`,
@@ -150,7 +150,8 @@ function patternOf(table: LogTable, { slot, node, decision }: SlotRange): unknow
 }
 
 function describeEntries(table: LogTable, { slot, lastSlot, node }: SlotRange): string {
-  const slots = `${termsOf(table).slot.singular} ${slot === lastSlot ? slot : `${slot}–${lastSlot}`}`;
+  const [first, last] = [writtenSlotOf(table, slot), writtenSlotOf(table, lastSlot)];
+  const slots = `${termsOf(table).slot.singular} ${first === last ? first : `${first}–${last}`}`;
   if (node === null) return slots;
   const entries = table.rows[node - 1]!.entries.slice(slot - 1, lastSlot) as readonly TableEntry[];
   if (hasTerms(table)) return `${slots} (term ${formatTableBallot(entries[0]!.ballot)})`;

@@ -2,7 +2,7 @@
 import { capitalize, nodeName, notate, parseNodeName, phrase, byVocabulary, type NodeId, type Notation } from '../../../base/index.ts';
 import { termsOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import { NO_BALLOT, type Ballot } from '../../../consensus/index.ts';
-import { firstSlotOf, hasTerms, type LogTable, type TableEntry, type TableRow } from '../../../core/table/log-table.ts';
+import { firstSlotOf, hasTerms, slotNumberOfColumn, type LogTable, type TableEntry, type TableRow } from '../../../core/table/log-table.ts';
 import { displayNotationOf } from '../../../core/table/table-notation.ts';
 import {
   formatTableBallot,
@@ -31,7 +31,7 @@ export interface CellError {
   readonly message: string;
 }
 
-type GridColumns = Pick<LogTable, 'protocol' | 'chosenPrefix'>;
+type GridColumns = Pick<LogTable, 'protocol' | 'chosenPrefix' | 'countsFromZero'>;
 
 type ParsedGrid = { readonly ok: true; readonly table: LogTable } | { readonly ok: false; readonly errors: readonly CellError[] };
 
@@ -41,7 +41,7 @@ export const stateColumnsOf = (table: HasProtocolName): readonly string[] => (ha
 /** Returns a column's heading, such as `Promised`, `Slot 3` or `Index 3`. */
 export function columnHeading(table: GridColumns, column: number): string {
   const state = stateColumnsOf(table);
-  return state[column] ?? `${capitalize(termsOf(table).slot.singular)} ${column - state.length + firstSlotOf(table)}`;
+  return state[column] ?? `${capitalize(termsOf(table).slot.singular)} ${slotNumberOfColumn(table, column - state.length)}`;
 }
 
 export const cellName = (table: GridColumns, row: number, column: number): string =>

@@ -1,6 +1,6 @@
 // Opens runs from a table, and exports the table.
 import { capitalize, errorMessageOf, notate, type Notation } from '../../../base/index.ts';
-import { type LogTable, tableToScenario } from '../../../core/table/log-table.ts';
+import { type LogTable, tableToScenario, withSlotShiftLine } from '../../../core/table/log-table.ts';
 import type { TableFinding } from '../../../core/table/table-solver.ts';
 import { MESSAGE_RUN_TITLE } from '../../diagrams/model/index.ts';
 import { withNotationLine } from '../../../core/table/table-notation.ts';
@@ -19,7 +19,7 @@ export const tableScenarioText = (table: LogTable): string =>
     `title ${RUN_TITLE}`,
     'about The run starts with the table on the disks, and without a leader.',
     'try Start an election on a node, and see which entries the new leader keeps.',
-    tableToScenario(table),
+    withSlotShiftLine(table, tableToScenario(table)),
     '',
   ].join('\n');
 

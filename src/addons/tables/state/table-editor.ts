@@ -66,6 +66,7 @@ const GridSchema = v.object({
   protocol: v.picklist(PROTOCOL_NAMES),
   cells: v.pipe(v.array(v.array(v.string())), v.minLength(1), v.maxLength(MAX_TABLE_NODES)),
   chosenPrefix: v.exactOptional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_TABLE_SLOTS))),
+  countsFromZero: v.exactOptional(v.literal(true)),
   quorums: v.exactOptional(v.object({ quorum1: v.number(), quorum2: v.number(), witnesses: v.number() })),
   notation: v.exactOptional(
     v.object({

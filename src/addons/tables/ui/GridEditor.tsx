@@ -12,7 +12,7 @@ import {
   type TableGrid,
 } from '../model/table-grid.ts';
 import { displayNotationOf } from '../../../core/table/table-notation.ts';
-import { hasTerms } from '../../../core/table/log-table.ts';
+import { hasTerms, slotNumberOfColumn } from '../../../core/table/log-table.ts';
 import { toBallotViewModel } from '../../../core/view/labels.ts';
 import { setCells } from '../model/edit-grid.ts';
 import { replaceGrid, typeInCell, importOrShowError } from '../state/table-editor.ts';
@@ -80,7 +80,7 @@ export function GridEditor({ grid, errors, hintId }: GridEditorProps) {
                 aria-label={columnHeading(grid, column)}
                 data-first-slot={column === firstSlotColumn || undefined}
               >
-                {column < firstSlotColumn || !terms ? columnHeading(grid, column) : column - firstSlotColumn + 1}
+                {column < firstSlotColumn || !terms ? columnHeading(grid, column) : slotNumberOfColumn(grid, column - firstSlotColumn)}
               </th>
             ))}
           </tr>

@@ -35,7 +35,7 @@ export function decideChosen(model: TableModel, votes: SlotVotes, value: string,
   if (visible !== undefined) {
     const voters = votersAt(votes, visible);
     return yes(
-      `A ${describeQuorum(model, 2)} (${formatNodeSet(voters)}) ${phrase('voted for')} ${value} in slot ${votes.slot}, all ${phrase('in:ballot')} ${describeBallot(model, visible)}.`,
+      `A ${describeQuorum(model, 2)} (${formatNodeSet(voters)}) ${phrase('voted for')} ${value} in slot ${votes.writtenSlot}, all ${phrase('in:ballot')} ${describeBallot(model, visible)}.`,
       listNodes(voters),
     );
   }
@@ -52,8 +52,8 @@ export function decideChosen(model: TableModel, votes: SlotVotes, value: string,
   return decision.verdict === 'undecided' ? decision : { ...decision, reason: `${decision.reason} ${otherSlots}` };
 }
 
-const describeMissingQuorum = (model: TableModel, { slot }: SlotVotes, value: string): string =>
-  `A value is chosen when a ${describeQuorum(model, 2)} ${phrase('votes for')} it ${phrase('in:ballot')} one ${phrase('ballot')}. Slot ${slot} shows no such ${phrase('ballot:attempt')} for ${value}`;
+const describeMissingQuorum = (model: TableModel, { writtenSlot }: SlotVotes, value: string): string =>
+  `A value is chosen when a ${describeQuorum(model, 2)} ${phrase('votes for')} it ${phrase('in:ballot')} one ${phrase('ballot')}. Slot ${writtenSlot} shows no such ${phrase('ballot:attempt')} for ${value}`;
 
 const explainUnsolved = (model: TableModel, votes: SlotVotes, value: string): TableDecision =>
   undecided(
@@ -110,19 +110,19 @@ function findPossibleChoice(model: TableModel, votes: SlotVotes, value: string, 
 }
 
 function explainNeverChosen(model: TableModel, votes: SlotVotes, value: string): TableDecision {
-  const { slot } = votes;
+  const { writtenSlot } = votes;
   const quorum = describeQuorum(model, 2);
   const holders = nodesWhere(votes.values, (v) => v === value);
   const other = highestOtherVote(votes, value);
   const voters = possibleVoters(votes, (other ?? NO_RANK) + 1);
   if (other === undefined && countNodes(voters) < model.quorum2)
     return no(
-      `Only ${formatNodeSet(voters)} ${phrase('voted')} in slot ${slot}, and a value is chosen only when a ${quorum} ${phrase('votes for')} it.`,
+      `Only ${formatNodeSet(voters)} ${phrase('voted')} in slot ${writtenSlot}, and a value is chosen only when a ${quorum} ${phrase('votes for')} it.`,
       listNodes(voters),
     );
   if (other === undefined || countNodes(voters) >= model.quorum2)
     return no(
-      `In slot ${slot}, the ${byVocabulary('votes for', 'acceptances of')} ${describeVotes(model, votes, voters)} do not form a ${quorum} for ${value} ${phrase('in:ballot')} one ${phrase('ballot')}. ` +
+      `In slot ${writtenSlot}, the ${byVocabulary('votes for', 'acceptances of')} ${describeVotes(model, votes, voters)} do not form a ${quorum} for ${value} ${phrase('in:ballot')} one ${phrase('ballot')}. ` +
         `No run that reaches the table has enough overwritten ${phrase('votes:counted')} to complete such a ${byVocabulary('ballot', 'quorum')}.`,
       listNodes(holders),
     );
@@ -135,7 +135,7 @@ function explainNeverChosen(model: TableModel, votes: SlotVotes, value: string):
       ? ''
       : ` Once a value is chosen, every higher ${byVocabulary('ballot proposes', 'proposal has')} that value, so no lower ${phrase('ballot:attempt')} chose ${value}.`;
   return no(
-    `In slot ${slot}, ${describeProposer(model, other)} proposed ${valueAt(votes, other)!}, not ${value}.${lowerBallots} ${higherBallots}.`,
+    `In slot ${writtenSlot}, ${describeProposer(model, other)} proposed ${valueAt(votes, other)!}, not ${value}.${lowerBallots} ${higherBallots}.`,
     listNodes(voters | votersAt(votes, other)),
   );
 }

@@ -21,6 +21,7 @@ import {
   valueAt,
   votersAt,
   type Rank,
+  votesInSlot,
   type SlotVotes,
   type TableModel,
 } from './table-model.ts';
@@ -103,7 +104,7 @@ export function decideProposed(model: TableModel, votes: SlotVotes, value: strin
   const higher = nodesWhere(votes.ranks, (rank) => rank > latest);
   const comparison = value === null ? '' : ` The last ${phrase('vote for:noun')} ${value} has the lower ${describeBallot(model, latest)}.`;
   return no(
-    `Every ${describeQuorum(model, 1)} includes a node with one of these ${phrase('votes')} in slot ${votes.slot}: ` +
+    `Every ${describeQuorum(model, 1)} includes a node with one of these ${phrase('votes')} in slot ${votes.writtenSlot}: ` +
       `${describeVotes(model, votes, higher)}.${comparison} ${highestVoteRule()}`,
     listNodes(higher),
   );
@@ -117,38 +118,38 @@ function describeReports(model: TableModel, votes: SlotVotes, quorum: NodeSet): 
   if (rank === NO_RANK) {
     const filling =
       lastReportedSlot(model, quorum) > votes.slot ? ` Synod proposes a no-op, because a later slot has ${phrase('a vote')}.` : '';
-    return `${describePromises(quorum)}, no promise reports ${phrase('a vote')} in slot ${votes.slot}, so the leader may propose any value.${filling}`;
+    return `${describePromises(quorum)}, no promise reports ${phrase('a vote')} in slot ${votes.writtenSlot}, so the leader may propose any value.${filling}`;
   }
   const vote = describeVotes(model, votes, votersAt(votes, rank) & quorum);
   return (
-    `${describePromises(quorum)}, the reported ${phrase('vote:short')} with the highest ${phrase('ballot')} in slot ${votes.slot} is ${vote}, ` +
+    `${describePromises(quorum)}, the reported ${phrase('vote:short')} with the highest ${phrase('ballot')} in slot ${votes.writtenSlot} is ${vote}, ` +
     `so the leader must propose ${valueAt(votes, rank)!}.`
   );
 }
 
 /** A new leader proposes a no-op if that is the highest reported vote, or if the slot is a gap in the promises (rule L3). */
 export function decideNoOp(model: TableModel, votes: SlotVotes, election: TableElection | undefined): TableDecision {
-  const { slot } = votes;
+  const { slot, writtenSlot } = votes;
   const quorums = election === undefined ? electingQuorums(model) : [setOfNodes(election.quorum)];
   const silent = quorums.filter((q) => reportedValue(votes, q) === null);
   const gap = silent.find((q) => lastReportedSlot(model, q) > slot);
   if (gap !== undefined)
     return yes(
-      `${describePromises(gap)}, the promises report ${phrase('a vote')} in slot ${lastReportedSlot(model, gap)} but none in slot ${slot}, which is therefore a gap.`,
+      `${describePromises(gap)}, the promises report ${phrase('a vote')} in slot ${votesInSlot(model, lastReportedSlot(model, gap)).writtenSlot} but none in slot ${writtenSlot}, which is therefore a gap.`,
       listNodes(gap),
     );
   const adopting = quorums.find((q) => reportedValue(votes, q) === operationToValue(null));
   if (adopting !== undefined) return yes(describeReports(model, votes, adopting), listNodes(adopting));
   const values = new Set(quorums.flatMap((q) => reportedValue(votes, q) ?? []));
   const outcomes = [
-    ...(values.size === 0 ? [] : [`makes the leader propose ${[...values].join(' or ')} in slot ${slot}`]),
-    ...(silent.length === 0 ? [] : [`reports no ${phrase('vote')} from slot ${slot} on`]),
+    ...(values.size === 0 ? [] : [`makes the leader propose ${[...values].join(' or ')} in slot ${writtenSlot}`]),
+    ...(silent.length === 0 ? [] : [`reports no ${phrase('vote')} from slot ${writtenSlot} on`]),
   ];
   return no(`${election === undefined ? 'Every' : 'This'} ${describeQuorum(model, 1)} ${outcomes.join(', or ')}.`);
 }
 
 export function decideLost(model: TableModel, votes: SlotVotes, value: string, searchesTable: boolean): TableDecision {
-  const { slot } = votes;
+  const { slot, writtenSlot } = votes;
   const others = electingQuorums(model).filter((q) => reportedValue(votes, q) !== value);
   const refillsNoOp = (q: NodeSet): boolean =>
     value === operationToValue(null) && reportedValue(votes, q) === null && lastReportedSlot(model, q) > slot;
@@ -157,7 +158,7 @@ export function decideLost(model: TableModel, votes: SlotVotes, value: string, s
     return yes(`${describeReports(model, votes, quorum)} That proposal can be chosen instead of ${value}.`, listNodes(quorum));
   if (others[0] !== undefined)
     return dependsOnVariant(
-      `${describePromises(others[0])}, the leader finds a gap: the promises report ${phrase('a vote')} in a later slot, but none in slot ${slot}. ` +
+      `${describePromises(others[0])}, the leader finds a gap: the promises report ${phrase('a vote')} in a later slot, but none in slot ${writtenSlot}. ` +
         'The no-op can be lost if a leader may put a client’s command in a gap, which Paxos allows. ' +
         'A leader that fills every gap with a no-op, as in Synod, proposes the no-op again.',
       listNodes(others[0]),
@@ -166,7 +167,7 @@ export function decideLost(model: TableModel, votes: SlotVotes, value: string, s
   if (chosen.verdict === 'yes')
     return no(`${chosen.reason} So ${value} is chosen, and every later leader must propose ${value}.`, chosen.quorum);
   const holders = nodesWhere(votes.values, (v) => v === value);
-  const reports = `In every ${describeQuorum(model, 1)}, the ${phrase('vote')} with the highest ${phrase('ballot')} in slot ${slot} ${byVocabulary('is for', 'is')} ${value}`;
+  const reports = `In every ${describeQuorum(model, 1)}, the ${phrase('vote')} with the highest ${phrase('ballot')} in slot ${writtenSlot} ${byVocabulary('is for', 'is')} ${value}`;
   const ranks = listDelayedBallots(model, votes, value);
   if (ranks.length === 0)
     return no(

@@ -118,7 +118,7 @@ function explainSeparateSlots(model: TableModel, slots: readonly SlotVotes[]): T
   }, slots);
   return dependsOnVariant(
     `${separately} The table is impossible if a leader uses one set of promises for all slots, as in Multi-Paxos. With any such sets, some ` +
-      `leader would have had to propose another value in one of the slots ${formatWordList(conflicting.map(({ slot }) => String(slot)))}.`,
+      `leader would have had to propose another value in one of the slots ${formatWordList(conflicting.map(({ writtenSlot }) => String(writtenSlot)))}.`,
   );
 }
 
@@ -144,7 +144,7 @@ function explainHistory(model: TableModel, history: TableHistory): TableDecision
     const overwritten = describeOverwrittenVotes(model, votes, history.slots[i]!);
     if (overwritten === null) continue;
     sentences.push(
-      `In slot ${votes.slot} of that run, ${overwritten} before ${byVocabulary('voting', 'accepting a value')} ${phrase('in:ballot')} a higher ${phrase('ballot')}.`,
+      `In slot ${votes.writtenSlot} of that run, ${overwritten} before ${byVocabulary('voting', 'accepting a value')} ${phrase('in:ballot')} a higher ${phrase('ballot')}.`,
     );
     break;
   }
@@ -186,7 +186,7 @@ function checkOneValuePerBallot(model: TableModel, votes: SlotVotes): TableDecis
   const rank = votes.ranks[second]!;
   const first = votes.ranks.indexOf(rank);
   return no(
-    `In slot ${votes.slot}, ${nodeName(first + 1)} ${phrase('voted for')} ${votes.values[first]!} and ${nodeName(second + 1)} ${byVocabulary('for', 'accepted')} ${votes.values[second]!}, ${byVocabulary('both in', 'both with')} ` +
+    `In slot ${votes.writtenSlot}, ${nodeName(first + 1)} ${phrase('voted for')} ${votes.values[first]!} and ${nodeName(second + 1)} ${byVocabulary('for', 'accepted')} ${votes.values[second]!}, ${byVocabulary('both in', 'both with')} ` +
       `${describeBallot(model, rank)}. A ${phrase('ballot')} has one leader, which proposes only one value in each slot.`,
     [first + 1, second + 1],
   );
@@ -198,7 +198,7 @@ function checkPhase1Quorum(model: TableModel, votes: SlotVotes): TableDecision |
   if (rank === undefined) return null;
   const { eligible } = model.ballots[rank]!;
   return no(
-    `Slot ${votes.slot} has ${byVocabulary('a vote in', 'a value accepted with')} ${describeBallot(model, rank)}, but only ${formatNodeSet(eligible)} can have promised that ${phrase('ballot')}. ` +
+    `Slot ${votes.writtenSlot} has ${byVocabulary('a vote in', 'a value accepted with')} ${describeBallot(model, rank)}, but only ${formatNodeSet(eligible)} can have promised that ${phrase('ballot')}. ` +
       `A leader needs promises from a ${describeQuorum(model, 1)} before it proposes.`,
     listNodes(eligible),
   );
@@ -218,7 +218,7 @@ function explainForbiddenProposal(model: TableModel, votes: SlotVotes, rank: Ran
   const earlier = nodesWhere(votes.ranks, (r) => r !== NO_RANK && r < rank && valueAt(votes, r) !== value);
   const reporters = earlier & model.ballots[rank]!.eligible;
   return no(
-    `In slot ${votes.slot}, ${describeProposer(model, rank)} cannot have proposed ${value}. Every ${describeQuorum(model, 1)} that can have ` +
+    `In slot ${votes.writtenSlot}, ${describeProposer(model, rank)} cannot have proposed ${value}. Every ${describeQuorum(model, 1)} that can have ` +
       `promised this ${phrase('ballot')} reports ${byVocabulary('a vote for another value', 'another accepted value')}: ${describeVotes(model, votes, reporters)}. ${highestVoteRule()}`,
     listNodes(reporters),
   );

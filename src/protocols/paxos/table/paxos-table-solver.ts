@@ -40,7 +40,7 @@ function decide(table: LogTable, claim: TableClaim, isQuick = false): TableDecis
   if (claim.kind === 'noOp') return decideNoOp(model, votes, claim.election);
   if (claim.node === null) return decideProposed(model, votes, null, null);
   const value = votes.values[claim.node - 1] ?? null;
-  if (value === null) return no(`${nodeName(claim.node)} has no ${phrase('vote')} in slot ${claim.slot}.`);
+  if (value === null) return no(`${nodeName(claim.node)} has no ${phrase('vote')} in slot ${votes.writtenSlot}.`);
   if (claim.kind === 'proposed') return decideProposed(model, votes, value, claim.node);
   return (claim.kind === 'chosen' ? decideChosen : decideLost)(model, votes, value, searchesTable);
 }

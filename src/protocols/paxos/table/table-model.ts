@@ -2,7 +2,7 @@
 // also has ballots that the table does not show, because their votes may have been overwritten.
 import { memoizeByObject, type NodeId, type Slot } from '../../../base/index.ts';
 import { tableEntryToOperation, operationToValue } from '../../../core/table/table-value.ts';
-import type { LogTable, TableEntry } from '../../../core/table/log-table.ts';
+import { writtenSlotOf, type LogTable, type TableEntry } from '../../../core/table/log-table.ts';
 import { compareBallots, NO_BALLOT, isWitness, quorumSize, type Ballot } from '../../../consensus/index.ts';
 import { countNodes, listSetsOfAtLeast, nodesWhere, type NodeSet } from './node-sets.ts';
 
@@ -32,6 +32,8 @@ interface RankedBallot {
 /** The latest votes in one slot. Element 0 of each list belongs to n1. */
 export interface SlotVotes {
   readonly slot: Slot;
+  /** The slot's number in reasons. */
+  readonly writtenSlot: number;
   readonly ranks: readonly Rank[];
   readonly values: readonly (string | null)[];
 }
@@ -145,12 +147,14 @@ function addUnlistedBallots(listed: readonly Ballot[], owners: number, perGap: n
   });
 }
 
-function readSlots({ rows }: LogTable, rankOf: (ballot: Ballot) => Rank): SlotVotes[] {
+function readSlots(table: LogTable, rankOf: (ballot: Ballot) => Rank): SlotVotes[] {
+  const { rows } = table;
   const valueOf = (entry: TableEntry): string => entry.value ?? operationToValue(tableEntryToOperation(entry));
   return Array.from({ length: Math.max(0, ...rows.map((row) => row.entries.length)) }, (_, i) => {
     const entries = rows.map((row) => row.entries[i] ?? null);
     return {
       slot: i + 1,
+      writtenSlot: writtenSlotOf(table, i + 1),
       ranks: entries.map((entry) => (entry === null ? NO_RANK : rankOf(entry.ballot))),
       values: entries.map((entry) => (entry === null ? null : valueOf(entry))),
     };
@@ -158,8 +162,13 @@ function readSlots({ rows }: LogTable, rankOf: (ballot: Ballot) => Rank): SlotVo
 }
 
 /** Returns the votes in a slot, which may lie beyond the table. */
-export const votesInSlot = ({ slots, promises }: TableModel, slot: Slot): SlotVotes =>
-  slots[slot - 1] ?? { slot, ranks: promises.map(() => NO_RANK), values: promises.map(() => null) };
+export const votesInSlot = ({ table, slots, promises }: TableModel, slot: Slot): SlotVotes =>
+  slots[slot - 1] ?? {
+    slot,
+    writtenSlot: writtenSlotOf(table, slot),
+    ranks: promises.map(() => NO_RANK),
+    values: promises.map(() => null),
+  };
 
 export const votersAt = ({ ranks }: SlotVotes, rank: Rank): NodeSet => nodesWhere(ranks, (r) => r === rank);
 

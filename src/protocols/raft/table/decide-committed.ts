@@ -17,7 +17,7 @@ import {
   type TableServer,
   type TermLog,
 } from './table-logs.ts';
-import { formatEntry } from './phrases.ts';
+import { formatEntry, formatIndex } from './phrases.ts';
 import { isCommittedInEveryRun } from './refute-runs.ts';
 
 /** Explains when a leader may commit an entry (rules RC1, RC2). */
@@ -164,7 +164,7 @@ function explainProof(servers: readonly TableServer[], entry: TermLog, proof: Co
   const term = lastTerm(proof.entry);
   const isAssumed = proof.holders.some((id) => servers[id - 1]!.term === null);
   const evidence = isAssumed ? `The table shows no term after ${term}, so` : 'Their current terms show that';
-  const earlier = proof.entry.length === entry.length ? '' : ` and all earlier entries, including index ${entry.length}`;
+  const earlier = proof.entry.length === entry.length ? '' : ` and all earlier entries, including ${formatIndex(entry, entry.length)}`;
   return (
     `${describeHolders(proof.holders, proof.entry)}. ${evidence} a majority stored the entry during its own term, which commits it${earlier}. ` +
     'The leader knows this only after it receives their replies.'

@@ -14,7 +14,7 @@ import {
   termAt,
   type TermLog,
 } from './table-logs.ts';
-import { formatEntry, formatLogEnd, VOTING_RULE_MESSAGE } from './phrases.ts';
+import { formatEntry, formatIndex, formatLogEnd, VOTING_RULE_MESSAGE } from './phrases.ts';
 
 // A server can be elected only if its log is at least as up to date as those of a majority (rule RE4).
 export function decideElected(logs: readonly TermLog[], node: NodeId): TableDecision {
@@ -48,7 +48,7 @@ export function decideKept(logs: readonly TermLog[], entry: TermLog | null, inde
   const leader = leaders[0];
   if (leader === undefined) {
     const subject = electable.length === 1 ? nodeName(electable[0]!) : 'each of them';
-    const fact = entry === null ? `already has an entry at index ${index}` : `lacks ${formatEntry(entry)}`;
+    const fact = entry === null ? `already has an entry at ${formatIndex(logs[0]!, index)}` : `lacks ${formatEntry(entry)}`;
     const rule = entry === null ? 'A leader never overwrites its own entries' : 'A leader never takes entries from its followers';
     return no(
       `Only ${formatNodesWithVerb(electable, 'has', 'have')} a log that is up to date enough to win the next election, and ${subject} ${fact}. ${rule}.`,
@@ -58,7 +58,10 @@ export function decideKept(logs: readonly TermLog[], entry: TermLog | null, inde
   const voters = votersFor(logs, leader);
   const elected = `${nodeName(leader)} can be elected by ${formatNodeList(voters)}`;
   if (entry === null)
-    return yes(`${elected}, and has no entry at index ${index}. ${nodeName(leader)} can append a new entry there.`, voters);
+    return yes(
+      `${elected}, and has no entry at ${formatIndex(logs[0]!, index)}. ${nodeName(leader)} can append a new entry there.`,
+      voters,
+    );
   const lacking = electable.filter((id) => !leaders.includes(id));
   const others =
     lacking.length === 0
@@ -92,7 +95,7 @@ export function explainLoss(logs: readonly TermLog[], entry: TermLog, { overwrit
   const election = `${nodeName(leader)} can be elected by ${formatNodeList(voters)}, because none of them has a more up-to-date log.`;
   const result =
     otherTerm === 0
-      ? `${nodeName(leader)} has no entry at index ${entry.length}, so it can commit a new entry there in place of the entry of term ${lastTerm(entry)}.`
+      ? `${nodeName(leader)} has no entry at ${formatIndex(entry, entry.length)}, so it can commit a new entry there in place of the entry of term ${lastTerm(entry)}.`
       : `${nodeName(leader)} then overwrites ${formatEntry(entry)} with its own entry of term ${otherTerm}.`;
   if (overwrites.length === 0) return `${election} ${result}`;
   const steps = overwrites.map(

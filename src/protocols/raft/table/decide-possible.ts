@@ -5,7 +5,7 @@ import { dependsOnVariant, no, undecided, yes, type TableDecision } from '../../
 import { findHistory, findHistoryWithVotes, MAX_ENTRY_TERMS } from './history-search.ts';
 import type { History } from './history.ts';
 import { entryTermsOf, idsOf, lastTerm, mayHaveReached, termAt, type TableServer } from './table-logs.ts';
-import { describeLogEnd, VOTING_RULE_MESSAGE } from './phrases.ts';
+import { describeLogEnd, formatIndex, VOTING_RULE_MESSAGE } from './phrases.ts';
 import { type FailedElection, findFailedElection } from './refute-runs.ts';
 import { checkLeadersKeepOlderEntries, checkLeadersKeepOwnEntries, checkTermsHaveCandidates, checkVote } from './vote-rules.ts';
 
@@ -121,17 +121,18 @@ function checkLog(table: LogTable, { id, log, term }: TableServer): TableDecisio
   for (let index = 1; index <= log.length; index++) {
     const [previous, current] = [termAt(log, index - 1), termAt(log, index)];
     if (table.rows[id - 1]!.entries[index - 1] === null)
-      return reject(`${nodeName(id)} has no entry at index ${index}, but its log continues. A Raft log has no gaps.`);
-    if (current < 1) return reject(`${nodeName(id)} has an entry of term ${current} at index ${index}, but the first term is 1.`);
+      return reject(`${nodeName(id)} has no entry at ${formatIndex(log, index)}, but its log continues. A Raft log has no gaps.`);
+    if (current < 1)
+      return reject(`${nodeName(id)} has an entry of term ${current} at ${formatIndex(log, index)}, but the first term is 1.`);
     if (current < previous)
       return reject(
-        `In ${nodeName(id)}’s log, term ${previous} at index ${index - 1} is followed by term ${current} at index ${index}. ` +
+        `In ${nodeName(id)}’s log, term ${previous} at ${formatIndex(log, index - 1)} is followed by term ${current} at ${formatIndex(log, index)}. ` +
           'Terms never decrease along a log, because a leader’s term is at least the term of every entry that it has.',
       );
   }
   if (term === null || term >= lastTerm(log)) return null;
   return reject(
-    `${nodeName(id)} is in term ${term}, but has an entry of term ${lastTerm(log)} at index ${log.length}. ` +
+    `${nodeName(id)} is in term ${term}, but has an entry of term ${lastTerm(log)} at ${formatIndex(log, log.length)}. ` +
       'A server adopts the leader’s term before it stores the leader’s entries.',
   );
 }
@@ -145,10 +146,10 @@ function checkLogMatching(table: LogTable, a: TableServer, b: TableServer): Tabl
       difference = index;
       continue;
     }
-    const shared = `${nodeName(a.id)} and ${nodeName(b.id)} both have an entry of term ${term} at index ${index}`;
+    const shared = `${nodeName(a.id)} and ${nodeName(b.id)} both have an entry of term ${term} at ${formatIndex(a.log, index)}`;
     if (difference > 0)
       return reject(
-        `${shared}, but at index ${difference} they have terms ${termAt(a.log, difference)} and ${termAt(b.log, difference)}. ` +
+        `${shared}, but at ${formatIndex(a.log, difference)} they have terms ${termAt(a.log, difference)} and ${termAt(b.log, difference)}. ` +
           'Logs that have the same term at an index are identical up to that index (Log Matching).',
       );
     const [valueA, valueB] = [a, b].map(({ id }) => table.rows[id - 1]!.entries[index - 1]!.value);
@@ -165,7 +166,7 @@ function checkTermStarts(a: TableServer, b: TableServer): TableDecision | null {
     const other = startsInB.get(term) ?? index;
     if (other !== index)
       return no(
-        `The entries of term ${term} begin at index ${index} on ${nodeName(a.id)}, but at index ${other} on ${nodeName(b.id)}. ` +
+        `The entries of term ${term} begin at ${formatIndex(a.log, index)} on ${nodeName(a.id)}, but at ${formatIndex(a.log, other)} on ${nodeName(b.id)}. ` +
           `Term ${term} had only one leader, and both logs must match that leader’s log up to these entries.`,
         [a.id, b.id],
       );

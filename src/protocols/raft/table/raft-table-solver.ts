@@ -7,6 +7,7 @@ import { decideCommitted } from './decide-committed.ts';
 import { decideElected, decideKept, decideLost } from './decide-future.ts';
 import { decidePossible, type Possibility } from './decide-possible.ts';
 import { writeDemonstration } from './demonstrate.ts';
+import { formatIndex } from './phrases.ts';
 import { highestTermOf, prefixOf, readServers } from './table-logs.ts';
 
 export const RAFT_TABLE_SOLVER: TableSolver = { decide, demonstrate, complete };
@@ -24,7 +25,7 @@ function decide(table: LogTable, claim: TableClaim, isQuick = false): TableDecis
   if (claim.kind === 'elected') return decideElected(logs, claim.node);
   if (claim.node === null) return decideKept(logs, null, claim.slot);
   const log = logs[claim.node - 1]!;
-  if (claim.slot < 1 || claim.slot > log.length) return no(`${nodeName(claim.node)} has no entry at index ${claim.slot}.`);
+  if (claim.slot < 1 || claim.slot > log.length) return no(`${nodeName(claim.node)} has no entry at ${formatIndex(log, claim.slot)}.`);
   const entry = prefixOf(log, claim.slot);
   if (claim.kind === 'chosen') return decideCommitted(servers, entry, () => possibilityOf(table).history, isQuick);
   return claim.kind === 'lost' ? decideLost(logs, entry) : decideKept(logs, entry, claim.slot);

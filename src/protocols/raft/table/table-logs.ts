@@ -1,11 +1,13 @@
 // The servers of a Raft table, and comparisons of their logs. All comparisons assume that the table satisfies Log Matching.
 import { maxOf, majorityOf, partitionPoint, type NodeId, type Slot } from '../../../base/index.ts';
-import type { LogTable } from '../../../core/table/log-table.ts';
+import { writtenSlotOf, type LogTable } from '../../../core/table/log-table.ts';
 
 /** The first `length` entries of `terms`. Prefixes share one array, so that taking a prefix costs constant time. */
 export interface TermLog {
   readonly terms: readonly number[];
   readonly length: number;
+  /** The number that the table gives to index 1. */
+  readonly firstNumber: number;
 }
 
 export interface TableServer {
@@ -17,12 +19,12 @@ export interface TableServer {
   readonly votedFor: NodeId | null | undefined;
 }
 
-export const EMPTY_LOG: TermLog = { terms: [], length: 0 };
+export const EMPTY_LOG: TermLog = { terms: [], length: 0, firstNumber: 1 };
 
 export function readServers(table: LogTable): TableServer[] {
   return table.rows.map((row, i) => ({
     id: i + 1,
-    log: { terms: row.entries.map((entry) => entry?.ballot.round ?? 0), length: row.entries.length },
+    log: { terms: row.entries.map((entry) => entry?.ballot.round ?? 0), length: row.entries.length, firstNumber: writtenSlotOf(table, 1) },
     term: row.promised?.round ?? null,
     votedFor: row.votedFor,
   }));
@@ -35,7 +37,7 @@ export const termAt = (log: TermLog, index: Slot): number => (index <= log.lengt
 
 export const lastTerm = (log: TermLog): number => termAt(log, log.length);
 
-export const prefixOf = (log: TermLog, length: number): TermLog => ({ terms: log.terms, length });
+export const prefixOf = (log: TermLog, length: number): TermLog => ({ terms: log.terms, length, firstNumber: log.firstNumber });
 
 export const startsWith = (log: TermLog, prefix: TermLog): boolean => termAt(log, prefix.length) === lastTerm(prefix);
 

@@ -1,6 +1,6 @@
 // Turns a teacher's table into a question with a written answer. The key and every reason come from the table solver.
 import { capitalize, errorResult, explainSingleNumberBallots, ok, phrase, pluralize, type Result } from '../../../../base/index.ts';
-import { describeChosenPrefix, hasTerms, listTableSlots, type LogTable } from '../../../../core/table/log-table.ts';
+import { describeChosenPrefix, hasTerms, listTableSlots, writtenSlotOf, type LogTable } from '../../../../core/table/log-table.ts';
 import { answerTable, withVerbatimValues } from '../../../tables/model/table-answers.ts';
 import { tableSolverOf, type TableFinding } from '../../../../core/table/table-solver.ts';
 import { findCustomTableProblem } from './exam-request.ts';
@@ -71,7 +71,12 @@ function listNoOpFindings(given: LogTable): TableFinding[] {
   return listTableSlots(table).map((slot) => {
     const claim = { kind: 'noOp', slot } as const;
     const decision = tableSolverOf(table).decide(table, claim);
-    return { ...decision, claim, subject: `slot ${slot}`, outcome: decision.verdict === 'yes' ? 'No-op possible' : 'Never a no-op' };
+    return {
+      ...decision,
+      claim,
+      subject: `slot ${writtenSlotOf(table, slot)}`,
+      outcome: decision.verdict === 'yes' ? 'No-op possible' : 'Never a no-op',
+    };
   });
 }
 

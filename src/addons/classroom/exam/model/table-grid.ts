@@ -1,6 +1,6 @@
 // The text of a question's table, for the HTML tables in the page and in Moodle.
 import { capitalize, nodeName } from '../../../../base/index.ts';
-import { listTableSlots, type LogTable, type TableRow } from '../../../../core/table/log-table.ts';
+import { listTableSlots, writtenSlotOf, type LogTable, type TableRow } from '../../../../core/table/log-table.ts';
 import { termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import { formatBallot, type Ballot } from '../../../../consensus/index.ts';
 
@@ -34,7 +34,7 @@ export function toTableGrid(table: LogTable): TableGrid {
   return {
     stateHeadings: stateColumns.map(({ heading }) => heading),
     slotHeading: capitalize(words.slot.singular),
-    slots,
+    slots: slots.map((slot) => writtenSlotOf(table, slot)),
     rows: table.rows.map((row, index) => ({
       node: nodeName(index + 1),
       state: stateColumns.map(({ read }) => read(row) ?? '?'),

@@ -53,7 +53,12 @@ const QuestionSchema = v.object({
   points: v.exactOptional(v.pipe(v.number(), v.minValue(0), v.maxValue(MAX_POINTS))),
   isOpen: v.exactOptional(v.boolean()),
   table: v.exactOptional(
-    v.object({ protocol: v.picklist(PROTOCOL_NAMES), rows: v.array(RowSchema), chosenPrefix: v.exactOptional(v.number()) }),
+    v.object({
+      protocol: v.picklist(PROTOCOL_NAMES),
+      rows: v.array(RowSchema),
+      chosenPrefix: v.exactOptional(v.number()),
+      countsFromZero: v.exactOptional(v.literal(true)),
+    }),
   ),
 });
 const RequestSchema = v.object({

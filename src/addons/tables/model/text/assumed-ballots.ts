@@ -34,10 +34,10 @@ const toBallot = (round: number): Ballot => ({ round, node: 0 });
 
 export const hasUnnumberedVotes = (log: readonly string[]): boolean => log.some((cell) => splitUnnumberedVote(cell) !== null);
 
-/** Completes a table with `∞` that omits the values or the other nodes. */
-export function assumeValuesAndNodes(given: readonly NodeCells[]): CompletedRows<NodeCells> {
+/** Completes a table with `∞` that omits the values or the other nodes. `firstNumber` is the text's number for the first slot. */
+export function assumeValuesAndNodes(given: readonly NodeCells[], firstNumber: number): CompletedRows<NodeCells> {
   if (!given.some(({ log }) => log.some(isChosenCell))) return { rows: given, notes: [] };
-  const named = assumeValues(given);
+  const named = assumeValues(given, firstNumber);
   const variable = given.find(({ name }) => /\p{L}/u.test(name) && parseHeading(name) !== null);
   if (variable !== undefined && given.length > 1)
     refuse(variable.line, `a row for ${quote(variable.name)}`, 'one row for each node, as in “S1 ∞:put 3.1:get”');
@@ -57,19 +57,19 @@ function namePeers(name: string): string[] {
   return numbers.filter((other) => other !== number).map((other) => name.normalize('NFKC').replace(/\d+(?=\D*$)/, String(other)));
 }
 
-function assumeValues(given: readonly NodeCells[]): CompletedRows<NodeCells> {
+function assumeValues(given: readonly NodeCells[], firstNumber: number): CompletedRows<NodeCells> {
   const hasValues = given.some(({ log }) => log.some((cell) => valueOf(cell) !== null));
   const lacksValue = (cell: string): boolean =>
     valueOf(cell) === null && (isChosenCell(cell) || (!hasValues && (splitBallotCell(cell, false)?.round ?? 0) > 0));
   if (!given.some(({ log }) => log.some(lacksValue))) return { rows: given, notes: [] };
   const valueIn = (slot: number, line: number): string => {
-    const [value = `v${slot}`, other] = new Set(given.flatMap(({ log }) => valueOf(log[slot - 1]) ?? []));
+    const [value = `v${slot}`, other] = new Set(given.flatMap(({ log }) => valueOf(log[slot - firstNumber]) ?? []));
     return other === undefined ? value : refuse(line, `∞ without a value in slot ${slot}`, `the chosen value, as in ∞:${value}`);
   };
   return {
     rows: given.map((row) => ({
       ...row,
-      log: row.log.map((cell, i) => (lacksValue(cell) ? `${cell} ${valueIn(i + 1, row.line)}` : cell)),
+      log: row.log.map((cell, i) => (lacksValue(cell) ? `${cell} ${valueIn(i + firstNumber, row.line)}` : cell)),
     })),
     notes: [
       'Where the text omits a value, the answers assume that the slot has only one value. An unnamed value is v1 in slot 1, and so on.',
@@ -78,9 +78,9 @@ function assumeValues(given: readonly NodeCells[]): CompletedRows<NodeCells> {
 }
 
 /** `nodes` is the size of the cluster. The ballots of the rows are in the default notation. */
-export function assumeBallots<Row extends NodeCells>(rows: readonly Row[], nodes: number): CompletedRows<Row> {
-  const slots = slotsOf(rows).map((slot) => rows.flatMap((row) => readVote(row, slot) ?? []));
-  slots.forEach((votes, i) => checkChosenValue(votes, i + 1, nodes));
+export function assumeBallots<Row extends NodeCells>(rows: readonly Row[], nodes: number, firstNumber: number): CompletedRows<Row> {
+  const slots = slotsOf(rows).map((slot) => rows.flatMap((row) => readVote(row, slot, firstNumber) ?? []));
+  slots.forEach((votes, i) => checkChosenValue(votes, i + firstNumber, nodes));
   const stated = [...slots.flat().map(({ ballot }) => ballot), ...rows.map(promiseOf)].filter((ballot) => ballot !== null);
   const unknown = slots.flat().find(({ ballot, isChosen }) => ballot === null && !isChosen);
   if (unknown !== undefined && stated.length > 0)
@@ -89,7 +89,8 @@ export function assumeBallots<Row extends NodeCells>(rows: readonly Row[], nodes
       `${quote(unknown.value)} without a ballot`,
       'a ballot in every entry, as in 2:put, or a table without any ballots',
     );
-  const { ballots, notes } = unknown === undefined ? replaceInfinity(slots, stated, nodes) : orderValues(slots, nodes);
+  const { ballots, notes } =
+    unknown === undefined ? replaceInfinity(slots, stated, nodes, firstNumber) : orderValues(slots, nodes, firstNumber);
   const completeCell = (cell: string, i: number): string => {
     const value = splitUnnumberedVote(cell)?.value;
     return value ? `${formatTableBallot(ballots[i]!.get(value)!)} ${value}` : cell;
@@ -99,14 +100,14 @@ export function assumeBallots<Row extends NodeCells>(rows: readonly Row[], nodes
 
 const promiseOf = ({ promised }: NodeCells): Ballot | null => parsePromiseCell(promised, false, {}) ?? null;
 
-function readVote(row: NodeCells, slot: number): Vote | null {
+function readVote(row: NodeCells, slot: number, firstNumber: number): Vote | null {
   const cell = row.log[slot - 1] ?? '';
   if (isBlankCell(cell)) return null;
   const value =
     valueOf(cell) ??
     refuse(
       row.line,
-      `${quote(cell)} in slot ${slot}`,
+      `${quote(cell)} in slot ${slot - 1 + firstNumber}`,
       `a name such as S1, and entries of one form, such as put or 2:put. ${REMARK_ADVICE}`,
     );
   return { row, value, ballot: parseEntryCell(cell, false)?.ballot ?? null, isChosen: isChosenCell(cell) };
@@ -132,7 +133,7 @@ interface AssumedBallots {
 }
 
 /** Each value that supersedes another gets a ballot of its own, so that its Phase 1 quorum has to suit only one slot. */
-function orderValues(slots: readonly (readonly Vote[])[], nodes: number): AssumedBallots {
+function orderValues(slots: readonly (readonly Vote[])[], nodes: number, firstNumber: number): AssumedBallots {
   let lastRound = 1;
   const orders: string[] = [];
   const ballots = slots.map((votes, i) => {
@@ -142,10 +143,10 @@ function orderValues(slots: readonly (readonly Vote[])[], nodes: number): Assume
       if (countOf(values.at(-1)!) + nodes - votes.length < majorityOf(nodes))
         refuse(
           votes.at(-1)!.row.line,
-          `${formatWordList(values.map(quote))} in slot ${i + 1}, where every majority holds different values`,
+          `${formatWordList(values.map(quote))} in slot ${i + firstNumber}, where every majority holds different values`,
           'a ballot in every entry, as in 2:put, because Synod cannot assume an order for these values',
         );
-      orders.push(`${values.map(quote).join(' before ')} in slot ${i + 1}`);
+      orders.push(`${values.map(quote).join(' before ')} in slot ${i + firstNumber}`);
     }
     return new Map(values.map((value, position) => [value, toBallot(position === 0 ? 1 : ++lastRound)]));
   });
@@ -159,7 +160,12 @@ function orderValues(slots: readonly (readonly Vote[])[], nodes: number): Assume
 }
 
 /** Replaces `∞` with a ballot in which the table then shows a majority for the value. */
-function replaceInfinity(slots: readonly (readonly Vote[])[], stated: readonly Ballot[], nodes: number): AssumedBallots {
+function replaceInfinity(
+  slots: readonly (readonly Vote[])[],
+  stated: readonly Ballot[],
+  nodes: number,
+  firstNumber: number,
+): AssumedBallots {
   const ascending = stated.filter(({ round }) => round > 0).sort(compareBallots);
   let lastRound = ascending.at(-1)?.round ?? 0;
   const slotsByBallot = new Map<string, string[]>();
@@ -184,12 +190,12 @@ function replaceInfinity(slots: readonly (readonly Vote[])[], stated: readonly B
     if (ballot === undefined)
       refuse(
         row.line,
-        `∞ in slot ${i + 1}, but no ballot in which the table shows a majority for ${quote(value)}`,
+        `∞ in slot ${i + firstNumber}, but no ballot in which the table shows a majority for ${quote(value)}`,
         `the node’s own last vote in place of ∞, such as 3:${value}`,
       );
     lastRound = Math.max(lastRound, ballot.round);
     const name = formatTableBallot(ballot);
-    slotsByBallot.set(name, [...(slotsByBallot.get(name) ?? []), String(i + 1)]);
+    slotsByBallot.set(name, [...(slotsByBallot.get(name) ?? []), String(i + firstNumber)]);
     return new Map([[value, ballot]]);
   });
   const uses = Array.from(

@@ -1,6 +1,6 @@
 // Prints a table as Markdown. It is separate from the reader, so that workers do not load the Markdown parser.
 import { nodeNameIn, type Notation } from '../../../../base/index.ts';
-import { firstSlotOf, type LogTable } from '../../../../core/table/log-table.ts';
+import { slotNumberOfColumn, type LogTable } from '../../../../core/table/log-table.ts';
 import { columnHeading, notateCells, stateColumnsOf, tableToGrid, toEditableNotation } from '../table-grid.ts';
 
 /** Prints a table with aligned columns. `readTableText` reads the result as the same table. */
@@ -11,7 +11,10 @@ export const printMarkdownTable = (table: LogTable, notation: Notation = {}): st
 export function printDisplayedTable(table: LogTable, notation: Notation): string {
   const { cells } = notateCells(tableToGrid(table), notation);
   const state = stateColumnsOf(table).length;
-  const headings = ['Node', ...cells[0]!.map((_, i) => (i < state ? columnHeading(table, i) : String(i - state + firstSlotOf(table))))];
+  const headings = [
+    'Node',
+    ...cells[0]!.map((_, i) => (i < state ? columnHeading(table, i) : String(slotNumberOfColumn(table, i - state)))),
+  ];
   return printMarkdownRows(
     headings,
     cells.map((row, i) => [nodeNameIn(notation, i + 1), ...row]),

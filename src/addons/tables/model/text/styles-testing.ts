@@ -159,7 +159,11 @@ export function writeTable(style: TableStyle): WrittenTable {
       : writeGrid(grid, style);
   return {
     text: [...style.above, ...lines, ...style.below].join(pick(['\n', '\r\n'], choices[4]!)),
-    table: { protocol: terms ? 'raft' : 'multi-paxos', rows },
+    table: {
+      protocol: terms ? 'raft' : 'multi-paxos',
+      rows,
+      ...(format !== 'printed' && style.firstSlot === 0 && { countsFromZero: true }),
+    },
     names,
     hasUnknownMarkup: style.hasUnknownMarkup && format in UNKNOWN_MARKUP,
   };

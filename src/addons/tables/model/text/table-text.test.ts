@@ -134,7 +134,6 @@ describe('Raft logs', () => {
 
   it.each([
     ['node,role,term,commit index,log\nn1,leader,3,1,1 3\nn2,follower,3,0,1', ['3||1|3', '3||1|'], 'Ignored columns: role, commit index.'],
-    ['index 0 1\nn1 1 2\nn2 1', ['||1|2', '||1|'], 'counts from 0'],
     [
       '  3 4\nn1:\nn2: 3 4\nn3: 2',
       ['||2|2||', '||2|2|3|4', '||2|2|2|'],

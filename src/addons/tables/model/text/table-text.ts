@@ -28,7 +28,7 @@ import {
   joinSplitEntries,
   type Logs,
 } from './log-notations.ts';
-import { MAX_TABLE_NODES, MAX_TABLE_SLOTS, describeChosenPrefix, firstSlotOf, hasTerms } from '../../../../core/table/log-table.ts';
+import { MAX_TABLE_NODES, MAX_TABLE_SLOTS, describeChosenPrefix, hasTerms, slotNumberOfColumn } from '../../../../core/table/log-table.ts';
 import { readPrintedLogs } from './printed-state.ts';
 import { describeRemarks } from './row-remarks.ts';
 import { LOG_SYNTAX } from './log-syntax.ts';
@@ -123,23 +123,28 @@ function readTable(text: string, defaultProtocol: ProtocolName): PastedTable {
   const layout = expandPrintedLogs(withoutFootnoteMarks(found, ignored));
   const problem = findLayoutProblem(layout);
   if (problem !== null) throw new TableTextError(problem);
-  const { rows: given, protocol, fitsBothProtocols, chosenPrefix, notes } = readLogs(layout, split, defaultProtocol);
+  const { rows: given, protocol, fitsBothProtocols, chosenPrefix, firstNumber, notes } = readLogs(layout, split, defaultProtocol);
   const labelNote = refuseOrNoteStateLabels(given, text);
   const hasOwnerZero = layout.rows.some(({ cells }) => cells.some((cell) => /\d(\.|, ?)0\b/.test(cell) && !/^\d+[.,]0+$/.test(cell)));
   const slots = Math.max(1, ...given.map(({ log }) => log.length));
   if (slots > MAX_TABLE_SLOTS) throw new TableTextError(`The table has ${slots} slots; expected at most ${MAX_TABLE_SLOTS}.`);
   const assumesBallots = !hasTerms({ protocol }) && given.some(({ log }) => hasUnnumberedVotes(log));
-  const completed = assumesBallots ? assumeValuesAndNodes(given.map(unifyUnnumberedValues)) : { rows: given, notes: [] };
+  const completed = assumesBallots ? assumeValuesAndNodes(given.map(unifyUnnumberedValues), firstNumber) : { rows: given, notes: [] };
   const { rows: numbered, notes: numberingNotes, notation: style } = renumberTable(completed.rows, hasTerms({ protocol }), hasOwnerZero);
   const nodes = maxOf(numbered.map(({ node }) => node));
-  const { rows, notes: ballotNotes } = assumesBallots ? assumeBallots(numbered, nodes) : { rows: numbered, notes: [] };
+  const { rows, notes: ballotNotes } = assumesBallots ? assumeBallots(numbered, nodes, firstNumber) : { rows: numbered, notes: [] };
   const assumptions = [...ballotNotes, ...completed.notes];
   const byNode = Array.from({ length: nodes }, (_, i) => rows.find(({ node }) => node === i + 1));
   const cells = byNode.map((row) => {
     const entries = Array.from({ length: slots }, (_, slot) => row?.log[slot] ?? '').map((cell) => (isBlankCell(cell) ? '' : cell));
     return [...[row?.promised ?? '', row?.votedFor ?? ''].slice(0, stateColumnsOf({ protocol }).length), ...entries.slice(chosenPrefix)];
   });
-  const grid = { protocol, cells, ...(chosenPrefix > 0 && { chosenPrefix }) };
+  const grid: TableGrid = {
+    protocol,
+    cells,
+    ...(chosenPrefix > 0 && { chosenPrefix }),
+    ...(firstNumber === 0 && { countsFromZero: true }),
+  };
   const parsed = gridToTable(grid);
   const invalid = parsed.ok ? undefined : parsed.errors[0]!;
   const missing = byNode.flatMap((row, i) =>
@@ -167,7 +172,7 @@ function readTable(text: string, defaultProtocol: ProtocolName): PastedTable {
 
 /** Returns the text's column for a column of the grid. */
 function findColumn(columns: readonly Column[], grid: TableGrid, column: number): Column | undefined {
-  const slot = column - stateColumnsOf(grid).length + (slotNumbersOf(columns).includes(0) ? 0 : firstSlotOf(grid));
+  const slot = slotNumberOfColumn(grid, column - stateColumnsOf(grid).length);
   if (column >= stateColumnsOf(grid).length) return columns.find((other) => other.slot === slot || other.kind === 'log');
   return columns.find(({ kind }) => (column === 0 ? kind === 'promised' || kind === 'term' : kind === 'votedFor'));
 }
@@ -209,6 +214,8 @@ interface ReadLogs {
   readonly fitsBothProtocols: boolean;
   /** The number of slots before the first column of a Paxos table. They are empty in `rows`. */
   readonly chosenPrefix: number;
+  /** The text's number for element 0 of each log: 0 or 1. */
+  readonly firstNumber: number;
   readonly notes: readonly string[];
 }
 
@@ -225,21 +232,23 @@ function readLogs(layout: ReturnType<typeof expandPrintedLogs>, split: CellGrid,
   const protocol = PROTOCOL_NAMES.find((name) => hasTerms({ protocol: name }) === terms) ?? defaultProtocol;
   const ignored = [...split.ignoredColumns, ...columns.flatMap(({ kind, heading }) => (kind === 'ignored' ? heading! : []))];
   const columnsNote = ignored.length > 0 ? `Ignored columns: ${ignored.join(', ')}. The answers use only the state on disk.` : '';
-  const zeroNote = isZeroBased ? 'The text counts from 0, so every position is 1 higher here.' : '';
   const chosenPrefix = hasTerms({ protocol }) || slots.length === 0 ? 0 : Math.max(0, Math.min(...slots) - 1);
   const finish = (logs: Logs, ...notes: string[]): ReadLogs => ({
     rows: rows.map((row, i) => ({ ...row, log: logs[i]! })),
     protocol,
     fitsBothProtocols: terms === null,
     chosenPrefix,
+    firstNumber: isZeroBased ? 0 : 1,
     notes: [columnsNote, ...notes],
   });
-  if (!hasTerms({ protocol })) return finish(joined, zeroNote, describeLaterStart(chosenPrefix), describeShortRows(layout, joined));
+  if (!hasTerms({ protocol })) return finish(joined, describeLaterStart(chosenPrefix), describeShortRows(layout, joined));
   const unpaired = expandIndexPairs(expanded.logs);
   const mayHavePlaceholders = isZeroBased || columns.every(({ slot, heading }) => slot === undefined || heading === undefined);
   const real = mayHavePlaceholders ? dropPlaceholders(unpaired.logs) : { logs: unpaired.logs, note: '' };
   const completed = fillOmittedPrefix(real.logs, slots);
-  return finish(completed.logs, real.note || zeroNote, expanded.note, unpaired.note, completed.note);
+  const read = finish(completed.logs, real.note, expanded.note, unpaired.note, completed.note);
+  // Without the placeholders at index 0, the logs start at index 1.
+  return real.logs === unpaired.logs ? read : { ...read, firstNumber: 1 };
 }
 
 function describeLaterStart(chosenPrefix: number): string {
