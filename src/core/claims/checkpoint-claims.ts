@@ -21,6 +21,15 @@ export interface CheckpointClaims {
   'checkpoint-sent': { node: NodeId; to: NodeId; slot: Slot; isAsked: boolean; messages: readonly MessageRef[] };
   /** The node installs the checkpoint of `slot` that it got from `from`. */
   'checkpoint-installed': { node: NodeId; from: NodeId; slot: Slot; isWitness: boolean; messages: readonly MessageRef[] };
+  /**
+   * In the claim's first event, `to` installed the node's checkpoint of `slot`, and it has applied nothing since. The node has truncated
+   * later entries since it sent that checkpoint. It now handles a message that `to` sent before the checkpoint was saved there.
+   */
+  'truncated-during-install': { node: NodeId; to: NodeId; slot: Slot };
+  /** The node handles a checkpoint of `slot`, and does not install it. It had already applied the log up to `appliedIndex`, which covers the slot. */
+  'checkpoint-outdated': { node: NodeId; slot: Slot; appliedIndex: Slot };
+  /** The node handles a checkpoint of `slot`. Its log had entries after that slot, and still has them all. */
+  'later-entries-kept': { node: NodeId; slot: Slot };
   /** The event stops these nodes after they have begun a checkpoint of the slot, and before they have written it. */
   'checkpoint-interrupted': { nodes: readonly NodeId[]; slot: Slot };
   /** In the claim's event, the node crashed and lost its checkpoint of the slot. */
@@ -81,6 +90,18 @@ export const CHECKPOINT_WORDINGS: Wordings<CheckpointClaims> = {
     slots: [slot],
     messages: draw(messages, 'arrived'),
     captions: { [node]: `${t.checkpoint.singular} at ${slot}` },
+  }),
+  'truncated-during-install': ({ node, to, slot }, t) => ({
+    text: [
+      `While ${nodeName(to)} installed the ${t.checkpoint.singular} of ${nameSlots([slot], t)}, ${nodeName(node)} truncated its log again.`,
+      `${nodeName(to)} cannot catch up as long as that happens during each install.`,
+    ],
+  }),
+  'checkpoint-outdated': ({ node, slot, appliedIndex }, t) => ({
+    text: `The ${t.checkpoint.singular} ends at ${nameSlots([slot], t)}, and ${nodeName(node)} has already applied the log up to ${appliedIndex === slot ? 'there' : nameSlots([appliedIndex], t)}.`,
+  }),
+  'later-entries-kept': ({ node, slot }, t) => ({
+    text: `${nodeName(node)} keeps its entries after ${nameSlots([slot], t)}, which the ${t.checkpoint.singular} does not cover.`,
   }),
   'checkpoint-interrupted': ({ nodes, slot }, t) => ({
     text: `${formatNodeNames(nodes)} had begun ${nameCheckpoint(slot, t)} but not written it, so that work is lost.`,

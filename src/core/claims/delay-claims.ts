@@ -9,12 +9,16 @@ import {
   nameMessage,
   nameSlots,
   type ClientCommand,
+  type LossReason,
   type MessageRef,
   type MissingReply,
   type Round,
   type SlotVote,
   type Wordings,
 } from './parts.ts';
+
+/** What has become of a message that its receiver has not handled. `delayed` is in flight too, and `queued` waits at its receiver. */
+export type AttemptFate = LossReason | 'in-flight' | 'delayed' | 'held' | 'queued';
 
 export interface DelayClaims {
   /**
@@ -53,11 +57,25 @@ export interface DelayClaims {
   'promise-unheard': Round & { vote: SlotVote; missing: MissingReply };
   /** This message has an entry for a slot that its receiver lacks. It is in flight, or held if `isHeld`. `isDelayed` if the user has delayed it. */
   'entry-under-way': { message: MessageRef; slot: Slot; isHeld: boolean; isDelayed: boolean };
+  /** This is the last checkpoint, or the last message of its type for its slot, on its link before this event, and it has this fate. `down` takes precedence. */
+  'previous-attempt': { message: MessageRef; fate: AttemptFate };
 }
 
+const FATES: Readonly<Record<AttemptFate, string>> = {
+  'in-flight': 'is still in flight',
+  delayed: 'was delayed, and has not arrived',
+  held: 'is held',
+  queued: 'has arrived, but is still queued',
+  loss: 'was lost',
+  hand: 'was lost',
+  'standing-loss': 'was lost',
+  cut: 'was lost on a cut link',
+  down: 'was lost, because its receiver was down',
+};
+
 function describeWhereabouts({ isHeld, isDelayed }: DelayClaims['entry-under-way']): string {
-  if (isHeld) return 'is held';
-  return isDelayed ? 'was delayed, and has not arrived' : 'is still in flight';
+  if (isHeld) return FATES.held;
+  return isDelayed ? FATES.delayed : FATES['in-flight'];
 }
 
 export const DELAY_WORDINGS: Wordings<DelayClaims> = {
@@ -101,5 +119,8 @@ export const DELAY_WORDINGS: Wordings<DelayClaims> = {
   }),
   'entry-under-way': (claim, t) => ({
     text: `The ${claim.message.type} for ${nameSlots([claim.slot], t)} to ${nodeName(claim.message.to)} ${describeWhereabouts(claim)}.`,
+  }),
+  'previous-attempt': ({ message: { type, from, to }, fate }) => ({
+    text: `The previous ${type} from ${nodeName(from)} to ${nodeName(to)} ${FATES[fate]}.`,
   }),
 };

@@ -40,6 +40,11 @@ import { isFaultOf, traitsOf } from '../sim/input-kinds.ts';
 
 export type QuorumPurpose = 'election' | 'write' | 'read';
 
+export interface Outlook {
+  /** Set if a change of the members or an election that is under way could end the lack of a quorum. The claim then predicts nothing. */
+  readonly isProvisional?: true;
+}
+
 export interface FaultClaims {
   /** The run begins with this many nodes, none of which leads. Of the `members`, an election and a write each need this many. */
   start: { nodes: number; members: number; election: number; write: number; isBasic: boolean };
@@ -55,16 +60,18 @@ export interface FaultClaims {
    * `tally` has the members that are up and with which `node` can exchange messages, itself included: neither direction is cut, and no
    * standing loss drops the requests or replies that `goal` needs. An election needs those of Phase 1, a write those of replication, and
    * a read counts no standing loss. `isLogRead` if the step is about a read through the log, which needs the same as a write.
-   * `repliesEarly` if the switch `reply-early` lets a leader answer without a quorum.
+   * `repliesEarly` if the switch `reply-early` lets a leader answer without a quorum. If `tally` is no quorum, the node does not achieve
+   * its goal before the next input, unless `isProvisional`.
    */
-  reach: { node: NodeId; isLeader: boolean; goal: QuorumPurpose; tally: Tally; isLogRead?: true; repliesEarly?: true };
+  reach: { node: NodeId; isLeader: boolean; goal: QuorumPurpose; tally: Tally; isLogRead?: true; repliesEarly?: true } & Outlook;
   /** The nodes of `tally` are a quorum, and each reaches all the others, for an election and for a write. */
   connected: { tally: Tally };
   /**
    * No leader reaches a quorum for a write, and no other node for both an election and a write.
    * `tally` has the members that are up. `hasLeader` if a leader is up. `repliesEarly` is as in `reach`.
+   * No new write completes before the next input, unless `isProvisional`.
    */
-  'no-quorum': { tally: Tally; hasLeader: boolean; repliesEarly?: true };
+  'no-quorum': { tally: Tally; hasLeader: boolean; repliesEarly?: true } & Outlook;
   /** The event's input ends at least one standing loss. */
   'losses-end': object;
   /** These messages were sent while their link was cut or dropped their type. The link works again, but they will still be lost. */
@@ -135,6 +142,18 @@ const OUTCOMES = {
 
 const describeOutcome = (outcome: FaultClaims['handled']['outcome']): string => (outcome === null ? '' : OUTCOMES[outcome]);
 
+function describeNoQuorum({ tally, hasLeader, repliesEarly, isProvisional }: FaultClaims['no-quorum']): string {
+  const quorum = nameQuorum(tally.electorates);
+  if (isProvisional)
+    return `At this moment, ${isQuorum(tally) ? 'no possible leader reaches enough nodes' : `too few nodes are available for ${quorum}`}.`;
+  if (repliesEarly) return `No node reaches a quorum, so no new entry can be chosen${EARLY_REPLY_CLAUSE}.`;
+  if (!isQuorum(tally))
+    return `Too few nodes are available for ${quorum}, so ${tally.electorates[0]!.phase === 1 ? 'no leader can be elected, and ' : ''}no new write can complete.`;
+  return hasLeader
+    ? 'No node can get the replies that it needs to complete a new write.'
+    : 'No possible leader can reach enough nodes, so no new write can complete.';
+}
+
 export const FAULT_WORDINGS: Wordings<FaultClaims> = {
   start: ({ nodes, members, election, write, isBasic }, t) => ({
     label: 'Start',
@@ -156,7 +175,7 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
     text: `${nodeName(node)} had not yet learned the outcome of its ${slots.length === 1 ? 'entry' : 'entries'} for ${nameSlots(slots, t)}.`,
     slots,
   }),
-  reach({ node, isLeader, goal, tally, isLogRead, repliesEarly }, t) {
+  reach({ node, isLeader, goal, tally, isLogRead, repliesEarly, isProvisional }, t) {
     const others = tally.nodes.filter((n) => n !== node);
     const subject = `${isLeader ? 'The leader ' : ''}${nodeName(node)}`;
     if (isQuorum(tally)) {
@@ -166,6 +185,7 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
     const replies = { election: t.promise.plural, write: 'acknowledgments', read: 'confirmations' }[goal];
     const sources = formatWordList([...(tally.nodes.includes(node) ? ['itself'] : []), ...others.map(formatAddress)]);
     const offer = sources === '' ? `no ${replies}` : `${replies} only from ${sources}, ${describeShortfall(tally, '')}`;
+    if (isProvisional) return { text: `${subject} can get ${offer}.` };
     if (repliesEarly) return { text: `${subject} can get ${offer}, so it cannot get an entry chosen${EARLY_REPLY_CLAUSE}.` };
     return {
       text: `${subject} can get ${offer}, so it cannot ${goal === 'election' ? 'win for now' : `complete a ${isLogRead ? 'read through the log' : goal}`}.`,
@@ -174,16 +194,7 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
   connected: ({ tally }) => ({
     text: `${formatNodeNames(tally.nodes)} can ${tally.nodes.length > 2 ? 'all ' : ''}exchange messages, and they are ${nameQuorum(tally.electorates)}.`,
   }),
-  'no-quorum': ({ tally, hasLeader, repliesEarly }) => ({
-    label: 'No quorum',
-    text: repliesEarly
-      ? `No node reaches a quorum, so no new entry can be chosen${EARLY_REPLY_CLAUSE}.`
-      : isQuorum(tally)
-        ? hasLeader
-          ? 'No node can get the replies that it needs to complete a new write.'
-          : 'No possible leader can reach enough nodes, so no new write can complete.'
-        : `Too few nodes are available for ${nameQuorum(tally.electorates)}, so ${tally.electorates[0]!.phase === 1 ? 'no leader can be elected, and ' : ''}no new write can complete.`,
-  }),
+  'no-quorum': (claim) => ({ label: 'No quorum', text: describeNoQuorum(claim) }),
   'losses-end': () => ({ text: 'The network also stops dropping messages by their type.' }),
   'sent-while-blocked': ({ messages }) => ({
     text:

@@ -96,6 +96,8 @@ export const IDEAS = {
   /** A Raft leader appends a configuration that is not joint and follows one that is not joint, in a safe run. */
   'single-change': () =>
     `${articleAOr('Any')} change of one server needs no joint configuration, because any old majority overlaps any new one.`,
+  /** A leader learns that it is no longer a member, and still leads. */
+  handover: () => `${articleAOr('The')} removed leader must keep running until the handover ends, when the new members know of the change.`,
   /** A node starts an election on a timer, in Basic Paxos mode. */
   'basic-timeout': () => 'In Basic Paxos, a node does that only if it still holds a client’s command.',
   /** A leader proposes a read. */

@@ -112,7 +112,10 @@ export interface LogClaims {
   'catch-up-request': { node: NodeId; from: NodeId; first: Slot; last: Slot; unchosen?: Slot; messages: readonly MessageRef[] };
   /** The receiver has handled this message, whose commit index is at least `slot`. `isSenderDown` if its sender is now crashed. */
   'commit-heard': { message: MessageRef; slot: Slot; isSenderDown: boolean };
-  /** This message, with an entry or a part of a checkpoint, did not reach its receiver. `down` takes precedence. */
+  /**
+   * This message, with an entry or a part of a checkpoint, did not reach its receiver. `down` takes precedence. It is the latest attempt
+   * before this event, or another claim of the step is about a later one.
+   */
   'entry-missed': { message: MessageRef; why: LossReason };
   /** The node is not one of the members that decide the slot, and no Accept for it was sent to the node. */
   'not-asked': { node: NodeId; slot: Slot };

@@ -1,7 +1,18 @@
 // Claims about changes of the members and transfers of the leadership.
 import { nodeName, type NodeId, type Slot } from '../../base/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
-import { agree, captionEachNode, draw, inSlots, nodesAndVerb, type MessageRef, type Wordings } from './parts.ts';
+import {
+  agree,
+  captionEachNode,
+  draw,
+  inSlots,
+  isQuorum,
+  makeTally,
+  nodesAndVerb,
+  type Electorate,
+  type MessageRef,
+  type Wordings,
+} from './parts.ts';
 
 type ChangeStage =
   | 'asked'
@@ -52,6 +63,11 @@ export interface MembershipClaims {
   'prepare-new-members': { leader: NodeId; members: readonly NodeId[]; messages: readonly MessageRef[] };
   /** The node is a member of its own configuration, and not among the `members` of `leader`, which is up and has a higher commit index. */
   'unaware-of-removal': { node: NodeId; leader: NodeId; members: readonly NodeId[] };
+  /**
+   * The node is up, and counts these `electorates` in an election. They include the `removed` nodes, which `informed`, a node with a
+   * higher commit index, knows to be no members any more. The node itself is still a member there.
+   */
+  'change-unlearned': { node: NodeId; informed: NodeId; removed: readonly NodeId[]; electorates: readonly Electorate[] };
   /** The node handles this message in this event. */
   'informed-by': { message: MessageRef };
   /**
@@ -119,6 +135,12 @@ export const MEMBERSHIP_WORDINGS: Wordings<MembershipClaims> = {
   'unaware-of-removal': ({ node, leader, members }) => ({
     text: `${nodeName(node)} does not know that its removal has taken effect: the leader ${nodeName(leader)} counts only ${formatNodeNames(members)} as members.`,
   }),
+  'change-unlearned'({ node, removed, electorates }) {
+    const needed = removed.filter((id) => !isQuorum(makeTally(electorates, (member) => member !== id)));
+    return {
+      text: `${nodeName(node)} has not learned that the change of the members is in effect, so it still needs ${needed.length > 0 ? formatNodeNames(needed) : 'a quorum of the old members'}.`,
+    };
+  },
   'informed-by': ({ message }) => ({
     text: `It finds that out from ${SOURCES[message.type] ?? 'a message from'} ${nodeName(message.from)}.`,
     messages: draw([message], 'arrived'),
@@ -160,7 +182,7 @@ export const MEMBERSHIP_WORDINGS: Wordings<MembershipClaims> = {
       text: [
         `The change takes effect: from ${t.slot.singular} ${from} on, ${nodesAndVerb(members, 'is the only member', 'are the members')}.`,
         `${nodeName(node)} has learned that all earlier slots are chosen.`,
-        ...(removed.length === 0 ? [] : [`${nodesAndVerb(removed, 'counts', 'count')} toward no later quorum.`]),
+        ...(removed.length === 0 ? [] : [`${nodesAndVerb(removed, 'counts', 'count')} toward no quorum for the later slots.`]),
       ],
       nodes: members,
     };

@@ -238,10 +238,10 @@ function describeFlightInput(input: Exclude<InFlightMessageAction, { kind: 'drop
   const flight = c.record.sent.at(-1);
   if (flight === undefined) return `${describeInput(input, termsOf(c.world.config))}.`;
   const what = `${formatMessageWithSender(flight.message, flight.from)} to ${formatAddress(flight.to)}`;
-  if (input.kind === 'duplicate') return `${what} is duplicated and will arrive twice.`;
+  if (input.kind === 'duplicate') return `${what} is duplicated.`;
   if (input.kind === 'hold') return `${what} is held until it is delivered manually.`;
   if (input.kind === 'deliver') return `${what} is delivered manually.`;
-  return `${what} is delayed by ${formatExactDuration(input.byMicros)} and will arrive at ${formatTime(flight.arrivesAt)}.`;
+  return `${what} is delayed by ${formatExactDuration(input.byMicros)} and is now due at ${formatTime(flight.arrivesAt)}.`;
 }
 
 const groupsText = (groups: readonly (readonly number[])[]): string => groups.map((g) => g.map(formatAddress).join(' ')).join(' | ');

@@ -73,6 +73,8 @@ export interface ProtocolSteps<P extends AnyProtocol> {
   configurations(world: World<P>): readonly Configuration[];
   /** Returns whose replies `node` needs in a phase. Those of Phase 2 are for `slot`, or for the next open slot. */
   electorates(c: StepContext<P>, node: NodeId, phase: QuorumPhase, slot?: Slot): readonly Electorate[];
+  /** Returns the members of the newest configuration that the node knows to be in effect. */
+  membersInEffect(node: P['node']): readonly NodeId[];
   /** Returns the round to which a request or reply belongs, or null. */
   roundOf(flight: Flight<P>): Round | null;
   /** Whether the message is a request or a positive reply of the round. */

@@ -48,6 +48,13 @@ interface SyncWait {
   until: Micros | null;
 }
 
+interface CheckpointInstall {
+  readonly from: NodeId;
+  readonly slot: Slot;
+  readonly event: EventNumber;
+  savedIn: EventNumber | null;
+}
+
 interface IsolatedCampaign {
   readonly event: EventNumber;
   readonly ballot: Ballot;
@@ -115,6 +122,8 @@ export class StepMemory<P extends AnyProtocol> {
   isPastViolation = false;
   /** The last checkpoint that each node has lost in a crash. */
   readonly lostCheckpoints = new Map<NodeId, { readonly slot: Slot; readonly event: EventNumber }>();
+  /** The last checkpoint that each node has installed, and the event in which the node found it saved on its disk. */
+  readonly installs = new Map<NodeId, CheckpointInstall>();
   /** The event of each node's last restart. */
   readonly restarts = new Map<NodeId, EventNumber>();
   /** The last message with a commit index that each node has handled, which can be a heartbeat. */

@@ -2,9 +2,10 @@
 import type { NodeId, Slot } from '../../../src/base/units.ts';
 import type { CheckpointClaims } from '../../../src/core/claims/checkpoint-claims.ts';
 import { entryInRecord, rowsErasedIn } from './disk-checks.ts';
-import { ensure, ensureEqual, ensureList, ensureSameSet } from './ensure.ts';
+import { ensure, ensureEqual, ensureList, ensureSameSet, range } from './ensure.ts';
 import { checkpointIn } from './executions.ts';
-import { diskRowsOf, isWitness, syncedRecordsOf, writtenRecordsOf } from './nodes.ts';
+import { diskRowsOf, isWitness, syncedRecordsOf, voteOf, writtenRecordsOf } from './nodes.ts';
+import { restarts } from './rounds.ts';
 import type { Checks, Scene } from './scene.ts';
 import { ensureNoSyncedCheckpoint } from './setting-checks.ts';
 
@@ -54,6 +55,38 @@ export const CHECKPOINT_CHECKS: Checks<keyof CheckpointClaims> = {
     const [before, after] = [now.previous.node(claim.node), now.node(claim.node)];
     ensureEqual(claim.isWitness, isWitness(after), 'is a witness');
     ensure(from !== claim.node && before.appliedIndex < claim.slot && after.appliedIndex >= claim.slot, 'the node does not install it');
+  },
+  'truncated-during-install'({ node, to, slot, events }, scene) {
+    ensure(events.length === 2, 'the claim must cite the install and the next checkpoint');
+    const [install, now] = [scene.after(events[0]!), scene.after(events[1]!)];
+    const sent = install.ensureHandled();
+    ensureEqual([node, to, slot], [sent.from, sent.to, checkpointIn(sent.message)?.index], 'installed checkpoint');
+    ensure(install.previous.node(to).appliedIndex < slot && scene.node(to).appliedIndex === slot, `n${to} is not at that checkpoint`);
+    const floorAt = (then: Scene): Slot => then.node(node).state.log.floor;
+    const original = scene.run.messages.get(sent.copyOf ?? sent.id)!;
+    ensure(floorAt(scene.after(original.sentIn)) <= slot && floorAt(now) > slot, `n${node} has not truncated its log again`);
+    const answer = now.ensureHandled();
+    ensure(answer.from === to && answer.to === node && answer.sentIn >= events[0]!, `n${node} handles no later message of n${to}`);
+    const between = scene.run.events.slice(events[0], answer.sentIn);
+    const isOver = between.some(
+      ({ actor, input, notes }) =>
+        restarts(input, to) || (actor === to && notes.some((n) => n.kind === 'checkpoint' && n.stage === 'saved' && n.index === slot)),
+    );
+    ensure(!isOver, `n${to} sent that message after the install`);
+  },
+  'checkpoint-outdated'(claim, scene) {
+    const now = scene.eventOf(claim, claim.node);
+    ensureEqual(claim.slot, checkpointIn(now.ensureHandled().message)?.index, 'slot of the checkpoint');
+    for (const then of [now.previous, now]) ensureEqual(claim.appliedIndex, then.node(claim.node).appliedIndex, 'applied index');
+    ensure(claim.slot <= claim.appliedIndex, 'the checkpoint has slots that the node has not applied');
+  },
+  'later-entries-kept'(claim, scene) {
+    const now = scene.eventOf(claim, claim.node);
+    ensureEqual(claim.slot, checkpointIn(now.ensureHandled().message)?.index, 'slot of the checkpoint');
+    const [before, after] = [now.previous.node(claim.node), now.node(claim.node)];
+    const slots = range(claim.slot + 1, before.state.log.last());
+    ensure(slots.length > 0 && after.state.log.floor <= claim.slot, 'the log has no entries directly after the checkpoint');
+    for (const slot of slots) ensureEqual(voteOf(before, slot), voteOf(after, slot), `entry in slot ${slot}`);
   },
   'checkpoint-interrupted'(claim, scene) {
     const now = scene.eventOf(claim);

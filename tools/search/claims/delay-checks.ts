@@ -2,7 +2,9 @@
 import type { DelayClaims } from '../../../src/core/claims/delay-claims.ts';
 import type { Round } from '../../../src/core/claims/parts.ts';
 import type { AnyMessage } from '../../../src/core/sim/events.ts';
+import { ensureLatestAttempt, findLoss } from './attempts.ts';
 import { ensure, ensureEqual, isEqual } from './ensure.ts';
+import { checkpointIn } from './executions.ts';
 import { hasRole, isAbove, isQuorum, knowsChosen, voteOf } from './nodes.ts';
 import {
   countedReplies,
@@ -178,5 +180,17 @@ export const DELAY_CHECKS: Checks<keyof DelayClaims> = {
     ensure(voteOf(receiver, claim.slot) === undefined && !knowsChosen(receiver, claim.slot), 'the receiver has the entry');
     ensureEqual(claim.isHeld ? 'held' : 'in-flight', scene.fateOf(late), 'fate');
     ensure(!claim.isDelayed || scene.actionsOn(late).includes('delay'), 'the user has not delayed the message');
+  },
+  'previous-attempt'(claim, scene) {
+    const attempt = scene.message(claim.message);
+    const { id, from, to, message } = attempt;
+    const loss = findLoss(attempt, scene);
+    scene.ensureSupport(claim, ({ number }) => number === loss?.event);
+    const isQueued = scene.fateOf(attempt) === 'in-flight' && scene.world.flights().every((flight) => flight.id !== id);
+    ensureEqual(claim.fate === 'delayed' ? 'in-flight' : claim.fate, loss?.why ?? (isQueued ? 'queued' : scene.fateOf(attempt)), 'fate');
+    ensure(claim.fate !== 'delayed' || scene.actionsOn(attempt).includes('delay'), 'the user has not delayed the message');
+    const isSameKind = ({ message: m }: Message): boolean =>
+      m.type === message.type && (checkpointIn(m) !== undefined || slotOf(m) === slotOf(message));
+    ensureLatestAttempt(attempt, scene.sent(from, to).filter(isSameKind), scene);
   },
 };

@@ -3,6 +3,7 @@ import { USER_CLIENT_ID, type NodeId } from '../../../src/base/units.ts';
 import type { FaultClaims, QuorumPurpose } from '../../../src/core/claims/fault-claims.ts';
 import type { ClientCommand, Electorate, MessageRef } from '../../../src/core/claims/parts.ts';
 import { ensure, ensureEqual, ensureList, ensureSameSet, isEqual } from './ensure.ts';
+import { checkpointIn } from './executions.ts';
 import {
   electoratesOf,
   hasRole,
@@ -15,6 +16,7 @@ import {
   repliesBeforeSync,
   type NodeView,
 } from './nodes.ts';
+import { ensureNoElection, ensureNoWriteCompletes } from './predictions.ts';
 import { changesConnectivity, countedReplies, isRunning, refusesRequest } from './rounds.ts';
 import { ballotOf, ensureElectorates, ensureTally, votesWrittenIn, type Checks, type Scene } from './scene.ts';
 
@@ -45,15 +47,12 @@ const electoratesFor = (node: NodeView, goal: QuorumPurpose): Electorate[][] =>
 const allElectorates = ({ nodes }: Scene): Electorate[][] =>
   nodes.flatMap((n) => [...electoratesFor(n, 'election'), ...electoratesFor(n, 'write'), electoratesOf(n, 'both')]);
 
-/** Without another input, no write that is first sent from now on may be acknowledged, by `node` while it leads, or by anyone. */
-function ensureNoWriteCompletes(scene: Scene, node?: NodeId): void {
-  if (!scene.isSafe) return;
-  for (const { handled, number, after } of scene.undisturbedFuture) {
-    if (node !== undefined && !hasRole(after[node - 1], 'leader')) return;
-    if (handled?.message.type !== 'Reply' || (node !== undefined && handled.from !== node)) continue;
-    const { requests, operation } = scene.run.command(handled.message)!;
-    ensure(operation.op === 'get' || requests[0]!.sentIn < scene.count, `a later write completes in event ${number}`);
-  }
+/** A claim may withhold its prediction only if the run has had a change of the members, an election is under way, or a checkpoint travels. */
+function ensureOpenOutcome(scene: Scene): void {
+  const hasChange = scene.run.header.disks !== undefined || scene.past.some(({ input }) => input?.kind === 'reconfigure');
+  const hasCandidate = scene.nodes.some((node) => node.status === 'up' && hasRole(node, 'candidate'));
+  const checkpoints = [...scene.run.messages.values()].filter((m) => m.sentIn < scene.count && checkpointIn(m.message) !== undefined);
+  ensure(hasChange || hasCandidate || checkpoints.length > 0, 'nothing is under way that could end the lack of a quorum');
 }
 
 const syncMicrosOf = ({ config }: Scene, node: NodeId): number => config.nodeSyncMicros[node - 1] ?? config.syncMicros;
@@ -70,6 +69,8 @@ function hasOutcome(outcome: FaultClaims['handled']['outcome'], scene: Scene): b
   const changesNothing = event.written.length === 0 && isEqual(event.before[to - 1], event.after[to - 1]);
   switch (outcome) {
     case 'ignored':
+      // Raft acknowledges a snapshot that it does not install, and takes it as a sign of life.
+      if (message.type === 'InstallSnapshot') return event.after[to - 1]!.appliedIndex === event.before[to - 1]!.appliedIndex;
       return (
         changesNothing &&
         scene.responsesTo(from).every((m) => m.type === 'Installed' || m.type === 'Members') &&
@@ -164,7 +165,10 @@ export const FAULT_CHECKS: Checks<Exclude<keyof FaultClaims, 'resent-copy'>> = {
     ensure(isLeader === (goal !== 'election'), `a ${node.role} has no such goal`);
     ensureEqual(claim.repliesEarly === true, goal === 'write' && hasSwitch(scene.config, 'reply-early'), 'early replies');
     if (claim.isLogRead) ensure(goal === 'write' && isAboutLogRead(scene), 'the step is not about a read through the log');
-    if (!isQuorum(tally) && goal === 'write') ensureNoWriteCompletes(scene, node.id);
+    if (isQuorum(tally)) return ensure(claim.isProvisional !== true, 'the node has a quorum');
+    if (claim.isProvisional) ensureOpenOutcome(scene);
+    else if (goal === 'election') ensureNoElection(scene, node.id);
+    else if (goal === 'write') ensureNoWriteCompletes(scene, node.id);
   },
   'no-quorum'(claim, scene) {
     const { tally } = claim;
@@ -185,12 +189,8 @@ export const FAULT_CHECKS: Checks<Exclude<keyof FaultClaims, 'resent-copy'>> = {
       const isCurrent = isEqual(membersOf(electoratesOf(node, 'election')), membersOf(tally.electorates));
       ensure(!succeeds || !(hasRole(node, 'leader') || (isMember && isCurrent)), `n${node.id} reaches the quorums that it needs`);
     }
-    if (!isQuorum(tally) && tally.electorates[0]!.phase === 1) {
-      const election = scene.undisturbedFuture.find(
-        ({ actor, before, after }) => hasRole(after[actor - 1], 'leader') && !hasRole(before[actor - 1], 'leader'),
-      );
-      ensure(election === undefined || !scene.isSafe, `a leader is elected in event ${election?.number}`);
-    }
+    if (claim.isProvisional) return ensureOpenOutcome(scene);
+    if (!isQuorum(tally) && tally.electorates[0]!.phase === 1) ensureNoElection(scene);
     ensureNoWriteCompletes(scene);
   },
   connected(claim, scene) {
@@ -213,6 +213,7 @@ export const FAULT_CHECKS: Checks<Exclude<keyof FaultClaims, 'resent-copy'>> = {
       const fate = world.flights().find((flight) => flight.id === id)?.fate;
       ensure(fate === 'cut' || fate === 'standing-loss', `message ${id} was not blocked`);
       ensure(world.network.findBlockage(from, to, message) === null, `the link of message ${id} is still blocked`);
+      ensure(!scene.undisturbedFuture.some(({ handled }) => handled?.id === id), `message ${id} arrives`);
     }
   },
   'leader-paused'(claim, scene) {

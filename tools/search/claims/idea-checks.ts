@@ -208,6 +208,7 @@ const CONDITIONS: Readonly<Record<IdeaName, Condition>> = {
     return leader.state.log.floor <= scene.node(node).state.log.last();
   }),
   checkpoint: has('checkpoint', (_, { config }) => !hasSwitch(config, 'forget-sessions')),
+  handover: has('change', ({ node, stage }, scene) => stage === 'removed' && hasRole(scene.node(node), 'leader')),
   install: has('checkpoint-installed'),
   'leader-orders': has('request', ({ commands }, scene) =>
     commands.some(({ message: ref }) => {

@@ -5,12 +5,18 @@ import type { MembershipClaims, MembershipChangeObstacle } from '../../../src/co
 import { ensure, ensureEqual, ensureList, ensureSameSet, isEqual, range, sortedSet } from './ensure.ts';
 import { electoratesOf, hasRole, isQuorum, isWitness, knownEntryOf, knowsChosen, memberListsOf, voteOf, type NodeView } from './nodes.ts';
 import { countedReplies } from './rounds.ts';
-import { entriesIn, includesEntry, type Checks, type Scene } from './scene.ts';
+import { ensureElectorates, entriesIn, includesEntry, type Checks, type Scene } from './scene.ts';
 import { proposalsOf } from './takeover-checks.ts';
 
 const isSameSet = (a: readonly NodeId[], b: readonly NodeId[] = []): boolean => isEqual(sortedSet(a), sortedSet(b));
 const pendingChangeOf = ({ state }: NodeView): readonly NodeId[] | undefined => state.leadership?.change?.members;
 const transferTargetOf = ({ state }: NodeView): NodeId | undefined => state.leadership?.transfer?.to;
+
+function membersInEffectAt(node: NodeView): readonly NodeId[] {
+  if (node.raft === null) return memberListsOf(node, node.commitIndex + 1).flat();
+  const { old, members } = node.raft.log.configurationAt(node.commitIndex);
+  return [...(old ?? []), ...members];
+}
 
 /** What the node's state must show at each stage. That it reports the stage is checked separately. */
 function isAtStage({ stage, members, node }: Claim<'change'>, scene: Scene): boolean {
@@ -142,6 +148,20 @@ export const MEMBERSHIP_CHECKS: Checks<keyof MembershipClaims> = {
     ensure(
       memberListsOf(node).flat().includes(node.id) && !claim.members.includes(node.id),
       'the node is a member, or knows that it is none',
+    );
+  },
+  'change-unlearned'(claim, scene) {
+    const [node, informed] = [scene.node(claim.node), scene.node(claim.informed)];
+    scene.ensureSupport(claim);
+    ensure(node.status === 'up' && informed.commitIndex > node.commitIndex, `n${informed.id} is not ahead of a running n${node.id}`);
+    ensureElectorates(claim.electorates, electoratesOf(node, 'election'));
+    const [members, counted] = [membersInEffectAt(informed), memberListsOf(node).flat()];
+    ensure(members.includes(node.id), 'the node itself is removed');
+    ensureList(claim.removed, 'removed nodes');
+    ensureSameSet(
+      claim.removed,
+      membersInEffectAt(node).filter((id) => counted.includes(id) && !members.includes(id)),
+      'removed nodes',
     );
   },
   'informed-by': (claim, scene) => void scene.eventOf(claim).ensureHandled([claim.message]),

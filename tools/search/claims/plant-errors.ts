@@ -12,12 +12,11 @@ export interface PlantedError {
 }
 
 const NODE_FIELDS =
-  'node nodes leader candidate to from old members voters votedFor earlier holders client down knownBy witnesses behind stopped rejectedBy senders'.split(
+  'node nodes leader candidate to from old members voters votedFor earlier holders client down knownBy witnesses behind stopped rejectedBy senders informed removed'.split(
     ' ',
   );
-const SLOT_FIELDS = 'slot slots firstSlot lastSlot first last upTo chosenUpTo index open chosen waited later earlierSlot checkpoint'.split(
-  ' ',
-);
+const SLOT_FIELDS =
+  'slot slots firstSlot lastSlot first last upTo chosenUpTo index open chosen waited later earlierSlot checkpoint appliedIndex'.split(' ');
 const BALLOT_FIELDS = 'ballot oldBallot seen promised term leadersTerm'.split(' ');
 const VALUE_FIELDS = 'entry wanted operation result values'.split(' ');
 
@@ -31,6 +30,7 @@ const CAUSES: Readonly<Record<string, string>> = {
     'down paused damaged replay cpu fsync election quorum own-term entries commit-index gap queue read-quorum timeout witness lease back-off',
   'message-lost why': LOSSES,
   'entry-missed why': LOSSES,
+  'previous-attempt fate': `${LOSSES} in-flight held queued`,
   'step-down why': 'higher-ballot no-quorum overtaken cannot-learn',
   'queued why': 'window no-leader learning batch basic membership transfer',
   'change why': OBSTACLES,

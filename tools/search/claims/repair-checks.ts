@@ -1,8 +1,10 @@
 // Checks of the claims about catching up and replaced entries.
+import { ensureLatestAttempt, findLoss } from './attempts.ts';
 import { ensure, ensureEqual, ensureList, ensureSameSet, isEqual, range } from './ensure.ts';
 import { isAbove, knownEntryOf, knowsChosen, voteOf } from './nodes.ts';
 import { refusesRequest, restarts } from './rounds.ts';
-import { entriesIn, includesEntry, votesWrittenIn, type Checks } from './scene.ts';
+import type { Message } from './run-record.ts';
+import { entriesIn, includesEntry, votesWrittenIn, type Checks, type Scene } from './scene.ts';
 import { checkpointIn } from './executions.ts';
 
 export type RepairKind =
@@ -20,6 +22,16 @@ export type RepairKind =
   | 'mismatch'
   | 'truncated'
   | 'unchecked-commit';
+
+/** The messages with the same purpose: any checkpoint on the link, or a copy of the first entry that the receiver lacks, or its request for that. */
+function listAttemptsLike({ from, to, message }: Message, scene: Scene): Message[] {
+  if (checkpointIn(message) !== undefined) return scene.sent(from, to).filter((m) => checkpointIn(m.message) !== undefined);
+  const slot = message.type === 'Accept' ? message.slot : scene.node(to).state.log.last() + 1;
+  const restart = scene.past.findLastIndex(({ input }) => restarts(input, to));
+  const isCopy = ({ message: m }: Message): boolean => m.type === message.type && entriesIn(m).some((e) => e.slot === slot);
+  const isRequest = ({ message: m, sentIn }: Message): boolean => m.type === 'CatchUpRequest' && m.fromSlot === slot && sentIn > restart;
+  return scene.nodes.flatMap(({ id }) => [...scene.sent(id, to).filter(isCopy), ...scene.sent(to, id).filter(isRequest)]);
+}
 
 export const REPAIR_CHECKS: Checks<RepairKind> = {
   'catch-up-request'(claim, scene) {
@@ -40,13 +52,15 @@ export const REPAIR_CHECKS: Checks<RepairKind> = {
     if (claim.unchosen !== undefined || now.run.header.disks === undefined) ensureEqual(claim.unchosen, unchosen, 'unchosen slot');
   },
   'entry-missed'(claim, scene) {
-    const { to, message, handledIn, ...fate } = scene.message(claim.message);
-    const isIgnored = handledIn !== null && scene.run.events[handledIn]!.before[to - 1]?.status === 'damaged';
-    const loss = isIgnored ? { event: handledIn, why: 'down' } : fate.loss;
-    ensure(entriesIn(message).length > 0 || checkpointIn(message) !== undefined, 'the message has no entry');
-    const wasDown = loss !== null && ['crashed', 'damaged'].includes(scene.run.events[loss.event]!.before[to - 1]!.status);
-    ensure(loss !== null && loss.event < scene.count && (wasDown ? 'down' : loss.why) === claim.why, `loss: found ${JSON.stringify(loss)}`);
+    const missed = scene.message(claim.message);
+    const loss = findLoss(missed, scene);
+    ensure(entriesIn(missed.message).length > 0 || checkpointIn(missed.message) !== undefined, 'the message has no entry');
+    ensure(loss?.why === claim.why, `loss: found ${JSON.stringify(loss)}`);
     scene.ensureSupport(claim, ({ number }) => number === loss.event);
+    const namesLaterAttempt = [...scene.siblings('entry-missed'), ...scene.siblings('entry-under-way')].some(
+      ({ message }) => message.id > missed.id,
+    );
+    if (!namesLaterAttempt) ensureLatestAttempt(missed, listAttemptsLike(missed, scene), scene);
   },
   'commit-heard'(claim, scene) {
     const { from, message } = scene.eventOf(claim).ensureHandled([claim.message]);

@@ -2,6 +2,7 @@
 import type { Address, EventNumber, NodeId } from '../../../src/base/units.ts';
 import type { Electorate, MessageRef, MissingReply, Round } from '../../../src/core/claims/parts.ts';
 import type { AnyMessage } from '../../../src/core/sim/events.ts';
+import { ensureLatestAttempt } from './attempts.ts';
 import { ensure, ensureEqual, reject } from './ensure.ts';
 import { electoratesOf, hasRole, hasSwitch, isAbove, isBoundByLease, isSameBallot, knownEntryOf } from './nodes.ts';
 import type { Message, RunEvent } from './run-record.ts';
@@ -160,6 +161,13 @@ export function ensureMissingReply(missing: MissingReply, exchange: Exchange, sc
       ensure(message.to === node && arrival < scene.count && wasDown, `n${node} was not down when message ${message.id} arrived`);
     } else ensureEqual(missing.reason, scene.fateOf(message), `fate of message ${message.id}`);
     ensure(missing.isQueued !== true || !scene.world.flights().some(({ id }) => id === message.id), 'the message has not arrived');
+    const isRepetition = scene.claims[0]?.kind === 'resend' || scene.claims[0]?.kind === 'retry';
+    if (isRepetition && message.from === asker && missing.isQueued !== true)
+      ensureLatestAttempt(
+        message,
+        messages.filter((m) => m.from === asker && scene.fateOf(m) !== 'handled'),
+        scene,
+      );
     if (missing.reason === 'in-flight' || missing.reason === 'held') return;
     const isResent = (m: Message): boolean => m.from === asker && m.sentIn === scene.count - 1;
     const other = messages.find((m) => m.id > message.id && !isResent(m) && (canArrive(m, scene) || scene.fateOf(m) === 'held'));

@@ -9,9 +9,9 @@ import { explainLag } from '../delays/connectivity.ts';
 import { explainApplied } from './proposal-steps.ts';
 import { claim, deliveredMessages, claimIdeaOnce, isWitnessNode, sentMessages, type Claims, type StepContext } from '../step-context.ts';
 import { explainCheckpointStart } from '../delays/setting-steps.ts';
-import { claimMessageIfLost } from '../delays/waits.ts';
+import { claimCheckpointAttempt, isCheckpointPart } from '../delays/attempts.ts';
 import { isCatchUpOf } from '../memory-keys.ts';
-import { claimCheckpoint, hasSyncedCheckpoint, isCheckpointPart } from '../faults/checkpoint-steps.ts';
+import { claimCheckpoint, claimTruncationDuringInstall, hasSyncedCheckpoint } from '../faults/checkpoint-steps.ts';
 
 export function explainCommonNote(c: StepContext, note: CommonNodeDecision): Claims {
   switch (note.kind) {
@@ -66,6 +66,8 @@ function claimForcedTransfer(c: StepContext, slot: Slot): Claims {
 function explainCheckpoint(c: StepContext, slot: Slot): Claims {
   const { world, record } = c;
   const own = world.node(record.actor);
+  const install = c.memory.installs.get(own.id);
+  if (install?.slot === slot) install.savedIn ??= record.number;
   if (!hasSyncedCheckpoint(c, own.id, slot)) return [];
   const isRequested = c.memory.takeExpected({ kind: 'checkpoint', node: own.id, slot }) !== null;
   const forcedTransfer = claimForcedTransfer(c, slot);
@@ -85,8 +87,11 @@ function explainOffer(c: StepContext, to: NodeId, slot: Slot): Claims {
     return [];
   const messages = sentMessages(c, (f) => f.to === to && isCheckpointPart(f));
   const isAsked = deliveredMessages(c)[0]?.type === 'CatchUpRequest';
-  const earlier = c.memory.messages.findLast(({ flight: f }) => f.from === record.actor && f.to === to && isCheckpointPart(f));
-  return [claim(c, 'checkpoint-sent', { node: record.actor, to, slot, isAsked, messages }), ...claimMessageIfLost(c, earlier)];
+  const previous = claimCheckpointAttempt(c, record.actor, to);
+  return [
+    claim(c, 'checkpoint-sent', { node: record.actor, to, slot, isAsked, messages }),
+    ...(previous.length > 0 ? previous : claimTruncationDuringInstall(c, to)),
+  ];
 }
 
 export function explainChangeStage(c: StepContext, fields: Omit<ClaimFields['change'], 'node'>): Claims {
@@ -99,7 +104,12 @@ export function explainChangeStage(c: StepContext, fields: Omit<ClaimFields['cha
   if (fields.stage === 'done' && c.memory.isChangeReported) return [];
   if (fields.stage === 'done') c.memory.isChangeReported = true;
   const [message] = fields.stage === 'removed' && c.memory.roleBefore(node)?.role !== 'leader' ? deliveredMessages(c) : [];
-  return [claim(c, 'change', { node, ...fields }), ...(message === undefined ? [] : [claim(c, 'informed-by', { message })])];
+  const awaitsHandover = fields.stage === 'removed' && c.world.node(node).node.role === 'leader';
+  return [
+    claim(c, 'change', { node, ...fields }),
+    ...(message === undefined ? [] : [claim(c, 'informed-by', { message })]),
+    ...claimIdeaOnce(c, 'handover', awaitsHandover),
+  ];
 }
 
 export const explainTransferStage = (c: StepContext, fields: Omit<ClaimFields['transfer'], 'node'>): Claims => [
@@ -110,6 +120,7 @@ export const explainTransferStage = (c: StepContext, fields: Omit<ClaimFields['t
 
 export function explainInstall(c: StepContext, from: NodeId, slot: Slot): Claims {
   const node = c.record.actor;
+  c.memory.installs.set(node, { from, slot, event: c.record.number, savedIn: null });
   c.memory.takeExpected({ kind: 'catch-up', node });
   c.memory.forgetTopics((topic) => isCatchUpOf(topic, node));
   if (c.world.node(from).node.log.last() > slot) c.memory.expect({ kind: 'repair', node, slot: slot + 1 });

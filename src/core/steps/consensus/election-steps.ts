@@ -137,6 +137,12 @@ export function explainNoCampaign(c: StepContext, isBoundByLease = false): Claim
   return [claim(c, 'no-campaign', { node: id, occasion: occasionOf(c), reason, ...lease }), ...(isBoundByLease ? explainLease(c) : [])];
 }
 
+/** Call when a lease keeps the acting node from starting an election. Only the first such node gets a step. */
+export function explainElectionBlockedByLease(c: StepContext): Claims {
+  c.memory.electionOf(c.record.actor).blockedByLease = c.record.number;
+  return c.memory.takeTopic({ kind: 'election-blocked-by-lease' }) ? explainNoCampaign(c, true) : [];
+}
+
 /** Explains the first requests of a candidate whose campaign had a step, unless it has given up while they waited for fsync. */
 export function explainElectionRequest(
   c: StepContext,

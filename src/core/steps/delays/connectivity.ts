@@ -1,10 +1,11 @@
 // Which nodes can currently form a quorum. This is the observer's knowledge; no node has it.
 import type { NodeId } from '../../../base/index.ts';
 import { compareBallots, type QuorumPhase } from '../../../consensus/index.ts';
-import type { QuorumPurpose } from '../../claims/fault-claims.ts';
+import type { Outlook, QuorumPurpose } from '../../claims/fault-claims.ts';
 import { isQuorum, makeTally, membersOf, type Tally } from '../../claims/parts.ts';
 import { nodeStateReaderOf, type AnyWorld, type AnySimNode } from '../../sim/index.ts';
 import { claim, ballotOf, type Claims, type StepContext } from '../step-context.ts';
+import { claimUnlearnedChange, findMostAdvancedNode, mayMembersChange } from './changing-members.ts';
 import { dropsAllMessagesOfType, messageTypesOf } from './waits.ts';
 
 /** Returns the leaders that are up, highest ballot first. */
@@ -37,15 +38,20 @@ export const tallyReachableMembers = (
 const markEarlyReplies = ({ config }: AnyWorld): { repliesEarly?: true } =>
   config.switches.includes('reply-early') ? { repliesEarly: true } : {};
 
-export const claimReach = (c: StepContext, node: NodeId, goal: QuorumPurpose = isLeader(c, node) ? 'write' : 'election'): Claims => [
-  claim(c, 'reach', {
-    node,
-    isLeader: isLeader(c, node),
-    goal,
-    tally: tallyReachableMembers(c, node, goal),
-    ...(goal === 'write' && markEarlyReplies(c.world)),
-  }),
-];
+const markProvisional = (isProvisional: boolean): Outlook => (isProvisional ? { isProvisional } : {});
+
+const claimOutdatedMembers = (c: StepContext, node: NodeId): Claims =>
+  claimUnlearnedChange(c, node, (member) => canExchangeMessages(c.world, node, member));
+
+export function claimReach(c: StepContext, node: NodeId, goal: QuorumPurpose = isLeader(c, node) ? 'write' : 'election'): Claims {
+  const tally = tallyReachableMembers(c, node, goal);
+  const fields = { node, isLeader: isLeader(c, node), goal, tally, ...(goal === 'write' && markEarlyReplies(c.world)) };
+  if (isQuorum(tally)) return [claim(c, 'reach', fields)];
+  return [
+    claim(c, 'reach', { ...fields, ...markProvisional(mayMembersChange(c)) }),
+    ...(goal === 'election' ? claimOutdatedMembers(c, node) : []),
+  ];
+}
 
 /** Says that the node, which leads, has been replaced. */
 export function claimOutranked(c: StepContext, node: NodeId): Claims {
@@ -96,16 +102,21 @@ export function explainConnectivity(c: StepContext): Claims {
   const [leader] = runningLeaders(world);
   const best = findNodeWithQuorum(c);
   if (best !== null) return [...(leader === undefined || leader === best ? [] : claimReach(c, leader)), ...claimQuorumAround(c, best)];
-  const newest = world.nodes.reduce((a, b) => (b.node.commitIndex > a.node.commitIndex ? b : a));
+  const newest = findMostAdvancedNode(world);
   const isUp = (node: NodeId): boolean => world.node(node).status === 'up';
   const tallyFor = (phase: QuorumPhase): Tally => makeTally(c.protocol.electorates(c, leader ?? newest.id, phase), isUp);
   const tally = tallyFor('phase2');
+  const running = world.nodes.filter(({ id }) => isUp(id));
+  // A candidate can win with replies that it has counted or that are in flight, from nodes that it no longer reaches.
+  const mayElectLeader = isQuorum(tally) && running.some(({ node }) => node.role === 'candidate');
   return [
     claim(c, 'no-quorum', {
       tally: isQuorum(tally) && leader === undefined ? tallyFor('phase1') : tally,
       hasLeader: leader !== undefined,
       ...(leader !== undefined && markEarlyReplies(world)),
+      ...markProvisional(mayElectLeader || mayMembersChange(c)),
     }),
+    ...running.flatMap(({ id }) => claimOutdatedMembers(c, id)).slice(0, 1),
   ];
 }
 

@@ -1,5 +1,5 @@
 // Establishes why a client or a node times out, and what can still arrive.
-import type { NodeId, Slot } from '../../../base/index.ts';
+import type { NodeId } from '../../../base/index.ts';
 import { sameBallot, type Ballot } from '../../../consensus/index.ts';
 import type { ClientCommand } from '../../claims/parts.ts';
 import type { AnyInFlightMessage, AnyMessage, AnyWorld } from '../../sim/index.ts';
@@ -24,16 +24,6 @@ export function claimCopiesUnderWay(c: StepContext, dropped: AnyInFlightMessage)
   const copies = others.filter((other) => other.to === to && keyOf(other.message) === keyOf(dropped.message)).length;
   return copies === 0 ? [] : [claim(c, 'copies-under-way', { message: toMessageRef(dropped), copies })];
 }
-
-/** Says that this message, which has the slot's entry, has not reached the node that lacks the entry. */
-export const claimEntryUnderWay = (c: StepContext, flight: AnyInFlightMessage, slot: Slot): Claims => [
-  claim(c, 'entry-under-way', {
-    message: toMessageRef(flight),
-    slot,
-    isHeld: flight.waits === true,
-    isDelayed: c.memory.changedDeliveries.get(flight.id) === 'delay',
-  }),
-];
 
 /** Says what has ended a running node's work on the command, if anything has. */
 export function claimOrphanedRequest(c: StepContext, command: ClientCommand, node: NodeId): Claims {

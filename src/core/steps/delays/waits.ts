@@ -90,8 +90,10 @@ export function findMissingReply(c: StepContext, { asker, types, roleOf }: Excha
   if (answer?.fate === 'refused' && isRequest(answer.flight)) return { missing: { node, reason: 'refused' }, event: answer.event };
   const queued = traveling(listMessagesQueuedAt(world, node).filter(isRequest));
   if (queued !== null) return { missing: stop ?? queued };
-  const request = traveling(flights.filter(isRequest));
-  const last = history.at(-1);
+  const last = history.toSorted((a, b) => a.flight.id - b.flight.id).at(-1);
+  const requests = flights.filter(isRequest).sort((a, b) => a.id - b.id);
+  // Any request in flight can still bring the reply, but only the latest attempt is the reason for a repetition.
+  const request = traveling(ignoresSent ? requests.filter(({ id }) => last?.fate !== 'lost' || id > last.flight.id).slice(-1) : requests);
   const isStopped = status === 'crashed' || status === 'damaged';
   if (isStopped && (last === undefined || request !== null || history.some((m) => m.lossReason === 'down'))) return { missing: stop! };
   if (last === undefined || (request !== null && last.fate !== 'lease')) {

@@ -35,6 +35,9 @@ function readRole({ world }: Moment, id: NodeId): Facts {
   return [status, node.role, node.role === 'follower' || ballotOf(world, id)];
 }
 
+/** The members that a node counts, and its part in an election, change only together with these facts. */
+const readProgress = (moment: Moment, id: NodeId): Facts => [readRole(moment, id), readApplied(moment, id), readLogEnd(moment, id)];
+
 const readLeaders = ({ world }: Moment): Facts => world.nodes.map(({ status, node }) => status === 'up' && node.role === 'leader');
 
 function knowsChosen({ world }: Moment, id: NodeId, slot: Slot): boolean {
@@ -58,10 +61,11 @@ const FACT_READERS: { readonly [K in ClaimKind]?: FactReader<K> } = {
   summary: (_claim, m) => readLeaders(m),
   'no-leader-now': (_claim, m) => readAll(m, readRole),
   'not-leader': ({ node }, m) => readRole(m, node),
-  reach: ({ node }, m) => readRole(m, node),
+  reach: ({ node, isProvisional }, m) => [readRole(m, node), isProvisional && readAll(m, readProgress)],
   outranked: ({ node, leader }, m) => [readRole(m, node), readRole(m, leader)],
   fenced: ({ old }, m) => [readRole(m, old), readAll(m, readPromise)],
-  'no-quorum': (_claim, m) => readLeaders(m),
+  'no-quorum': ({ isProvisional }, m) => [readLeaders(m), isProvisional && readAll(m, readProgress)],
+  'change-unlearned': (_claim, m) => readAll(m, readProgress),
   'leader-unheard': ({ message }, m) => [isInFlight(m, message.id), readRole(m, message.from)],
   // A server writes a record whenever it votes.
   'split-vote': (_claim, m) => m.world.nodes.map(({ disk }) => disk.rows.length),
@@ -91,6 +95,8 @@ const FACT_READERS: { readonly [K in ClaimKind]?: FactReader<K> } = {
   'catch-up': ({ node, gap }, m) => gap !== undefined && knowsChosen(m, node, gap),
   'catch-up-request': ({ node }, m) => readApplied(m, node),
   'entry-under-way': ({ message }, m) => [isInFlight(m, message.id), readApplied(m, message.to), readLogEnd(m, message.to)],
+  'previous-attempt': ({ message }, m) => [isInFlight(m, message.id), isQueued(m, message)],
+  'truncated-during-install': ({ to }, m) => readApplied(m, to),
   'needs-checkpoint': ({ node }, m) => readApplied(m, node),
   'checkpoint-withheld': ({ to }, m) => readApplied(m, to),
   'unapplied-write': ({ node }, m) => readApplied(m, node),

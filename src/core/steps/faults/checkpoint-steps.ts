@@ -3,15 +3,13 @@ import { groupBy, type NodeId, type Slot } from '../../../base/index.ts';
 import type { CommandId } from '../../../consensus/index.ts';
 import type { Claim, ClaimFields } from '../../claims/claim.ts';
 import { diskRowsBetween } from '../../sim/cluster/disk.ts';
-import { nodeStateReaderOf, type AnyInFlightMessage, type AnyWorld, type DiskRow } from '../../sim/index.ts';
+import { nodeStateReaderOf, type AnyWorld, type DiskRow } from '../../sim/index.ts';
 import { claim, commandsOf, deliveredMessages, isWitnessNode, type Claims, type StepContext } from '../step-context.ts';
+import { isCheckpointPart } from '../delays/attempts.ts';
 import { listMessagesQueuedAt } from '../delays/waits.ts';
 
 /** How many of a checkpoint's last slots are compared with the chosen entries. */
 const MAX_COMPARED_SLOTS = 16;
-
-export const isCheckpointPart = ({ message: { type } }: AnyInFlightMessage): boolean =>
-  type === 'InstallCheckpoint' || type === 'InstallSnapshot';
 
 function syncedRowsOf(world: AnyWorld, node: NodeId): DiskRow[] {
   const { disk } = world.node(node);
@@ -101,6 +99,37 @@ export function explainWithheldCheckpoint(c: StepContext): Claims {
   );
   if (isInFlight || !memory.takeTopic({ kind: 'checkpoint-withheld', node: to })) return [];
   return [claim(c, 'checkpoint-withheld', { node, to, messages: [message] })];
+}
+
+/** Call when the acting node sends `to` a checkpoint. Says so if `to` had no chance to copy the entries after the previous one. */
+export function claimTruncationDuringInstall(c: StepContext, to: NodeId): Claims {
+  const { world, memory, record } = c;
+  const { happening, actor: node } = record;
+  const install = memory.installs.get(to);
+  if (install?.from !== node || happening.kind !== 'deliver' || happening.flight.from !== to) return [];
+  const { slot, event, savedIn } = install;
+  const { sentBy } = happening.flight;
+  const wasSentDuringInstall = event <= sentBy && sentBy <= (savedIn ?? Infinity);
+  const isStillBehind = world.node(to).node.appliedIndex === slot && slot < world.node(node).node.log.floor;
+  const hasRestarted = (memory.restarts.get(to) ?? -1) > event;
+  return wasSentDuringInstall && isStillBehind && !hasRestarted
+    ? [claim(c, 'truncated-during-install', { node, to, slot }, [event, record.number])]
+    : [];
+}
+
+/** Call when the acting node handles a late checkpoint of the slot. Says whether it is outdated, and whether later entries survive it. */
+export function explainLateCheckpoint(c: StepContext, slot: Slot): Claims {
+  const { id: node, status, node: state } = c.world.node(c.record.actor);
+  if (status !== 'up') return [];
+  const { appliedIndex, log } = state;
+  const isInstalled = c.memory.installs.get(node)?.event === c.record.number;
+  const isOutdated = !isInstalled && slot <= appliedIndex;
+  // The node's own checkpoint can have replaced some of the later entries.
+  const keepsEntries = (isInstalled || isOutdated) && log.floor <= slot && slot < log.last();
+  return [
+    ...(isOutdated ? [claim(c, 'checkpoint-outdated', { node, slot, appliedIndex })] : []),
+    ...(keepsEntries ? [claim(c, 'later-entries-kept', { node, slot })] : []),
+  ];
 }
 
 /** Explains a chosen entry that a node does not apply, because its checkpoint includes an entry that was not chosen. */

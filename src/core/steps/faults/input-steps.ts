@@ -25,6 +25,8 @@ import { isHandled, type FinishedMessage } from '../step-memory.ts';
 import { messageTypesOf, tallyOpenRound, withExpectedReplies } from '../delays/waits.ts';
 import { isOfKind } from '../memory-keys.ts';
 import { claimUnneededReply } from '../delays/unneeded-reply.ts';
+import { isCheckpointPart } from '../delays/attempts.ts';
+import { explainLateCheckpoint } from './checkpoint-steps.ts';
 import { explainCrash, explainPowerFailure, explainRestart } from './disk-steps.ts';
 import { withPowerFailureSubsteps } from './recovery-steps.ts';
 import { claimCopiesUnderWay } from '../delays/delay-steps.ts';
@@ -252,7 +254,10 @@ export function explainWatchedMessage(c: StepContext, isExplained: boolean): Cla
     vote: !isRequestOf('replication'),
     count: !isReply || isCopy || (round.slot === null && memory.roleBefore(message.to)?.role !== 'candidate'),
   };
-  const outcome = OUTCOMES.find(([kind]) => notes.some((n) => n.kind === kind) && isExcluded[kind] !== true)?.[1] ?? null;
+  const lateCheckpoint = isCheckpointPart(happening.flight) ? explainLateCheckpoint(c, message.slot) : [];
+  const reported = OUTCOMES.find(([kind]) => notes.some((n) => n.kind === kind) && isExcluded[kind] !== true)?.[1] ?? null;
+  // Raft has no note for a snapshot that it does not install.
+  const outcome = lateCheckpoint[0]?.kind === 'checkpoint-outdated' ? 'ignored' : reported;
   const isCurrent = round !== null && compareBallots(round.ballot, nodeStateReaderOf(world).promised(world.node(message.to).node)) >= 0;
   const isAccepted = outcome === 'voted' || outcome === 'promised' || (outcome === null && isRequestOf('replication') && isCurrent);
   const isRepeated = isAccepted && record.written.length === 0;
@@ -260,6 +265,7 @@ export function explainWatchedMessage(c: StepContext, isExplained: boolean): Cla
   return [
     claim(c, 'handled', { message, action, outcome: isRepeated ? 'repeated' : outcome, ...(isKnown && { isKnown }) }),
     ...claimUnneededReply(c, happening.flight),
+    ...lateCheckpoint,
   ];
 }
 

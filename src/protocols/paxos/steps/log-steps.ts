@@ -38,7 +38,13 @@ import { toSlotEntry } from './adoption-steps.ts';
 import type { Topic } from '../../../core/steps/memory-keys.ts';
 import { claimErased, explainReplaced } from '../../../core/steps/faults/erasure-steps.ts';
 import { factsOf } from '../../../core/steps/commands/facts.ts';
-import { claimEntryUnderWay } from '../../../core/steps/delays/delay-steps.ts';
+import {
+  claimAttempt,
+  claimCheckpointAttempt,
+  claimEntryAttempt,
+  findLatestAttempt,
+  isCheckpointPart,
+} from '../../../core/steps/delays/attempts.ts';
 import { runningLeaders } from '../../../core/steps/delays/connectivity.ts';
 import { claimErasedCheckpoint } from '../../../core/steps/faults/checkpoint-steps.ts';
 
@@ -152,8 +158,30 @@ export function explainCatchUpRequest(c: Context, { from, fromSlot: first, upTo:
   return [
     claim(c, 'catch-up-request', { node, from, first, last, ...(unchosen !== null && { unchosen }), messages }),
     ...(needsCause ? claimCommitHeard(c, from, first) : told),
-    ...reason,
+    ...withLatestAttempt(c, reason, from, first),
   ];
+}
+
+const isAcceptFor = (node: NodeId, slot: Slot, { to, message }: AnyInFlightMessage): boolean =>
+  to === node && message.type === 'Accept' && message.slot === slot;
+
+/** `reason` says why the acting node lacks the slot. If it names a message, a later attempt to get the entry replaces that. */
+function withLatestAttempt(c: Context, reason: Claims, peer: NodeId, slot: Slot): Claims {
+  const node = c.record.actor;
+  const restart = c.memory.restarts.get(node) ?? -1;
+  const isRequest = ({ from, message, sentBy }: AnyInFlightMessage): boolean =>
+    from === node && sentBy > restart && message.type === 'CatchUpRequest' && message.fromSlot === slot;
+  const isAnswer = (f: AnyInFlightMessage): boolean =>
+    f.to === node &&
+    (f.message.type === 'CatchUpReply' ? f.message.fromSlot === slot : isCheckpointPart(f) && toMessageRef(f).slot >= slot);
+  const hasAsked = findLatestAttempt(c, isRequest) !== undefined;
+  const attempt = findLatestAttempt(c, (f) => isAcceptFor(node, slot, f) || isRequest(f) || (hasAsked && isAnswer(f)));
+  const causes = reason.filter(({ kind }) => kind !== 'entry-missed' && kind !== 'entry-under-way');
+  if (attempt === undefined) return causes;
+  if (attempt.flight.message.type === 'Accept') return causes.length === reason.length ? reason : claimEntryAttempt(c, attempt, slot);
+  // A node that has just sent its checkpoint ignores further requests.
+  const isIgnored = attempt.fate === 'handled' && isRequest(attempt.flight) && c.world.node(peer).node.log.floor >= slot;
+  return [...causes, ...(isIgnored ? claimCheckpointAttempt(c, peer, node) : claimAttempt(c, attempt))];
 }
 
 /** Only in an unsafe run can a commit index cover a slot that is not chosen. */
@@ -200,11 +228,9 @@ function explainUnknownSlot(c: Context, slot: Slot): Claims {
       : [];
   const [erased] = [...claimErasedCheckpoint(c, id, slot), ...claimErased(c, id, slot)];
   if (erased !== undefined) return [erased];
-  const last = c.memory.messages.findLast(({ flight: { to, message: m } }) => to === id && m.type === 'Accept' && m.slot === slot);
-  const late = c.world
-    .flights()
-    .find(({ to, fate, message: m }) => to === id && fate === 'arrive' && m.type === 'Accept' && m.slot === slot);
-  if (last === undefined && late !== undefined) return claimEntryUnderWay(c, late, slot);
+  const last = c.memory.messages.findLast(({ flight }) => isAcceptFor(id, slot, flight));
+  const late = findLatestAttempt(c, (flight) => flight.fate === 'arrive' && isAcceptFor(id, slot, flight));
+  if (last === undefined && late !== undefined && late.fate !== 'queued') return claimEntryAttempt(c, late, slot);
   const isMember = membersOf(c.protocol.electorates(c, id, 'phase2', slot)).includes(id);
   const isKnown = c.memory.configurations[0]!.from <= slot;
   if (last !== undefined || !isKnown) return claimMessageIfLost(c, last);

@@ -13,9 +13,9 @@ import {
 } from '../../../core/steps/consensus/common-note-steps.ts';
 import {
   explainCampaign,
+  explainElectionBlockedByLease,
   explainElectionRequest,
   explainFailedElection,
-  explainNoCampaign,
   explainPreVote,
   explainRefusal,
   explainStepDown,
@@ -176,8 +176,7 @@ function explainRaisedBallot(c: Context, ballot: Ballot): Claims {
 function explainLeaseBlock(c: Context): Claims {
   const [request] = deliveredMessages(c);
   if (request?.type === 'Prepare') return explainRefusal(c, request.from, false, { reason: 'lease' });
-  c.memory.electionOf(c.record.actor).blockedByLease = c.record.number;
-  return c.memory.takeTopic({ kind: 'election-blocked-by-lease' }) ? explainNoCampaign(c, true) : [];
+  return explainElectionBlockedByLease(c);
 }
 
 function explainOldPromise(c: Context, isCounted: boolean): Claims {
@@ -308,6 +307,7 @@ export const PAXOS_STEPS: ProtocolSteps<MultiPaxos> = {
       };
     });
   },
+  membersInEffect: (node) => configurationForSlot(node, node.commitIndex + 1).members,
   roundOf({ from, to, message: m }) {
     if (m.type === 'Prepare' || m.type === 'Promise')
       return {

@@ -44,6 +44,9 @@ const NOTABLE = { interest: 'notable' } as const;
 const LANDMARK = { interest: 'landmark' } as const;
 const entries = (n: number): string => pluralize(n, 'entry', 'entries');
 
+const describeKeptEntries = ({ log }: Raft['node'], snapshotIndex: number): string =>
+  log.last() > snapshotIndex ? '. It keeps its later entries' : '';
+
 const SINGLE_NOTE_DESCRIBERS = {
   ...ELECTION_DESCRIBERS,
   mismatch: ({ prevIndex }) => {
@@ -64,8 +67,10 @@ const SINGLE_NOTE_DESCRIBERS = {
     const phrase = `sends ${nodeName(n.to)} InstallSnapshot (index ${n.index}), because it has truncated the entries that ${nodeName(n.to)} needs`;
     return serverSentence(72, 'checkpoint', ['RS2'], phrase, NOTABLE);
   },
-  install: (n) =>
-    serverSentence(80, 'checkpoint', ['RS2'], `replaces its state with ${nodeName(n.from)}’s snapshot up to index ${n.index}`, LANDMARK),
+  install: (n, { world, record }) => {
+    const phrase = `replaces its state with ${nodeName(n.from)}’s snapshot up to index ${n.index}`;
+    return serverSentence(80, 'checkpoint', ['RS2'], phrase + describeKeptEntries(world.node(record.actor).node, n.index), LANDMARK);
+  },
   queue: (n, { world, record }) => {
     const reason = world.node(record.actor).node.leadership?.transfer
       ? 'a leadership transfer is in progress'
@@ -197,7 +202,8 @@ function describeReadStage(n: RaftDecisionOfKind<'read'>, { record }: RaftEventC
 }
 
 function describeDelivery({ from, to, message: m }: Flight<Raft>, { world }: RaftEventContext): EventDescriptionPart {
-  const { term, commitIndex } = world.node(to).node;
+  const server = world.node(to).node;
+  const { term, commitIndex } = server;
   const toSentence = (rule: string, phrase: string): EventDescriptionPart =>
     serverSentence(20, eventFilterForMessage(m), [rule], phrase, messageSlotAndCommand(m));
   const stored = (action: string, index: number): EventDescriptionPart =>
@@ -205,6 +211,11 @@ function describeDelivery({ from, to, message: m }: Flight<Raft>, { world }: Raf
   const name = formatMessageWithSender(m, from);
   if ((m.type === 'AppendEntries' || m.type === 'InstallSnapshot') && m.term < term)
     return toSentence('RE3', `rejects ${name}, because it is already in term ${term}`);
+  if (m.type === 'InstallSnapshot')
+    return toSentence(
+      'RS2',
+      `ignores ${name}, because it has already committed those entries${describeKeptEntries(server, m.snapshot.index)}`,
+    );
   if (m.type === 'AppendEntries')
     return m.entries.length === 0
       ? toSentence('RE1', `receives ${name} and resets its election timer`)

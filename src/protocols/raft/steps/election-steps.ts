@@ -4,11 +4,17 @@ import type { LogEnd, VoteRefusal } from '../../../core/claims/election-claims.t
 import { isQuorum, makeTally, membersOf } from '../../../core/claims/parts.ts';
 import { isUnsafeConfig, localTime, type Flight } from '../../../core/sim/index.ts';
 import { explainConnectivity, findNodeWithQuorum } from '../../../core/steps/delays/connectivity.ts';
-import { closeCampaign, explainElectionRequest, explainRefusal } from '../../../core/steps/consensus/election-steps.ts';
+import {
+  closeCampaign,
+  explainElectionBlockedByLease,
+  explainElectionRequest,
+  explainRefusal,
+} from '../../../core/steps/consensus/election-steps.ts';
 import { claim, claimIdeaOnce, type Claims, type NoteOfKind, type StepContext } from '../../../core/steps/step-context.ts';
 import { raftTermToBallot } from '../../../consensus/index.ts';
+import { isBoundByLease } from '../algorithm/leases.ts';
 import type { RequestVote } from '../algorithm/messages.ts';
-import { hasLeader } from '../algorithm/server.ts';
+import { hasLeader, mayCampaign } from '../algorithm/server.ts';
 import { findOutdatedVoteRequest, logComparisonOf } from '../presentation/describe-raft-election.ts';
 import type { Raft } from '../simulation/raft.ts';
 
@@ -29,6 +35,15 @@ export function findElectionRequest(c: Context): Claims {
   if (request?.type !== 'RequestVote') return [];
   const claims = explainElectionRequest(c, raftTermToBallot(request.term), { logEnd: logEndOf(request) });
   return claims.length === 0 ? [] : [...claims, ...claimIdeaOnce(c, 'log-check', comparesLogs(c))];
+}
+
+/** A server that is bound by a lease lets its election timer expire without a note (rule RR2). */
+export function explainLeaseWait(c: Context): Claims {
+  const { happening, worldNotes, actor } = c.record;
+  const { status, node, clock } = c.world.node(actor);
+  const hasTimedOut = happening.kind === 'timer' && happening.timer === 'election' && worldNotes.length === 0;
+  if (!hasTimedOut || status !== 'up' || node.role === 'leader' || !mayCampaign(node)) return [];
+  return isBoundByLease(node, localTime(clock, c.world.now)) ? explainElectionBlockedByLease(c) : [];
 }
 
 export function explainVoteDecision(c: Context, note: VoteNote): Claims[] {

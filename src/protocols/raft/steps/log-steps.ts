@@ -1,7 +1,7 @@
 // Steps of Raft's log replication: appending, committing, and repairing a follower's log.
 import type { NodeId, Slot } from '../../../base/index.ts';
 import type { SlotEntry } from '../../../core/claims/parts.ts';
-import { isUnsafeConfig, type Flight } from '../../../core/sim/index.ts';
+import { isUnsafeConfig, type AnyInFlightMessage, type Flight } from '../../../core/sim/index.ts';
 import { canExchangeMessages, runningLeaders } from '../../../core/steps/delays/connectivity.ts';
 import {
   explainLearned,
@@ -20,7 +20,7 @@ import {
   type NoteOfKind,
   type StepContext,
 } from '../../../core/steps/step-context.ts';
-import { claimEntryUnderWay } from '../../../core/steps/delays/delay-steps.ts';
+import { claimCheckpointAttempt, claimEntryAttempt, findLatestAttempt } from '../../../core/steps/delays/attempts.ts';
 import { claimMessageIfLost } from '../../../core/steps/delays/waits.ts';
 import { raftTermToBallot } from '../../../consensus/index.ts';
 import type { Raft } from '../simulation/raft.ts';
@@ -105,9 +105,8 @@ export function explainMismatch(c: Context, { prevIndex }: Note<'mismatch'>): Cl
 
 function explainTruncated(c: Context, leader: NodeId): Claims {
   const node = c.record.actor;
-  const last = c.memory.messages.findLast(({ flight: f }) => f.from === leader && f.to === node && f.message.type === 'InstallSnapshot');
-  const missed = claimMessageIfLost(c, last);
-  const reason = missed.length > 0 ? missed : claimErasedCheckpoint(c, node, c.world.node(node).node.log.last() + 1);
+  const previous = claimCheckpointAttempt(c, leader, node);
+  const reason = previous.length > 0 ? previous : claimErasedCheckpoint(c, node, c.world.node(node).node.log.last() + 1);
   return [claim(c, 'needs-checkpoint', { node, leader }), ...reason];
 }
 
@@ -123,18 +122,21 @@ export function explainIgnoredReply(c: Context): Claims {
 function explainShortLog(c: Context): Claims | null {
   const { id, node } = c.world.node(c.record.actor);
   const slot = node.log.last() + 1;
-  const carriesSlot = ({ to, message: m }: Flight<Raft>): boolean =>
+  const carriesSlot = ({ to, message: m }: AnyInFlightMessage): boolean =>
     to === id && m.type === 'AppendEntries' && m.prevIndex < slot && slot <= m.prevIndex + m.entries.length;
   const late = c.world.flights().filter((f) => f.fate === 'arrive' && carriesSlot(f));
   const isPostponed = (f: Flight<Raft>): boolean => f.waits === true || c.memory.changedDeliveries.get(f.id) === 'delay';
-  if (late.length > 0) return late.every(isPostponed) ? claimEntryUnderWay(c, late[0]!, slot) : null;
+  const attempt = findLatestAttempt(c, carriesSlot);
+  const latest = claimEntryAttempt(c, attempt, slot);
+  if (late.length > 0) return late.every(isPostponed) ? latest : null;
   const erased = claimErased(c, id, slot);
   if (erased.length > 0) return erased;
   const copies = c.memory.messages.filter(({ flight }) => carriesSlot(flight));
   const last = copies.at(-1);
   const first = copies.find((m) => m.fate === 'lost');
+  const hasOtherFirstCause = latest.length > 0 && first?.lossReason !== attempt?.fate;
   if (last?.flight.message.type !== 'AppendEntries' || last.fate === 'lost')
-    return [...claimMessageIfLost(c, first), ...(last?.lossReason === first?.lossReason ? [] : claimMessageIfLost(c, last))];
+    return [...(hasOtherFirstCause ? claimMessageIfLost(c, first) : []), ...latest];
   const { term, prevIndex } = last.flight.message;
   if (term === node.term) return null;
   return last.fate === 'refused' && prevIndex === slot - 1

@@ -29,9 +29,10 @@ import {
   type StepContext,
 } from '../../../core/steps/step-context.ts';
 import { raftTermToBallot } from '../../../consensus/index.ts';
+import { votersOf } from '../algorithm/configuration.ts';
 import type { RaftDecision } from '../algorithm/effects.ts';
 import type { Raft } from '../simulation/raft.ts';
-import { explainForgottenVote, explainVoteDecision, findElectionRequest } from './election-steps.ts';
+import { explainForgottenVote, explainLeaseWait, explainVoteDecision, findElectionRequest } from './election-steps.ts';
 import {
   explainCommit,
   explainCopiedEntries,
@@ -136,6 +137,7 @@ export const RAFT_STEPS: ProtocolSteps<Raft> = {
     const { old, members } = appended === undefined ? log.configuration() : log.configurationAt(appended.index - 1);
     return (old === null ? [members] : [old, members]).map((side) => ({ members: side, needed: majorityOf(side.length) }));
   },
+  membersInEffect: ({ log, commitIndex }) => votersOf(log.configurationAt(commitIndex)),
   roundOf({ from, to, message: m }) {
     if (m.type === 'RequestVote' && !m.pre) return { node: from, ballot: raftTermToBallot(m.term), slot: null };
     if (m.type === 'Vote' && m.granted && !m.pre) return { node: to, ballot: raftTermToBallot(m.election), slot: null };
@@ -171,5 +173,6 @@ export const RAFT_STEPS: ProtocolSteps<Raft> = {
   queueReason: ({ leadership }, reported) => (reported === 'window' && (leadership?.transfer ?? null) !== null ? 'transfer' : reported),
   modes: () => ({ isBasic: false, isThrifty: false, hasWitnesses: false }),
   findSteps,
+  findWait: explainLeaseWait,
   findElectionRequest,
 };
