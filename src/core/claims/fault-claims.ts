@@ -145,7 +145,7 @@ const describeOutcome = (outcome: FaultClaims['handled']['outcome']): string => 
 function describeNoQuorum({ tally, hasLeader, repliesEarly, isProvisional }: FaultClaims['no-quorum']): string {
   const quorum = nameQuorum(tally.electorates);
   if (isProvisional)
-    return `At this moment, ${isQuorum(tally) ? 'no possible leader reaches enough nodes' : `too few nodes are available for ${quorum}`}.`;
+    return `At this moment, ${isQuorum(tally) ? `no ${hasLeader ? 'node' : 'possible leader'} reaches enough nodes for a write` : `too few nodes are available for ${quorum}`}.`;
   if (repliesEarly) return `No node reaches a quorum, so no new entry can be chosen${EARLY_REPLY_CLAUSE}.`;
   if (!isQuorum(tally))
     return `Too few nodes are available for ${quorum}, so ${tally.electorates[0]!.phase === 1 ? 'no leader can be elected, and ' : ''}no new write can complete.`;

@@ -6,7 +6,7 @@ import { isQuorum, makeTally, membersOf, type Tally } from '../../claims/parts.t
 import { nodeStateReaderOf, type AnyWorld, type AnySimNode } from '../../sim/index.ts';
 import { claim, ballotOf, type Claims, type StepContext } from '../step-context.ts';
 import { claimUnlearnedChange, findMostAdvancedNode, mayMembersChange } from './changing-members.ts';
-import { dropsAllMessagesOfType, messageTypesOf } from './waits.ts';
+import { dropsAllMessagesOfType, messageTypesOf, tallyOpenRound, withExpectedReplies } from './waits.ts';
 
 /** Returns the leaders that are up, highest ballot first. */
 export const runningLeaders = (world: AnyWorld): NodeId[] =>
@@ -96,6 +96,15 @@ function claimQuorumAround(c: StepContext, node: NodeId): Claims {
   return isGroup && !isLeader(c, node) ? [claim(c, 'connected', { tally })] : claimReach(c, node);
 }
 
+/** A candidate can win with replies that it has counted or that are under way, from nodes that it no longer reaches. */
+function mayWinOpenElection(c: StepContext, node: NodeId): boolean {
+  const round = { node, ballot: ballotOf(c.world, node), slot: null };
+  const counted = tallyOpenRound(c, round);
+  if (counted === null) return false;
+  const { nodes, electorates } = withExpectedReplies(c, round, counted);
+  return isQuorum(makeTally(electorates, (id) => nodes.includes(id) || canExchangeMessages(c.world, node, id, 'election')));
+}
+
 /** Says whether the leader reaches a quorum and, if not, whether another node does. */
 export function explainConnectivity(c: StepContext): Claims {
   const { world } = c;
@@ -107,8 +116,7 @@ export function explainConnectivity(c: StepContext): Claims {
   const tallyFor = (phase: QuorumPhase): Tally => makeTally(c.protocol.electorates(c, leader ?? newest.id, phase), isUp);
   const tally = tallyFor('phase2');
   const running = world.nodes.filter(({ id }) => isUp(id));
-  // A candidate can win with replies that it has counted or that are in flight, from nodes that it no longer reaches.
-  const mayElectLeader = isQuorum(tally) && running.some(({ node }) => node.role === 'candidate');
+  const mayElectLeader = isQuorum(tally) && running.some(({ id }) => mayWinOpenElection(c, id));
   return [
     claim(c, 'no-quorum', {
       tally: isQuorum(tally) && leader === undefined ? tallyFor('phase1') : tally,

@@ -248,10 +248,11 @@ export function explainWatchedMessage(c: StepContext, isExplained: boolean): Cla
   const others = memory.messages.filter(({ flight, fate }) => flight.from === message.from && flight.id !== message.id && fate !== 'lost');
   const isCopy = isReply && others.some(({ flight }) => c.protocol.messageRoleIn(round, flight.message) === 'reply');
   const isRequestOf = (phase: 'election' | 'replication'): boolean => message.type === messageTypesOf(world, phase).request;
-  // The receiver can also support its own election, or add an entry of its own.
+  // The receiver can also support its own election, have a lease prevent that, or add an entry of its own.
   const isExcluded: Partial<Record<string, boolean>> = {
     supported: !isRequestOf('election'),
     vote: !isRequestOf('replication'),
+    'lease-refused': message.type === 'Request',
     count: !isReply || isCopy || (round.slot === null && memory.roleBefore(message.to)?.role !== 'candidate'),
   };
   const lateCheckpoint = isCheckpointPart(happening.flight) ? explainLateCheckpoint(c, message.slot) : [];
