@@ -107,3 +107,16 @@ test(
     await expect.poll(async () => (await lab.run()).title).toBe('A calm cluster');
   },
 );
+
+test('in the guided view, the search starts from the rule that is off, and its run plays to the violation', async ({ lab, page }) => {
+  await lab.openWorld('title Broken\ncluster 3 break=own-value');
+  await page.getByRole('button', { name: 'Guided view' }).click();
+  await lab.command('Random testing');
+  const drawer = lab.drawer('Random testing');
+  await expect(drawer.getByRole('combobox', { name: 'Rule turned off' })).toContainText('Own value');
+  await drawer.getByRole('button', { name: 'Find a violation', exact: true }).click();
+  await lab.waitForPlayAfter(() => drawer.getByRole('button', { name: 'Play the run' }).click());
+  await lab.selectFastestAutomaticSpeed();
+  await expect(page.getByText(/^Violated:/)).toBeVisible();
+  expect((await lab.frame()).config.switches).toEqual(['own-value']);
+});

@@ -1,4 +1,4 @@
-// Tests the text, JSON and trace output of `synod explore`, and the exhaustive searches listed in docs/reference/model-checker.md.
+// Tests the text, JSON and trace output of `synod explore`, and the exhaustive searches listed in docs/development/model-checker.md.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { runCli, useTempFolder } from './testing.ts';
@@ -7,8 +7,8 @@ const { at } = useTempFolder();
 const FOLDER = 'src/addons/verification/explore/model';
 const DUEL = `${FOLDER}/testdata/two-candidates.txt`;
 
-/** Rows of the table in docs/reference/model-checker.md: a scenario with options, and its state count. */
-const ROWS = [...readFileSync('docs/reference/model-checker.md', 'utf8').matchAll(/^\| .* \| `(\S+\.txt.*)` \| ([\d,]+) \|$/gm)].map(
+/** Rows of the table in docs/development/model-checker.md: a scenario with options, and its state count. */
+const ROWS = [...readFileSync('docs/development/model-checker.md', 'utf8').matchAll(/^\| .* \| `(\S+\.txt.*)` \| ([\d,]+) \|$/gm)].map(
   ([, command, states]) => ({ command: command!, states: Number(states!.replaceAll(',', '')) }),
 );
 const MAX_QUICK_STATES = 1_500;

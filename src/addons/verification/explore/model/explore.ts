@@ -1,5 +1,5 @@
 // A bounded model checker. It explores every interleaving from a given state breadth first, so the first path to a finding is a shortest
-// one. docs/reference/model-checker.md explains why the reductions miss nothing.
+// one. docs/development/model-checker.md explains why the reductions miss nothing.
 import type { Slot } from '../../../../base/index.ts';
 import type { InvariantChecks, AnyWorld } from '../../../../core/sim/types.ts';
 import type { ExplorerStep } from './actions.ts';

@@ -1,4 +1,4 @@
-// The hooks that a protocol gives the random search and the model checker. docs/reference/model-checker.md explains why the model
+// The hooks that a protocol gives the random search and the model checker. docs/development/model-checker.md explains why the model
 // checker's hooks are sound.
 import type { EventNumber, Micros, NodeId } from '../../../../base/index.ts';
 import type { RunHeader } from '../../../../core/sim/inputs.ts';

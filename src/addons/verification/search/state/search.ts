@@ -151,7 +151,7 @@ function notifyIfDrawerClosed({ found, small }: RandomSearchResult): void {
 
 /** Counterexample playback starts this long before the violation: in wall-clock seconds at a fixed speed, and otherwise in steps. */
 const LEAD_IN_SECONDS = 3;
-const LEAD_IN_STEPS = 3;
+const LEAD_IN_STEPS = 2;
 const MICROS_PER_SECOND = 1_000_000;
 
 /** Opens the counterexample and plays it from shortly before the violation, or from the start. The search result stays visible. */
