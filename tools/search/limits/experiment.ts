@@ -14,7 +14,7 @@ export const MEASURED_MICROS: Micros = 5_000_000;
 const STEADY_FACTOR = 1.3;
 const FEW_REPLIES = 50;
 /** A limit is clear if relieving it gives this factor, no other relief gives half of its increase, and the throughput is steady. */
-const CLEAR_GAIN = 1.3;
+export const CLEAR_GAIN = 1.3;
 
 type Relief = (trial: Trial) => Trial;
 
@@ -86,6 +86,16 @@ function runTrial(trial: Trial): TrialRun {
   return { journal, events: world.events, warmUpReplies, replies };
 }
 
+/** Returns the factor by which the limit's best relief multiplies the replies of `run`, if the relief is applied `times` times. */
+export function measureGain(trial: Trial, run: TrialRun, limit: LoadLimit, times: number = 1): number {
+  const gains = RELIEFS[limit].map((relieve) => {
+    let relieved = trial;
+    for (let i = 0; i < times; i++) relieved = relieve(relieved);
+    return isDeepStrictEqual(relieved, trial) ? 1 : runTrial(relieved).replies / Math.max(1, run.replies);
+  });
+  return Math.max(...gains);
+}
+
 export interface Experiment {
   readonly run: TrialRun;
   /** The factor by which each relief multiplies the replies. */
@@ -97,10 +107,7 @@ export interface Experiment {
 
 export function runExperiment(trial: Trial): Experiment {
   const run = runTrial(trial);
-  const gainOf = (relieved: Trial): number =>
-    isDeepStrictEqual(relieved, trial) ? 1 : runTrial(relieved).replies / Math.max(1, run.replies);
-  const entries = LIMITS.map((limit) => [limit, Math.max(...RELIEFS[limit].map((relieve) => gainOf(relieve(trial))))]);
-  const gains = Object.fromEntries(entries) as Experiment['gains'];
+  const gains = Object.fromEntries(LIMITS.map((limit) => [limit, measureGain(trial, run, limit)])) as Experiment['gains'];
   const [best, second] = LIMITS.toSorted((a, b) => gains[b] - gains[a]) as [LoadLimit, LoadLimit];
   const isSteady = run.replies <= (STEADY_FACTOR * run.warmUpReplies * MEASURED_MICROS) / (WARM_UP_MICROS / 2) + FEW_REPLIES;
   const isClear = isSteady && gains[best] >= CLEAR_GAIN && gains[second] - 1 <= (gains[best] - 1) / 2;

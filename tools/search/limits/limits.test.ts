@@ -2,15 +2,15 @@
 import '../../../src/protocols/register/all.ts';
 import { expect, it } from 'vitest';
 import { eachByTier, seedRangesByTier } from '../../../src/base/tier-testing.ts';
-import { runExperiment } from './experiment.ts';
+import { LIMITS, runExperiment } from './experiment.ts';
 import { drawLoadedCluster } from './random-load.ts';
 import { drawTrial, makeUndisturbedTrial, type Trial } from './random-trial.ts';
-import { describeScore, listFalseSteps, scoreTrial } from './score.ts';
+import { areLimitsWrong, describeScore, listFalseSteps, scoreTrial } from './score.ts';
 
 function judge(trial: Trial) {
   const experiment = runExperiment(trial);
   const score = scoreTrial(trial, experiment);
-  return { ...experiment, ...score, kind: trial.kind, text: describeScore(experiment, score) };
+  return { ...experiment, ...score, trial, kind: trial.kind, text: describeScore(experiment, score) };
 }
 
 eachByTier(it, { slow: 3 }, [
@@ -23,6 +23,7 @@ eachByTier(it, { slow: 3 }, [
 ] as const)('the steps name %s where relieving it gives the largest gain', (limit, seed) => {
   const result = judge(makeUndisturbedTrial(drawLoadedCluster(seed)));
   expect([result.clearLimit, result.verdict], result.text).toEqual([limit, 'right']);
+  expect(LIMITS.filter((named) => !areLimitsWrong(result.trial, result, [named]))).toEqual([limit]);
 });
 
 // More clients give the largest gain, although a resource is saturated or the run begins with repeated elections.
@@ -57,6 +58,18 @@ eachByTier(
   const result = judge(drawTrial(seed));
   expect(result.verdict, result.text).not.toBe('wrong');
 });
+
+it(
+  'a network card that resends fill at twice its rate is a real limit, and the other resources of that run are not',
+  { tags: ['soak'] },
+  () => {
+    const trial = drawTrial(5142);
+    const result = judge(trial);
+    expect(result.gains.card).toBeLessThan(1);
+    expect([result.clearLimit, result.reports.at(-1)!.limits, result.verdict]).toEqual([null, ['card'], 'unclear']);
+    expect(LIMITS.filter((limit) => !areLimitsWrong(trial, result, [limit]))).toEqual(['card']);
+  },
+);
 
 it('a stall that is about to end has a reason', { tags: ['soak'] }, () => {
   const trial = drawTrial(5295);

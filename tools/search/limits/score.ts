@@ -6,11 +6,16 @@ import { BLOCK_EVENTS } from '../../../src/core/steps/step-detector.ts';
 import type { Step } from '../../../src/core/view/board/step.ts';
 import { checkClaims } from '../claims/check-claims.ts';
 import { RunRecord } from '../claims/run-record.ts';
-import { LIMITS, MEASURED_MICROS, type Experiment } from './experiment.ts';
+import { CLEAR_GAIN, LIMITS, MEASURED_MICROS, measureGain, type Experiment } from './experiment.ts';
 import type { Trial } from './random-trial.ts';
 
 /** Even without a clear limit, a named limit is wrong if relieving it gains less than this, although the clients want that much more. */
 const MIN_GAIN = 1.05;
+/**
+ * Resends can fill a resource of twice the capacity too, so a limit is also real if this many doublings give a clear gain. A resource that
+ * only adds latency cannot pass that test: if halving its time gains less than `MIN_GAIN`, removing it gains at most about twice that.
+ */
+const DOUBLINGS = 3;
 
 export interface Score {
   /** The reports after the last change, in order. */
@@ -21,8 +26,21 @@ export interface Score {
   readonly steps: readonly Step[];
 }
 
-export function scoreTrial({ before, after }: Trial, { run, gains, isSteady, clearLimit }: Experiment): Score {
-  const moment = Moment.first({ config: before });
+/** Whether the experiment contradicts a step that names these limits. */
+export function areLimitsWrong(trial: Trial, { run, gains, isSteady, clearLimit }: Experiment, limits: readonly LoadLimit[]): boolean {
+  if (limits.length === 0) return false;
+  if (clearLimit !== null) return !limits.includes(clearLimit);
+  const { load, clients, openPerSecond } = trial.after;
+  const wanted = load === 'open' ? (clients * openPerSecond * MEASURED_MICROS) / 1_000_000 : Infinity;
+  const canGain = (limit: LoadLimit): boolean => limit === 'clients' || wanted > 1.1 * run.replies;
+  const gainsNothing = (limit: LoadLimit): boolean =>
+    canGain(limit) && gains[limit] < MIN_GAIN && measureGain(trial, run, limit, DOUBLINGS) < CLEAR_GAIN;
+  return isSteady && run.replies > 0 && limits.every(gainsNothing);
+}
+
+export function scoreTrial(trial: Trial, experiment: Experiment): Score {
+  const { run, clearLimit } = experiment;
+  const moment = Moment.first({ config: trial.before });
   const lastInput = run.journal.at(-1)?.event ?? -1;
   const reports: LoadReport[] = [];
   const steps: Step[] = [];
@@ -33,11 +51,7 @@ export function scoreTrial({ before, after }: Trial, { run, gains, isSteady, cle
     const step = findLoadStep(moment, 0) ?? (moment.event % BLOCK_EVENTS === 0 ? makeLoadReminderStep(moment, moment) : null);
     if (step !== null && step.kind !== 'time-passes') steps.push(step);
   }
-  const wanted = after.load === 'open' ? (after.clients * after.openPerSecond * MEASURED_MICROS) / 1_000_000 : Infinity;
-  const gainsNothing = (limit: LoadLimit): boolean => gains[limit] < MIN_GAIN && (limit === 'clients' || wanted > 1.1 * run.replies);
-  const fails = (limits: readonly LoadLimit[]): boolean =>
-    clearLimit === null ? isSteady && run.replies > 0 && limits.every(gainsNothing) : !limits.includes(clearLimit);
-  if (reports.some(({ limits }) => limits.length > 0 && fails(limits))) return { reports, steps, verdict: 'wrong' };
+  if (reports.some(({ limits }) => areLimitsWrong(trial, experiment, limits))) return { reports, steps, verdict: 'wrong' };
   if (clearLimit === null) return { reports, steps, verdict: 'unclear' };
   return { reports, steps, verdict: reports.at(-1)?.limits[0] === clearLimit ? 'right' : 'unnamed' };
 }
