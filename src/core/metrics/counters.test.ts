@@ -1,11 +1,10 @@
-// `RunMetricsCollector`, `RunCounters` and `TrendCollector` must agree. A Reject counts in the phase of the message it rejects, and each
+// `RunMetricsCollector` and `RunCounters` must agree. A Reject counts in the phase of the message it rejects, and each
 // command counts once.
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config/config.ts';
 import { RunMetricsCollector } from './meter.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import { cloneCounters, computeRecentMetrics, makeRunCounters, MAX_REPLY_SAMPLES, updateRunCounters } from './counters.ts';
-import { TrendCollector } from './trend.ts';
 import { PAXOS_STATE_READER } from '../../protocols/paxos/simulation/paxos-reader.ts';
 
 const WORLDS: readonly (readonly [string, Partial<WorldConfig>])[] = [
@@ -17,7 +16,7 @@ const WORLDS: readonly (readonly [string, Partial<WorldConfig>])[] = [
 describe('messages and commands', () => {
   it.each(WORLDS)('are counted the same by all counters: %s', { tags: ['slow'] }, (_, change) => {
     const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, ...change } });
-    const [meter, counters, trend] = [new RunMetricsCollector(), makeRunCounters(), new TrendCollector()];
+    const [meter, counters] = [new RunMetricsCollector(), makeRunCounters()];
     const rejects = { Prepare: 0, Accept: 0 };
     const others = { phase1: 0, phase2: 0 };
     const done = new Set<string>();
@@ -25,7 +24,6 @@ describe('messages and commands', () => {
       const record = world.step()!;
       meter.observe(PAXOS_STATE_READER.common(record));
       updateRunCounters(counters, PAXOS_STATE_READER.common(record));
-      trend.observe(record, world);
       for (const n of record.notes)
         if (n.kind === 'apply') for (const r of n.results) if (!r.repeated) done.add(`${r.session}#${r.sequence}`);
       for (const f of record.sent) {
@@ -42,9 +40,6 @@ describe('messages and commands', () => {
     const { phase1, phase2 } = meter.messages;
     expect([counters.phase1, counters.phase2]).toEqual([phase1, phase2]);
     expect([phase1, phase2]).toEqual([others.phase1 + rejects.Prepare, others.phase2 + rejects.Accept]);
-    const { bins } = trend.series();
-    expect(bins.reduce((sum, b) => sum + b.phase1, 0)).toBe(phase1);
-    expect(bins.reduce((sum, b) => sum + b.phase2, 0)).toBe(phase2);
     expect(counters.messages).toBe(Object.values(meter.messages).reduce((a, b) => a + b, 0));
     expect([counters.commands, meter.totals.commands]).toEqual([done.size, done.size]);
   });

@@ -4,6 +4,7 @@
 import type { Slot } from '../../base/index.ts';
 import type { Command, Entry } from '../../consensus/index.ts';
 import { nodeStateReaderOf, type AnySimNode, type AnyWorld } from '../sim/index.ts';
+import { isCommandAcknowledged } from '../sim/cluster/clients.ts';
 
 /** Numbers of client commands that a cluster-wide power failure would lose. */
 export interface PowerFailureLoss {
@@ -24,10 +25,9 @@ export function estimatePowerFailureLoss(world: AnyWorld): PowerFailureLoss {
   const inCache = world.nodes.map((n) => collectCachedVotes(world, n, cached));
   if (cached.size === 0) return NO_COST;
   for (const [i, n] of world.nodes.entries()) excludeDurable(world, n, inCache[i]!, cached);
-  const answered = answeredUpTo(world);
   const cost = { acknowledged: 0, unacknowledged: 0 };
   for (const commands of cached.values())
-    for (const c of commands.values()) cost[c.sequence <= (answered.get(c.session) ?? 0) ? 'acknowledged' : 'unacknowledged']++;
+    for (const c of commands.values()) cost[isCommandAcknowledged(world, c) ? 'acknowledged' : 'unacknowledged']++;
   return cost;
 }
 
@@ -68,9 +68,4 @@ function excludeDurable(world: AnyWorld, n: AnySimNode, inCache: ReadonlySet<Slo
 
 function excludeEntry(entry: Entry, commands: Map<string, Command>): void {
   if (entry.type === 'commands') for (const c of entry.commands) commands.delete(commandKey(c));
-}
-
-// Rule S1: a session's requests are answered in order.
-function answeredUpTo(world: AnyWorld): ReadonlyMap<number, number> {
-  return new Map(world.sessions.map((s) => [s.id, s.state === 'idle' ? s.sequence : s.sequence - 1]));
 }

@@ -8,6 +8,8 @@ import { makeMetricsWriter } from '../trace/exports/metrics.ts';
 import { describeEvent } from '../narration/describe.ts';
 import { RunMetricsCollector } from './meter.ts';
 import { TrendCollector } from './trend.ts';
+import { listEndedMessages } from '../sim/event-facts.ts';
+import { computeRecentMetrics } from './counters.ts';
 
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 
@@ -23,7 +25,7 @@ it.each(['multi-paxos', 'raft'] as const)('the counters, the meter, the trend an
     const record = moment.step(journal)!;
     meter.observe(reader.common(record));
     trend.observe(record, world);
-    lines.push(...csv.take({ record, getDescription: () => describeEvent(record, world) }));
+    lines.push(...csv.take({ record, endedMessages: listEndedMessages(record, []), getDescription: () => describeEvent(record, world) }));
     for (const n of record.worldNotes) if (n.kind === 'answered') latencies.push(n.afterMicros);
     const flight = record.sent.find((f) => f.from !== f.to);
     if (moment.event > 500 && journal.length === 0 && flight !== undefined)
@@ -37,8 +39,7 @@ it.each(['multi-paxos', 'raft'] as const)('the counters, the meter, the trend an
   expect(counters).toMatchObject(meter.totals);
   expect(counters.acknowledged).toBe(latencies.length);
   expect(sum(bins.map((b) => b.answered))).toBe(counters.acknowledged);
-  expect(sum(bins.map((b) => b.phase1))).toBe(counters.phase1);
-  expect(sum(bins.map((b) => b.phase2))).toBe(counters.phase2);
+  expect(computeRecentMetrics(counters, moment.at)).toMatchObject(bins.at(-1)!.end.cost);
   expect(sum(column('answers'))).toBe(counters.acknowledged);
   expect(Math.max(...column('max_latency_micros'))).toBe(Math.max(...latencies));
   // In the CSV export, `elections` counts elections started.

@@ -10,6 +10,7 @@ import {
   type NormalizedEventRecord,
   type SimulatorNote,
 } from '../sim/index.ts';
+import { isSentOverNetwork } from '../sim/event-facts.ts';
 
 /** Mutable counts over a sequence of events. Stored state snapshots and simulation engine version 3 rely on the field names. */
 export interface EventTotals {
@@ -138,7 +139,8 @@ const CLASS_BY_KIND: Readonly<Record<MessageKind, MessageMetricsCategory>> = {
 };
 
 /** Returns null unless this event sent the message over the network. */
-function classifySentMessage(f: AnyInFlightMessage, { number, happening }: NormalizedEventRecord): MessageMetricsCategory | null {
-  if (f.from === f.to || f.sentBy !== number) return null;
+function classifySentMessage(f: AnyInFlightMessage, record: NormalizedEventRecord): MessageMetricsCategory | null {
+  if (!isSentOverNetwork(f, record)) return null;
+  const { happening } = record;
   return CLASS_BY_KIND[messageKindOf(f.message, happening.kind === 'deliver' ? happening.flight.message : undefined)];
 }

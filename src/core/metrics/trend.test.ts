@@ -35,11 +35,11 @@ test('is not affected by intermediate reads', { tags: ['slow'] }, () => {
 test("reports the offered and unanswered commands, the leader's queue, messages per command and latency", () => {
   const { bins } = collectTrend(4_000_000).seen;
   const bin = bins.at(-2)!;
-  expect(bin.queued).toBeGreaterThanOrEqual(3);
-  expect(bin.unanswered).toBe(6);
+  expect(bin.end.queued).toBeGreaterThanOrEqual(3);
+  expect(bin.end.unanswered).toBe(6);
   expect(Math.abs(bin.offered! - bin.answered)).toBeLessThanOrEqual(6);
   expect(bin.p50Micros).toBeGreaterThan(40_000);
   expect(bin.p99Micros).toBeGreaterThanOrEqual(bin.p50Micros!);
-  expect((bin.phase1 + bin.phase2) / bin.answered).toBeCloseTo(8, -1);
+  expect(bin.end.cost.phase2 / bin.end.cost.commands).toBeCloseTo(8, 0);
   expect(bins[0]).toMatchObject({ answered: 0, p50Micros: null, p99Micros: null });
 });

@@ -1,21 +1,36 @@
 // Time series of a run's commands, latencies, messages and queues, binned by virtual time. Memory is bounded: adjacent bins are
 // merged when there are too many, and latency samples are halved when a bin is full.
 import type { Micros } from '../../base/index.ts';
-import { nodeStateReaderOf, type AnyEventRecord, type AnyWorld } from '../sim/index.ts';
-import { latencyPercentiles, type LatencyPercentiles } from './counters.ts';
-import { countFirstAttempts, countUnsent } from './load/offered-commands.ts';
-import { addEventToTotals, makeEventTotals } from './totals.ts';
+import { listWaitingSessions } from '../sim/cluster/clients.ts';
+import { countUnsentCommands, listNewCommands } from '../sim/event-facts.ts';
+import { findCurrentLeader, nodeStateReaderOf, type AnyEventRecord, type AnyWorld } from '../sim/index.ts';
+import { computeRecentMetrics, latencyPercentiles, makeRunCounters, updateRunCounters, type LatencyPercentiles } from './counters.ts';
+import type { EventTotals } from './totals.ts';
+
+/** The messages that were sent for some number of commands. */
+type MessageCost = Readonly<Pick<EventTotals, 'phase1' | 'phase2' | 'commands'>>;
+
+/** The metrics that describe one moment. A frame has them too, so the page can show them exactly at the playhead. */
+export interface MomentMetrics {
+  /** Commands without a reply. */
+  readonly unanswered: number;
+  /** Requests that wait for a slot at the leader. */
+  readonly queued: number;
+  readonly cost: MessageCost;
+}
+
+/** The cost of the latest replies or, if there are too few, that of the whole run. A bin is too short to hold a command's messages and its reply. */
+export function selectMessageCost(recent: MessageCost | null, totals: MessageCost): MessageCost {
+  const { phase1, phase2, commands } = recent ?? totals;
+  return { phase1, phase2, commands };
+}
 
 interface BinCounts {
   /** New commands, including those that the clients could not send. */
   offered: number;
   answered: number;
-  /** Peak number of commands without a reply. */
-  unanswered: number;
-  /** Peak number of requests waiting for a slot at a leader. */
-  queued: number;
-  phase1: number;
-  phase2: number;
+  /** The state at the end of the bin. */
+  end: MomentMetrics;
 }
 
 export type MetricsTimeBucket = Readonly<BinCounts> & LatencyPercentiles;
@@ -41,25 +56,25 @@ type Bin = BinCounts & { latencies: Micros[] };
 export class TrendCollector {
   private binMicros = INITIAL_BIN_MICROS;
   private bins: Bin[] = [];
+  private readonly counters = makeRunCounters();
+  /** The time of the last event, and the queues after it. */
+  private at: Micros = 0;
   private queued = 0;
   private unanswered = 0;
-  private readonly totals = makeEventTotals();
 
   /** `world` is the state after the event. */
   observe(record: AnyEventRecord, world: AnyWorld): void {
     const bin = this.binAt(record.at);
-    this.queued = leaderQueueLength(world);
-    bin.queued = Math.max(bin.queued, this.queued);
-    const { phase1, phase2 } = this.totals;
-    const event = nodeStateReaderOf(world).common(record);
-    const reply = addEventToTotals(this.totals, event);
-    const sent = countFirstAttempts(event);
-    bin.offered += sent + countUnsent(event);
-    this.unanswered += sent - (reply === null ? 0 : 1);
-    bin.unanswered = Math.max(bin.unanswered, this.unanswered);
-    bin.phase1 += this.totals.phase1 - phase1;
-    bin.phase2 += this.totals.phase2 - phase2;
-    if (reply === null) return;
+    const reader = nodeStateReaderOf(world);
+    updateRunCounters(this.counters, reader.common(record));
+    const leader = findCurrentLeader(world);
+    this.at = record.at;
+    this.queued = leader === null ? 0 : reader.queuedRequestCount(leader.node);
+    const newCommands = listNewCommands(record).length;
+    const reply = record.worldNotes.find((note) => note.kind === 'answered');
+    if (newCommands > 0 || reply !== undefined) this.unanswered = listWaitingSessions(world).length;
+    bin.offered += newCommands + countUnsentCommands(record);
+    if (reply === undefined) return;
     bin.answered++;
     bin.latencies.push(reply.afterMicros);
     if (bin.latencies.length > MAX_LATENCY_SAMPLES) bin.latencies = halveSamples(bin.latencies);
@@ -67,6 +82,7 @@ export class TrendCollector {
 
   /** Returns the time series for display. Merges time bins while there are too many, or while they average too few replies. */
   series(): TrendSeries {
+    this.updateLastBin();
     let { bins, binMicros } = this;
     const answered = bins.reduce((sum, b) => sum + b.answered, 0);
     while (bins.length > MAX_SHOWN_BINS || (bins.length > 2 * MIN_BINS && answered < MIN_REPLIES_PER_BIN * bins.length)) {
@@ -76,24 +92,27 @@ export class TrendCollector {
     return { binMicros, bins: bins.map(summarizeBin) };
   }
 
+  /** Call before the event at `time` is counted. */
   private binAt(time: Micros): Bin {
+    if (time < this.bins.length * this.binMicros) return this.bins.at(-1)!;
+    const end = this.updateLastBin();
     while (Math.floor(time / this.binMicros) >= MAX_STORED_BINS) {
       this.bins = mergeAdjacentBins(this.bins);
       this.binMicros *= 2;
     }
-    const index = Math.floor(time / this.binMicros);
-    // The queues carry over into time bins without events.
-    const { queued, unanswered } = this;
-    while (this.bins.length <= index) this.bins.push({ offered: 0, answered: 0, unanswered, latencies: [], queued, phase1: 0, phase2: 0 });
-    return this.bins[index]!;
+    // The state carries over into time bins without events.
+    while (this.bins.length * this.binMicros <= time) this.bins.push({ offered: 0, answered: 0, latencies: [], end });
+    return this.bins.at(-1)!;
   }
-}
 
-function leaderQueueLength(world: AnyWorld): number {
-  let max = 0;
-  for (const n of world.nodes)
-    if (n.status !== 'crashed' && n.node.role === 'leader') max = Math.max(max, nodeStateReaderOf(world).queuedRequestCount(n.node));
-  return max;
+  /** Stores the current state in the last bin, and returns it. */
+  private updateLastBin(): MomentMetrics {
+    const { counters, unanswered, queued } = this;
+    const end = { unanswered, queued, cost: selectMessageCost(computeRecentMetrics(counters, this.at), counters) };
+    const last = this.bins.at(-1);
+    if (last !== undefined) last.end = end;
+    return end;
+  }
 }
 
 const mergeAdjacentBins = (bins: readonly Bin[]): Bin[] =>
@@ -104,11 +123,8 @@ function mergeBins(a: Bin, b: Bin): Bin {
   return {
     offered: a.offered + b.offered,
     answered: a.answered + b.answered,
-    unanswered: Math.max(a.unanswered, b.unanswered),
     latencies: both.length > MAX_LATENCY_SAMPLES ? halveSamples(both) : both,
-    queued: Math.max(a.queued, b.queued),
-    phase1: a.phase1 + b.phase1,
-    phase2: a.phase2 + b.phase2,
+    end: b.end,
   };
 }
 

@@ -16,6 +16,7 @@ import {
 import type { IdeaName } from '../claims/ideas.ts';
 import { isOfKind, type FollowUp, type Milestone, type Topic } from './memory-keys.ts';
 import { RecordMap } from './record-map.ts';
+import { isHandled } from '../sim/event-facts.ts';
 
 /** A topic that repeats by itself, such as a resend on a lossy network, is new again after this many events without it. */
 export const TOPIC_INTERVAL_EVENTS = 1024;
@@ -103,10 +104,6 @@ const makeElectionRecord = (): ElectionRecord => ({
   displacedBy: new Map(),
   awaitsSuccessor: false,
 });
-
-/** Whether the receiver has handled the message that the event delivers, instead of queuing it. */
-export const isHandled = ({ happening, worldNotes }: EventRecord<AnyProtocol>): boolean =>
-  happening.kind === 'deliver' && !worldNotes.some((n) => n.kind === 'busy' || n.kind === 'deferred');
 
 export class StepMemory<P extends AnyProtocol> {
   /** Oldest first, without heartbeats. */

@@ -11,7 +11,8 @@ import type { AnySimNode, AnyWorld, NormalizedEventRecord, WorldConfig } from '.
 import { findWorkingLeader } from '../../sim/working-leader.ts';
 import { groupLatencies } from './latencies.ts';
 import type { CommandCounts, LeaderLoad, LinkTraffic, LoadBin, NodeLoad } from './load-bin.ts';
-import { countFirstAttempts, countUnsent } from './offered-commands.ts';
+import { countUnsentCommands, isSentOverNetwork, listNewCommands } from '../../sim/event-facts.ts';
+import { listWaitingSessions } from '../../sim/cluster/clients.ts';
 
 /** A prime, so that the samples do not keep step with periodic work such as heartbeats. */
 export const SAMPLES_PER_BIN = 31;
@@ -78,12 +79,13 @@ export class OpenBin {
     const { counts } = this;
     if (happening.kind === 'client' && happening.what === 'timeout') counts.timeouts++;
     if (happening.kind === 'lose' && happening.why === 'loss') this.lostMessages++;
-    const unsent = countUnsent(record);
-    counts.offered += countFirstAttempts(record) + unsent;
+    const unsent = countUnsentCommands(record);
+    counts.offered += listNewCommands(record).length + unsent;
     counts.unsent += unsent;
     for (const note of worldNotes) if (note.kind === 'answered') counts.done = this.latencies.push(note.afterMicros);
     for (const note of notes) if (note.kind === 'campaigned') this.campaigns++;
-    for (const { from, to } of sent) if (from !== to) this.messages[endpointOf(from) * ENDPOINTS + endpointOf(to)]!++;
+    for (const flight of sent)
+      if (isSentOverNetwork(flight, record)) this.messages[endpointOf(flight.from) * ENDPOINTS + endpointOf(flight.to)]!++;
     if (written.length > 0 && actor > 0) this.sumsOf(actor).written += written.length;
     if (happening.kind !== 'sync' || happening.rows === 0) return;
     const sums = this.sumsOf(happening.node);
@@ -108,7 +110,7 @@ export class OpenBin {
   close(world: AnyWorld, previous: LoadBin | undefined): LoadBin {
     const leaderId = findWorkingLeader(world);
     const leader = leaderId === undefined ? undefined : world.node(leaderId);
-    const waiting = world.sessions.filter(({ state }) => state !== 'idle');
+    const waiting = listWaitingSessions(world);
     const { offered, unsent, done, timeouts } = this.counts;
     const latencies = Float64Array.from(this.latencies).sort();
     const shares = { ...this.leader };

@@ -13,6 +13,7 @@ import {
 } from '../../../base/index.ts';
 import {
   makeSessionId,
+  type CommandId,
   type Operation,
   type OperationResult,
   type ReadMode,
@@ -58,6 +59,19 @@ export interface SimClientSession {
 }
 
 export const cloneSession = (s: SimClientSession): SimClientSession => ({ ...s });
+
+/** Returns the sessions whose command has no reply yet. */
+export const listWaitingSessions = (world: AnyWorld): SimClientSession[] => world.sessions.filter(({ state }) => state !== 'idle');
+
+/** A session has one open command at a time, so its client has the replies to all earlier ones. */
+export const lastAcknowledgedSequence = ({ sequence, operation }: SimClientSession): number =>
+  operation === null ? sequence : sequence - 1;
+
+/** Whether the client has its reply. The answer comes from the client's state, so it is right for a command of any age. */
+export function isCommandAcknowledged(world: AnyWorld, { session, sequence }: CommandId): boolean {
+  const state = world.session(session);
+  return state !== undefined && sequence <= lastAcknowledgedSequence(state);
+}
 
 export function makeClientSession(client: ClientId, nth: number, to: NodeId): SimClientSession {
   const id = makeSessionId(client, nth);

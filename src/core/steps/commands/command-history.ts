@@ -3,7 +3,7 @@
 import { appendAt, type EventNumber, type NodeId, type SessionId, type Slot } from '../../../base/index.ts';
 import { clientOfSession, compareBallots, sameEntry, type Command, type CommandId } from '../../../consensus/index.ts';
 import type { SlotEntry } from '../../claims/parts.ts';
-import type { SimClientSession } from '../../sim/cluster/clients.ts';
+import { isCommandAcknowledged, lastAcknowledgedSequence, type SimClientSession } from '../../sim/cluster/clients.ts';
 import {
   messageBallotOf,
   nodeStateReaderOf,
@@ -26,10 +26,6 @@ import {
 } from './facts.ts';
 import { contentsOf, LogTracker, type DiskLoss, type Replacement } from './log-tracker.ts';
 import { entriesInMessage } from './message-entries.ts';
-
-/** A session has one open command at a time, so its client has the replies to all earlier ones. */
-export const lastAcknowledgedSequence = ({ sequence, operation }: SimClientSession): number =>
-  operation === null ? sequence : sequence - 1;
 
 export class CommandHistory {
   /** The first event that the history has observed. */
@@ -100,10 +96,8 @@ export class CommandHistory {
     return this.writesByKey.get(key) ?? [];
   }
 
-  /** Whether the client has its reply. The answer comes from the client's state, so it is right for a command of any age. */
-  isAcknowledged({ session, sequence }: CommandId): boolean {
-    const state = this.world.session(session);
-    return state !== undefined && sequence <= lastAcknowledgedSequence(state);
+  isAcknowledged(command: CommandId): boolean {
+    return isCommandAcknowledged(this.world, command);
   }
 
   /** Whether the record has all that has happened to the entry in this run. */

@@ -34,13 +34,13 @@ import {
   type Claims,
   type StepContext,
 } from '../step-context.ts';
-import { isHandled } from '../step-memory.ts';
 import { explainWait, findMissingReply, tallyOpenRound, type Exchange } from '../delays/waits.ts';
 import { factsOf, hasAcknowledgment, type CommandRecord } from '../commands/facts.ts';
 import { findMissedWrite } from '../commands/missed-writes.ts';
 import { claimMissedWrite, claimPastViolation } from '../faults/loss-steps.ts';
 import { claimOrphanedRequest } from '../delays/delay-steps.ts';
 import { claimPassedOver } from '../faults/divergence.ts';
+import { isHandled } from '../../sim/event-facts.ts';
 
 /** Returns the command, if its client still waits for it. */
 export function findPendingCommand(world: AnyWorld, { session, sequence }: CommandId): ClientCommand | null {

@@ -32,12 +32,18 @@ export function collectHistory(source: StepSource, index: StepIndex | null, requ
   const firstMessages = new Set(steps.flatMap(({ event, messages = [] }) => (event === from ? messages.map(({ id }) => id) : [])));
   const first = collector.rows.findIndex((row) => row.event >= from - 1 || (row.kind === 'message' && firstMessages.has(row.message.id)));
   const rows = first < 0 ? [] : collector.rows.slice(first);
-  const omittedFlights = moment.world.flights().flatMap((flight) => (filter.showsMessage(moment.world, flight) ? [] : flight.id));
+  const flights = moment.world.flights();
+  const omittedFlights = flights.flatMap((flight) => (filter.showsMessage(moment.world, flight) ? [] : flight.id));
+  const repliesInFlight = flights.flatMap((flight) => {
+    const answeredCommand = collector.messageRows.findAnsweredCommand(flight);
+    return answeredCommand === undefined ? [] : { id: flight.id, answeredCommand };
+  });
   return {
     rows: rows.slice(-MAX_DIAGRAM_ROWS),
     isRange: request.from !== undefined,
     isComplete: start <= Math.max(0, from - 1) && rows.length <= MAX_DIAGRAM_ROWS,
     omittedFlights,
+    repliesInFlight,
     omitsBackground: filter.hasOmittedBackground,
     hasHeavyLoad,
   };

@@ -6,16 +6,17 @@ import { describeInput } from '../../narration/describe-input.ts';
 import { entryValue } from '../../sim/messages/content.ts';
 import { modeOf, termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import { findChosenByQuorum, highestLogSlot, nodeStateReaderOf } from '../../sim/protocol/reader.ts';
-import type { AnyEventRecord, AnyInFlightMessage, AnySimNode, InputJournalEntry, SimulationInput } from '../../sim/types.ts';
+import type { AnyEventRecord, AnySimNode, InputJournalEntry, SimulationInput } from '../../sim/types.ts';
 import { toBallotViewModel } from '../../view/labels.ts';
 import { listChosenValues } from '../../view/one-value/project.ts';
-import { toMessageAppearance } from '../../view/project-flight.ts';
 import { frameBuilderOf } from '../../view/protocol-view.ts';
 import { isNodeDown, type DiagramRow } from '../../view/row-diagram/model.ts';
 import { DRAG_MICROS } from '../load/action-marks.ts';
 import { describeSettingChange } from './setting-change.ts';
 import type { TrafficFilter } from './traffic-filter.ts';
 import { isFaultOrRepairOf } from '../../sim/input-kinds.ts';
+import { listEndedMessages } from '../../sim/event-facts.ts';
+import { MessageRowMaker } from './message-rows.ts';
 
 /** A crash and a restart have the rows of the node's status, and a fault of one message shows in its arrow. */
 const hasFaultRow = (input: SimulationInput): boolean =>
@@ -31,6 +32,7 @@ function makeStatusRow(event: EventNumber, { id: node, status }: AnySimNode, bef
 
 export class RowCollector {
   readonly rows: DiagramRow[] = [];
+  readonly messageRows: MessageRowMaker;
   private readonly moment: Moment;
   private readonly filter: TrafficFilter;
   /** The slots up to `lastSlot` in which nothing is chosen yet. */
@@ -38,14 +40,13 @@ export class RowCollector {
   private lastSlot: Slot;
   /** The values chosen so far in Paxos for one value. */
   private readonly chosenValues = new Set<string>();
-  /** The text of each requested command, by its session and sequence number. */
-  private readonly requestedCommands = new Map<string, string>();
   private lastSetting: { readonly key: string; readonly at: Micros } | null = null;
 
   /** The collector advances `moment`. */
   constructor(moment: Moment, filter: TrafficFilter) {
     this.moment = moment;
     this.filter = filter;
+    this.messageRows = new MessageRowMaker(moment.world.sessions);
     this.lastSlot = frameBuilderOf(moment.world).extent(moment.world).commitIndex;
     // Earlier choices get no row.
     this.takeChoices(moment.event);
@@ -59,11 +60,10 @@ export class RowCollector {
     const flightsBeforeInput = moment.isInputNext(journal) ? world.flights() : [];
     const record = moment.step(journal)!;
     const { number: event, happening, worldNotes } = record;
-    if (happening.kind === 'input' && !worldNotes.some(({ kind }) => kind === 'refused')) {
-      this.addInput(event, happening.input);
-      if (happening.input.kind === 'power-failure') for (const flight of flightsBeforeInput) this.addMessage(event, flight, 'lost');
-    }
-    this.addMessages(record);
+    if (happening.kind === 'input' && !worldNotes.some(({ kind }) => kind === 'refused')) this.addInput(event, happening.input);
+    this.messageRows.observe(record);
+    for (const ended of listEndedMessages(record, flightsBeforeInput))
+      if (this.filter.showsMessage(world, ended.flight)) rows.push(this.messageRows.makeRow(event, ended));
     for (const [i, before] of statuses.entries()) rows.push(...makeStatusRow(event, world.nodes[i]!, before));
     const { hasLeader, hasLog } = modeOf(world.config);
     for (const note of hasLeader ? nodeStateReaderOf(world).common(record).notes : []) {
@@ -97,26 +97,6 @@ export class RowCollector {
       node,
       text: `${nodeName(node)} saves a ${checkpoint.singular} of ${nameRange(slot, 1, lastSlot)}`,
     });
-  }
-
-  private addMessages({ number: event, happening, worldNotes }: AnyEventRecord): void {
-    if (happening.kind === 'lose') return this.addMessage(event, happening.flight, 'lost');
-    // A paused or busy node handles the message in a later event.
-    if (happening.kind === 'deliver' && !worldNotes.some(({ kind }) => kind === 'busy' || kind === 'deferred'))
-      this.addMessage(event, happening.flight, 'arrived');
-    for (const note of worldNotes) if (note.kind === 'dropped') this.addMessage(event, note.flight, 'lost');
-  }
-
-  private addMessage(event: EventNumber, flight: AnyInFlightMessage, fate: 'arrived' | 'lost'): void {
-    const { world } = this.moment;
-    if (!this.filter.showsMessage(world, flight)) return;
-    const { id, from, to, ballot, arrivesAt, content } = toMessageAppearance(world, flight);
-    const message = { id, from, to, ballot, arrivesAt, fate, ...content! };
-    const commandId =
-      'session' in flight.message && 'sequence' in flight.message ? JSON.stringify([flight.message.session, flight.message.sequence]) : '';
-    if (message.detail?.kind === 'command') this.requestedCommands.set(commandId, message.detail.value);
-    const answeredCommand = message.detail?.kind === 'result' && this.requestedCommands.get(commandId);
-    this.rows.push({ event, kind: 'message', sentBy: flight.sentBy, message, ...(answeredCommand && { answeredCommand }) });
   }
 
   /** Returns a row for each choice since the last call. */

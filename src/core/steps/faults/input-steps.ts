@@ -21,7 +21,7 @@ import { changesDiskSpeed } from '../../sim/config/disk-speeds.ts';
 import { explainDiskSpeed } from '../delays/disk-speed-steps.ts';
 import { explainNoCampaign } from '../consensus/election-steps.ts';
 import { claim, deliveredMessages, claimIdeaOnce, toMessageRef, type Claims, type StepContext } from '../step-context.ts';
-import { isHandled, type FinishedMessage } from '../step-memory.ts';
+import type { FinishedMessage } from '../step-memory.ts';
 import { messageTypesOf, tallyOpenRound, withExpectedReplies } from '../delays/waits.ts';
 import { isOfKind } from '../memory-keys.ts';
 import { claimUnneededReply } from '../delays/unneeded-reply.ts';
@@ -31,6 +31,7 @@ import { explainCrash, explainPowerFailure, explainRestart } from './disk-steps.
 import { withPowerFailureSubsteps } from './recovery-steps.ts';
 import { claimCopiesUnderWay } from '../delays/delay-steps.ts';
 import { isFaultOf, isRepairOf, traitsOf } from '../../sim/input-kinds.ts';
+import { isHandled } from '../../sim/event-facts.ts';
 
 /** Returns the input's own step, which precedes those of the node's notes. `before` is the configuration before the input. */
 export function explainInput(c: StepContext, input: SimulationInput, before: WorldConfig): Claims {

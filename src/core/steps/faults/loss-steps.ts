@@ -3,7 +3,6 @@ import { USER_CLIENT_ID, type Slot } from '../../../base/index.ts';
 import type { Command } from '../../../consensus/index.ts';
 import type { Claim } from '../../claims/claim.ts';
 import { nodeStateReaderOf, type Violation } from '../../sim/index.ts';
-import { lastAcknowledgedSequence } from '../commands/command-history.ts';
 import {
   factsOf,
   findErasure,
@@ -16,6 +15,7 @@ import { SurvivingCopies } from '../commands/surviving-copies.ts';
 import { claim, commandsOf, isApplyNote, isSameCommand, type Claims, type StepContext } from '../step-context.ts';
 import type { ClientCommand } from '../../claims/parts.ts';
 import { contentsOf } from '../commands/log-tracker.ts';
+import { lastAcknowledgedSequence } from '../../sim/cluster/clients.ts';
 
 /** The invariants that judge a reply. */
 const REPLY_INVARIANTS: ReadonlySet<string> = new Set(['I8', 'I9', 'I10', 'I11']);

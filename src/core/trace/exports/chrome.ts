@@ -3,8 +3,9 @@
 import { isClient, formatAddress, notate, type Address, type Micros, type NodeId, type SessionId } from '../../../base/index.ts';
 import { formatOperation, formatSession } from '../../../consensus/index.ts';
 import { isHeartbeat, type AnyEventRecord, type AnyInFlightMessage } from '../../sim/index.ts';
-import { isEventDeferred, type ExportEvent, type ExportWriter } from './replay-events.ts';
+import type { ExportEvent, ExportWriter } from './replay-events.ts';
 import { formatMessageLabel } from '../../sim/messages/label.ts';
+import { isEventDeferred } from '../../sim/event-facts.ts';
 
 interface TraceEvent extends Track {
   readonly name: string;

@@ -11,9 +11,10 @@ import {
   type EventLineData,
   type ProtocolEventLines,
 } from './event-line-data.ts';
-import { isEventDeferred, type ExecutedEvent, type ExportWriter } from './replay-events.ts';
+import type { ExecutedEvent, ExportWriter } from './replay-events.ts';
 import { causingEventOf } from '../../narration/described-event.ts';
 import { initialNodeCount } from '../../../consensus/index.ts';
+import { isEventDeferred } from '../../sim/event-facts.ts';
 
 const EVENTS_FORMAT = 'synod-events';
 const EVENTS_VERSION = 1;

@@ -22,7 +22,8 @@ import { entryValue } from '../../sim/messages/content.ts';
 import { logEntryInMessage, messageBallotOf, messageContentOf } from '../../sim/messages/table.ts';
 import type { MermaidRange } from './mermaid-range.ts';
 import { escapeMermaid, listQuorumNotes, MAX_MERMAID_CHARACTERS, mermaidBand, mermaidNote } from './mermaid-text.ts';
-import { isEventDeferred, type ExportEvent, type ExportWriter } from './replay-events.ts';
+import type { ExportEvent, ExportWriter } from './replay-events.ts';
+import { isEventDeferred } from '../../sim/event-facts.ts';
 
 /** A place in the diagram. It is omitted while its text is empty. */
 interface Line {
@@ -97,10 +98,12 @@ export class OneValueMermaidWriter implements ExportWriter {
     if (this.from > 0) yield `  Note over n1: The diagram omits the first ${pluralize(this.from, 'event')}.`;
   }
 
-  take({ record }: ExportEvent): Iterable<string> {
+  take({ record, endedMessages }: ExportEvent): Iterable<string> {
     this.lastEvent = record.number;
     for (const row of this.range?.rowsAt(record.number) ?? []) if ('text' in row) this.addLine(mermaidBand(this.header.config, row));
-    if (!isEventDeferred(record)) this.addEvent(nodeStateReaderOf(this.header).common(record));
+    const event = nodeStateReaderOf(this.header).common(record);
+    for (const { flight, fate } of endedMessages) if (fate === 'lost') this.drawLoss(this.messageOf(flight, event));
+    if (!isEventDeferred(record)) this.addEvent(event);
     if (record.number < this.from) [this.lines, this.size] = [[], 0];
     return [];
   }
@@ -140,7 +143,6 @@ export class OneValueMermaidWriter implements ExportWriter {
     if (arrived !== null) this.drawArrival(arrived);
     if (happening.kind === 'deliver' && messageContentOf(happening.flight.message).detail?.kind === 'value' && arrived?.type === 'Promise')
       this.markOutdated(arrived.to, ({ type }) => type === 'Accept');
-    if (happening.kind === 'lose') this.drawLoss(this.messageOf(happening.flight, record));
     if (
       happening.kind === 'input' &&
       happening.input.kind === 'propose' &&
@@ -154,10 +156,7 @@ export class OneValueMermaidWriter implements ExportWriter {
       const rejects = sent.filter(({ type }) => type === 'Reject');
       this.handled.push({ message: request, arrow: request.arrows.at(-1)!, written: record.written.map(({ lsn }) => lsn), rejects });
     }
-    for (const note of worldNotes) {
-      if (note.kind === 'dropped') this.drawLoss(this.messageOf(note.flight, record));
-      if (note.kind === 'crashed') this.drawCrash(note.node, note.lost.slice(note.lostSyncedRows ?? 0));
-    }
+    for (const note of worldNotes) if (note.kind === 'crashed') this.drawCrash(note.node, note.lost.slice(note.lostSyncedRows ?? 0));
     for (const node of recoveredNodes(record)) this.addLine(mermaidNote(node, 'restarts'));
   }
 

@@ -24,7 +24,7 @@ import {
 } from '../../sim/index.ts';
 import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import { hasTerms } from '../../table/log-table.ts';
-import { isEventDeferred, type ExportEvent, type ExportWriter } from './replay-events.ts';
+import type { ExportEvent, ExportWriter } from './replay-events.ts';
 import { entryValue } from '../../sim/messages/content.ts';
 import { formatMessageLabel, joinMessageLabel, listWordings } from '../../sim/messages/label.ts';
 import type { DiagramRow, DiagramSelection, MessageRow } from '../../view/row-diagram/model.ts';
@@ -32,6 +32,9 @@ import { recoveredNodes } from '../../narration/recovery.ts';
 import { OneValueMermaidWriter } from './mermaid-one-value.ts';
 import { MermaidRange } from './mermaid-range.ts';
 import { escapeMermaid, listQuorumNotes, MAX_MERMAID_CHARACTERS, mermaidBand, mermaidNote, mermaidWideNote } from './mermaid-text.ts';
+import { MessageRowMaker } from '../../steps/diagram/message-rows.ts';
+import { isLaterCrashOfSender } from '../../view/row-diagram/row-order.ts';
+import { nameMessageRow } from '../../view/row-diagram/rows.ts';
 
 /** Writes a sequence diagram of the events starting at `from`, or only of those in `selection`. */
 export function makeMermaidWriter(header: RunHeader, from: EventNumber = 0, selection?: DiagramSelection): ExportWriter {
@@ -39,10 +42,9 @@ export function makeMermaidWriter(header: RunHeader, from: EventNumber = 0, sele
   return new (header.config.oneValue ? OneValueMermaidWriter : LogMermaidWriter)(header, range?.firstEvent ?? from, range);
 }
 
-type Envelope = Pick<AnyInFlightMessage, 'from' | 'to' | 'message'>;
-type Arrow = Pick<Envelope, 'from' | 'to'> & { readonly label: string };
-
-const toArrow = ({ from, to, message }: Envelope): Arrow => ({ from, to, label: formatMessageLabel(message) });
+interface Arrow extends Pick<AnyInFlightMessage, 'from' | 'to'> {
+  readonly label: string;
+}
 
 /** A Prepare or Accept that an acceptor has handled since its last crash. */
 interface HandledRequest extends Arrow {
@@ -53,8 +55,10 @@ interface HandledRequest extends Arrow {
 
 const BACKGROUND_NOTE = 'The background traffic of the run is not shown.';
 const ERASED_REMARK = ' (lost in the crash)';
+/** An arrow is drawn where its message arrives, which can be below the crash of its sender. */
+const SENT_EARLIER_REMARK = ' (sent before the crash)';
 
-const isRequest = ({ type }: AnyMessage): boolean => type === 'Prepare' || type === 'Accept';
+const isRequest = ({ message: { name } }: MessageRow): boolean => name === 'Prepare' || name === 'Accept';
 
 /** Whether the row follows from the rest of its event. */
 const isResult = ({ kind }: DiagramRow): boolean => kind === 'chosen' || kind === 'checkpoint' || kind === 'violation';
@@ -70,6 +74,9 @@ class LogMermaidWriter implements ExportWriter {
   private handled: HandledRequest[] = [];
   /** The IDs of the Rejects that answer heartbeats. A whole run omits them with the heartbeats, and a range says what they answer. */
   private readonly heartbeatRejects = new Set<number>();
+  private readonly messageRows = new MessageRowMaker([]);
+  /** The last crash of each node, other than a power failure, which no message survives. */
+  private readonly crashes = new Map<NodeId, DiagramRow>();
   private size = 0;
   private lastEvent: EventNumber = 0;
 
@@ -89,13 +96,16 @@ class LogMermaidWriter implements ExportWriter {
     if (!hasTerms(config)) yield* listQuorumNotes(config);
   }
 
-  take({ record }: ExportEvent): Iterable<string> {
+  take({ record, endedMessages }: ExportEvent): Iterable<string> {
     this.lastEvent = record.number;
     for (const note of record.worldNotes) if (note.kind === 'added') this.addLine(participant(note.node));
     this.noteHeartbeatRejects(record);
     const event = nodeStateReaderOf(this.header).common(record);
-    if (record.number >= this.from) this.addEvent(event);
-    else this.skipEvent(event);
+    const drawn = endedMessages.filter(({ flight }) => this.isDrawn(flight));
+    if (this.range === null) this.messageRows.observe(record);
+    if (record.number < this.from) this.omitsStart ||= drawn.length > 0 || record.worldNotes.some(({ kind }) => kind === 'crashed');
+    else this.addEvent(event, this.range?.rowsAt(record.number) ?? drawn.map((ended) => this.messageRows.makeRow(record.number, ended)));
+    this.noteCrashes(record);
     return [];
   }
 
@@ -122,15 +132,14 @@ class LogMermaidWriter implements ExportWriter {
       if (message.type === 'Reject' && (isAnswer || this.heartbeatRejects.has(copyOf))) this.heartbeatRejects.add(id);
   }
 
-  private skipEvent({ happening, worldNotes }: NormalizedEventRecord): void {
-    const hasMessage = (happening.kind === 'deliver' || happening.kind === 'lose') && this.isDrawn(happening.flight);
-    this.omitsStart ||= hasMessage || worldNotes.some(({ kind }) => kind === 'crashed' || kind === 'dropped');
+  private noteCrashes(record: ExportEvent['record']): void {
+    for (const note of record.worldNotes)
+      if (note.kind === 'crashed' && !recoveredNodes(record).includes(note.node))
+        this.crashes.set(note.node, { event: record.number, kind: 'crash', node: note.node });
   }
 
-  private addEvent(record: NormalizedEventRecord): void {
+  private addEvent(record: NormalizedEventRecord, rows: readonly DiagramRow[]): void {
     const { range, header } = this;
-    const rows = range?.rowsAt(record.number) ?? [];
-    if (range === null) this.drawMessages(record);
     for (const row of rows) if (!isResult(row)) this.drawRow(row, record);
     for (const note of record.worldNotes)
       if (note.kind === 'crashed') this.eraseRequests(note.node, note.lost.slice(note.lostSyncedRows ?? 0));
@@ -139,44 +148,37 @@ class LogMermaidWriter implements ExportWriter {
     for (const row of rows) if (isResult(row)) this.drawRow(row, record);
   }
 
-  private drawMessages(record: NormalizedEventRecord): void {
-    const { happening, worldNotes } = record;
-    if (happening.kind === 'deliver' && !isEventDeferred(record) && this.isDrawn(happening.flight))
-      this.drawArrival(happening.flight, record);
-    if (happening.kind === 'lose' && !isEventDeferred(record)) this.drawLoss(happening.flight);
-    for (const note of worldNotes) if (note.kind === 'dropped') this.drawLoss(note.flight);
-  }
-
   /** The notes of crashes, restarts and elections come from the record, which has their details. */
   private drawRow(row: DiagramRow, record: NormalizedEventRecord): void {
     const { config } = this.header;
     if ('text' in row) this.addLine(mermaidBand(config, row));
     if (row.kind === 'chosen') this.addLine(mermaidWideNote(config, describeChoice(row.slot!, row.value, termsOf(config))));
-    if (row.kind !== 'message') return;
-    if (row.message.fate === 'lost') this.addLine(printArrow(this.arrowOf(row), '-x'));
-    else if (this.heartbeatRejects.has(row.message.id)) this.addLine(printArrow(this.arrowOf(row), '->>'));
-    else if (record.happening.kind === 'deliver') this.drawArrival(record.happening.flight, record);
+    if (row.kind === 'message') this.drawMessage(row, record);
   }
 
-  private arrowOf({ message: { id, from, to, name, ballot, detail } }: MessageRow): Arrow {
+  private drawMessage(row: MessageRow, { notes, written }: NormalizedEventRecord): void {
+    const arrow = this.arrowOf(row);
+    if (row.message.fate === 'lost') this.addLine(printArrow(arrow, '-x'));
+    else if (!isRequest(row)) this.addLine(printArrow(arrow, '->>'));
+    // An acceptor ignores a request if its disk is lost or damaged, or because of a lease.
+    else if (notes.some(({ kind }) => kind === 'ignore')) this.addLine(`${printArrow(arrow, '-x')} (dropped by the acceptor)`);
+    else this.drawHandledRequest(arrow, written);
+  }
+
+  private arrowOf(row: MessageRow): Arrow {
+    const { id, from, to, ballot, detail } = row.message;
     const details = listWordings(detail, termsOf(this.header.config), { state: true })[0]!;
-    const label = joinMessageLabel(name, ballot?.text, details);
-    return { from, to, label: this.heartbeatRejects.has(id) ? `Heartbeat reply: ${label}` : label };
+    const prefix = this.heartbeatRejects.has(id) ? 'Heartbeat reply: ' : '';
+    const crash = this.crashes.get(from);
+    const remark = crash !== undefined && isLaterCrashOfSender(row, crash) ? SENT_EARLIER_REMARK : '';
+    return { from, to, label: prefix + joinMessageLabel(nameMessageRow(row), ballot?.text, details) + remark };
   }
 
   private isDrawn({ id, from, to, message }: AnyInFlightMessage): boolean {
     return from !== to && !isHeartbeat(message) && !this.heartbeatRejects.has(id);
   }
 
-  private drawLoss(flight: AnyInFlightMessage): void {
-    if (this.isDrawn(flight)) this.addLine(printArrow(toArrow(flight), '-x'));
-  }
-
-  private drawArrival(envelope: Envelope, { notes, written }: Pick<NormalizedEventRecord, 'notes' | 'written'>): void {
-    const arrow = toArrow(envelope);
-    if (!isRequest(envelope.message)) return this.addLine(printArrow(arrow, '->>'));
-    // An acceptor ignores a request if its disk is lost or damaged, or because of a lease.
-    if (notes.some(({ kind }) => kind === 'ignore')) return this.addLine(`${printArrow(arrow, '-x')} (dropped by the acceptor)`);
+  private drawHandledRequest(arrow: Arrow, written: NormalizedEventRecord['written']): void {
     this.handled.push({ ...arrow, lineIndex: this.lines.length, written: written.map(({ lsn }) => lsn) });
     this.addLine(printArrow(arrow, '->>'));
   }
@@ -185,7 +187,7 @@ class LogMermaidWriter implements ExportWriter {
   private drawOwnRequests({ number: event, notes, actor, written }: NormalizedEventRecord): void {
     if (hasTerms(this.header.config)) return;
     const draw = (message: AnyMessage, rows: typeof written): void =>
-      this.drawArrival({ from: actor, to: actor, message }, { notes: [], written: rows });
+      this.drawHandledRequest({ from: actor, to: actor, label: formatMessageLabel(message) }, rows);
     for (const note of notes) {
       if (note.kind === 'campaigned') draw({ type: 'Prepare', ballot: note.ballot, firstSlot: 1 }, written);
       if (note.kind !== 'propose' || this.range?.showsOwnAccept(event, note.ballot, note.slot) === false) continue;

@@ -2,7 +2,8 @@
 import type { Micros } from '../../../base/index.ts';
 import type { AnyProtocol, NormalizedEventRecord, NodeStateReader } from '../../sim/types.ts';
 import { addEventToTotals, makeEventTotals, type EventTotals } from '../../metrics/totals.ts';
-import { isEventDeferred, type ExportWriter } from './replay-events.ts';
+import type { ExportWriter } from './replay-events.ts';
+import { listNewCommands, type EndedMessage } from '../../sim/event-facts.ts';
 
 interface Row {
   from: Micros;
@@ -62,12 +63,12 @@ export function makeMetricsWriter(every: Micros, read: NodeStateReader<AnyProtoc
   const chosen = new Set<number>();
   return {
     begin: () => [Object.keys(COLUMNS).join(',')],
-    *take({ record }) {
+    *take({ record, endedMessages }) {
       while (record.at >= row.from + every) {
         yield print(row);
         row = emptyRow(row.from + every, row.totals);
       }
-      count(row, read.common(record), chosen);
+      count(row, read.common(record), endedMessages, chosen);
     },
     end: () => (row.events > 0 ? [print(row)] : []),
   };
@@ -78,16 +79,15 @@ const print = (row: Row): string =>
     .map((column) => column(row))
     .join(',');
 
-function count(row: Row, r: NormalizedEventRecord, chosen: Set<number>): void {
+function count(row: Row, r: NormalizedEventRecord, endedMessages: readonly EndedMessage[], chosen: Set<number>): void {
   const { happening: h } = r;
   const latency = addEventToTotals(row.totals, r)?.afterMicros ?? 0;
   row.latencySum += latency;
   row.maxLatency = Math.max(row.maxLatency, latency);
   row.events++;
   row.written += r.written.length;
-  row.requests += r.worldNotes.filter((n) => n.kind === 'invoke' && n.attempt === 1).length;
-  if (h.kind === 'deliver' && h.flight.from !== h.flight.to && !isEventDeferred(r)) row.delivered++;
-  if (h.kind === 'lose') row.lost++;
+  row.requests += listNewCommands(r).length;
+  for (const { flight, fate } of endedMessages) if (flight.from !== flight.to) row[fate === 'lost' ? 'lost' : 'delivered']++;
   if (h.kind === 'sync' && h.rows > 0) {
     row.syncs++;
     row.synced += h.rows;

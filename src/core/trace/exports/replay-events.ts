@@ -8,10 +8,12 @@ import { makeAnyWorld, type World } from '../../sim/world.ts';
 import { describeEvent } from '../../narration/describe.ts';
 import type { DescribedEvent } from '../../narration/described-event.ts';
 import { replayJournal } from '../../history/replay-journal.ts';
+import { listEndedMessages, type EndedMessage } from '../../sim/event-facts.ts';
 
 /** The event data that most exporters need. */
 export interface ExportEvent {
   readonly record: AnyEventRecord;
+  readonly endedMessages: readonly EndedMessage[];
   readonly getDescription: () => DescribedEvent;
 }
 
@@ -23,10 +25,6 @@ export interface ExecutedEvent<P extends AnyProtocol> extends ExportEvent {
   readonly violation: Violation | null;
   readonly checks: InvariantChecks;
 }
-
-/** Whether a paused or busy node deferred the event for later processing. */
-export const isEventDeferred = ({ worldNotes }: Pick<AnyEventRecord, 'worldNotes'>): boolean =>
-  worldNotes.some((n) => n.kind === 'deferred' || n.kind === 'busy');
 
 /** A single branch flattened for replay: the header, all inputs and the event count. */
 export interface FlattenedRun {
@@ -53,13 +51,17 @@ export function toFlattenedRun(run: Run, branch = run.current): FlattenedRun {
 export function* replayFlattenedRun(run: FlattenedRun): Generator<ExecutedEvent<AnyProtocol>> {
   const world = makeAnyWorld(run.header);
   const checks = makeInvariantChecks(world);
+  const powerFailures = new Set(run.journal.flatMap(({ event, input }) => (input.kind === 'power-failure' ? event : [])));
+  let flightsBefore = world.flights();
   let found = false;
   for (const record of replayJournal(world, run.journal, run.events)) {
     // The checks keep running after a violation, because they also track the chosen entries.
     const observed = checks.observe(record, world);
     const violation: Violation | null = found ? null : observed;
     found ||= violation !== null;
-    yield { record, getDescription: () => describeEvent(record, world), world, violation, checks };
+    const endedMessages = listEndedMessages(record, flightsBefore);
+    if (powerFailures.has(world.events)) flightsBefore = world.flights();
+    yield { record, endedMessages, getDescription: () => describeEvent(record, world), world, violation, checks };
   }
 }
 

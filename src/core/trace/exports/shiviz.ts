@@ -2,7 +2,8 @@
 // clock). Hosts are nodes and clients. Events without a host, such as power failures and link cuts, are omitted.
 import { formatAddress, notate, type Address } from '../../../base/index.ts';
 import type { AnyEventRecord } from '../../sim/types.ts';
-import { isEventDeferred, type ExportWriter } from './replay-events.ts';
+import type { ExportWriter } from './replay-events.ts';
+import { isEventDeferred } from '../../sim/event-facts.ts';
 
 type VectorClock = ReadonlyMap<Address, number>;
 

@@ -9,7 +9,7 @@ export const MAX_DIAGRAM_ROWS = 500;
 export const MAX_DIAGRAM_EVENTS = 50_000;
 
 export type DiagramRow = { readonly event: EventNumber } &
-  /** `answeredCommand` is set for a reply to a client whose request has a row. */
+  /** `answeredCommand` is set for a reply to a client. */
   (
     | { readonly kind: 'message'; readonly message: StepMessage; readonly sentBy: EventNumber; readonly answeredCommand?: string }
     | { readonly kind: 'crash'; readonly node: NodeId; readonly stopsItself?: true }
@@ -33,6 +33,8 @@ export interface DiagramHistory {
   readonly isComplete: boolean;
   /** The IDs of the messages in flight that get no row. */
   readonly omittedFlights: readonly number[];
+  /** The replies to clients that are in flight, each with its message ID. */
+  readonly repliesInFlight: readonly { readonly id: number; readonly answeredCommand: string }[];
   /** Whether any traffic of background clients is omitted. */
   readonly omitsBackground: boolean;
   /** Whether the load is heavy at any time in the range or, without a range, at the end. */

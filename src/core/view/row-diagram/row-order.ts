@@ -51,6 +51,10 @@ export function groupBroadcasts(rows: readonly DiagramRow[]): DiagramRow[] {
   return grouped;
 }
 
+/** Whether `other` is a crash of the message's sender that came after the sending. A node can send and crash in one event. */
+export const isLaterCrashOfSender = ({ message, sentBy }: MessageRow, other: DiagramRow): boolean =>
+  other.kind === 'crash' && other.node === message.from && other.event >= sentBy;
+
 /**
  * Returns the index of the first row that has changed the sender of row `index` since it sent that message, or -1. Without a mark of its
  * true start, the message would seem to react to that row.
@@ -60,9 +64,11 @@ export function findOvertakingRow(rows: readonly DiagramRow[], index: number): n
   if (row.kind !== 'message') return -1;
   const sender = row.message.from;
   const changesSender = (other: DiagramRow): boolean => {
-    if (other.kind !== 'message') return other.kind === 'crash' && other.node === sender;
+    if (other.kind !== 'message') return isLaterCrashOfSender(row, other);
     const { from, to, fate } = other.message;
-    return to === sender && from !== sender && fate === 'arrived' && !(row.message.isReply && isSamePhase2(row, other));
+    const reachesSenderLater = other.event > row.sentBy && to === sender && from !== sender && fate === 'arrived';
+    const isIndependent = row.message.isReply && isSamePhase2(row, other);
+    return reachesSenderLater && !isIndependent;
   };
-  return rows.slice(0, index).findIndex((other) => other.event > row.sentBy && changesSender(other));
+  return rows.slice(0, index).findIndex(changesSender);
 }

@@ -7,7 +7,7 @@ import { toStepMessage, type BoardScene } from '../board/board-scene.ts';
 import { hides } from '../board/conclusions.ts';
 import type { StepMessage } from '../board/step.ts';
 import { sortByArrival } from '../flight-motion.ts';
-import type { DiagramRow } from './model.ts';
+import type { DiagramRow, MessageRow } from './model.ts';
 
 const MAX_DESCRIBED_ROWS = 20;
 
@@ -32,7 +32,11 @@ function listRowsInFlight(scene: RowScene): DiagramRow[] {
   );
   // The interleaved messages of several slots would need a label each, and push the past off the board.
   const ordered = hasLog ? [...groupBy(shown, ({ label }) => label).values()].flat() : shown;
-  return ordered.map((flight) => ({ event, kind: 'message', sentBy: flight.sentBy, message: toStepMessage(flight) }));
+  return ordered.map((flight) => {
+    const answeredCommand = board?.history?.repliesInFlight.find(({ id }) => id === flight.id)?.answeredCommand;
+    const row = { event, kind: 'message', sentBy: flight.sentBy, message: toStepMessage(flight) } as const;
+    return answeredCommand === undefined ? row : { ...row, answeredCommand };
+  });
 }
 
 /** An election and each of the new leader's proposals are separate steps of one event, and no step gives away a later one. */
@@ -62,14 +66,15 @@ function labelMessage(scene: BoardScene, { name, ballot, detail, from, to }: Ste
   return [title, ...(detail?.kind === 'votes' ? [] : details)].join(': ');
 }
 
+/** Returns the start of the row's label, such as `Accept` or `Reply to x=4:`. */
+export const nameMessageRow = ({ message, answeredCommand }: MessageRow): string =>
+  answeredCommand === undefined ? message.name : `Reply to ${answeredCommand}:`;
+
 export function labelDiagramRow(scene: BoardScene, row: DiagramRow): string {
   const terms = termsOf(scene.frame.config);
   switch (row.kind) {
     case 'message':
-      return labelMessage(
-        scene,
-        row.answeredCommand === undefined ? row.message : { ...row.message, name: `Reply to ${row.answeredCommand}:` },
-      );
+      return labelMessage(scene, { ...row.message, name: nameMessageRow(row) });
     case 'crash':
       return `${nodeName(row.node)} ${row.stopsItself === true ? 'stops' : 'crashes'}`;
     case 'restart':

@@ -33,6 +33,7 @@ import {
 } from './model.ts';
 import { modeOf } from '../../sim/protocol/protocol-catalog.ts';
 import type { Mode } from '../../sim/protocol/mode.ts';
+import { listNewCommands } from '../../sim/event-facts.ts';
 
 /** Maximum number of quorums whose responses are tracked. The oldest is evicted first. */
 const MAX_TRACKED_QUORUMS = 2000;
@@ -167,9 +168,9 @@ export class SpaceTimeCollector {
       for (const id of this.messages.keys()) this.endMessage(id, record, 'dropped');
     for (const note of worldNotes) {
       if (note.kind === 'dropped') this.endMessage(note.flight.id, record, 'dropped');
-      if (note.kind === 'invoke' && note.attempt === 1) this.startOperation(note, at);
       if (note.kind === 'answered') this.endOperation(note.session, record);
     }
+    for (const command of listNewCommands(record)) this.startOperation(command, at);
     for (const flight of sent) this.startMessage(flight, world);
     for (const node of world.nodes) if (node.id === actor || h.kind === 'input' || noteActors !== null) this.observeNode(world, node, at);
     this.disks.add(record);

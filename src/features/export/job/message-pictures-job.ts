@@ -12,6 +12,7 @@ import type { ExportedFile, MessagePicturesJob } from './export-types.ts';
 import { ImageZipWriter } from './image-job.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { toOutputBytes } from '../../../runtime/files/write-text.ts';
+import { isHandled } from '../../../core/sim/event-facts.ts';
 
 export async function exportMessagePictures(
   job: MessagePicturesJob,
@@ -62,8 +63,7 @@ const isShownMessage = (f: AnyInFlightMessage): boolean => f.from !== f.to && !i
 /** Returns whether an event gets a picture. Heartbeats and messages from a node to itself are skipped. */
 function hasPicture(record: AnyEventRecord, messages: MessagePicturesJob['messages']): boolean {
   const { happening: h } = record;
-  const waits = record.worldNotes.some((n) => n.kind === 'deferred' || n.kind === 'busy');
-  const arrives = h.kind === 'deliver' && isShownMessage(h.flight) && !waits;
+  const arrives = h.kind === 'deliver' && isShownMessage(h.flight) && isHandled(record);
   if (messages === 'arrive') return arrives;
   return arrives || (h.kind === 'lose' && isShownMessage(h.flight)) || record.sent.some(isShownMessage);
 }

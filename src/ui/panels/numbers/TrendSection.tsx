@@ -3,6 +3,7 @@
 import { scaleLinear } from 'd3-scale';
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { errorMessageOf, formatAddress, formatDuration, formatTime, nodeName } from '../../../base/index.ts';
+import type { MomentMetrics } from '../../../core/metrics/trend.ts';
 import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
 import { drawTimeChart, drawTimeTicks, findOutlierCutoff, type TimeAxis } from '../../../core/view/drawing/time-chart.ts';
 import { leadershipColorIndex } from '../../../core/view/labels.ts';
@@ -18,7 +19,15 @@ import { engine } from '../../state/engine/engine-client.ts';
 import { onPaint } from '../../state/engine/frame-source.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
 import { coalesceCalls } from '../../state/page/throttle.ts';
-import { formatTrendBin, lastLeaderInRange, metricValuesPerBin, TREND_CHARTS, trendBinAt, type TrendChartSpec } from './trend-rows.ts';
+import {
+  formatTrendBin,
+  lastLeaderInRange,
+  metricValuesPerBin,
+  momentMetricsOf,
+  TREND_CHARTS,
+  trendBinAt,
+  type TrendChartSpec,
+} from './trend-rows.ts';
 import { useTerms } from '../../state/engine/run-mode.ts';
 import './over-time.css';
 
@@ -58,18 +67,20 @@ export function TrendSection() {
 }
 
 function TrendCharts({ trend }: { readonly trend: TrendViewModel }) {
-  const at = useRunState((s) => s.frame?.at ?? 0);
+  const frame = useRunState((s) => s.frame);
   const leaderSpans = useRunState((s) => s.run?.leaderSpans) ?? [];
   const [hoveredBin, setHoveredBin] = useState<number | null>(null);
-  const bin = hoveredBin ?? trendBinAt(trend, at);
+  const bin = hoveredBin ?? trendBinAt(trend, frame?.at ?? 0);
   if (bin === null) return <p className="kit-sentence">Nothing has happened yet.</p>;
+  const playhead = hoveredBin === null && frame !== null ? momentMetricsOf(frame) : undefined;
+  const [from, to] = [formatTime(bin * trend.binMicros), formatTime(Math.min(trend.at, (bin + 1) * trend.binMicros))];
   return (
     <div className="trend">
-      <ChartStack trend={trend} leaderSpans={leaderSpans} bin={bin} onHoverBin={setHoveredBin} />
+      <ChartStack trend={trend} leaderSpans={leaderSpans} bin={bin} playhead={playhead} onHoverBin={setHoveredBin} />
       <p className="kit-sentence">
-        The charts cover this whole branch in simulated time. The values beside the titles are{' '}
-        {hoveredBin === null ? 'at the playhead' : `at ${formatTime(bin * trend.binMicros)} ms`}. The second value is the dashed line. Click
-        a chart to go to that time.
+        The charts cover this whole branch in simulated time. Beside the titles, throughput and latency are measured from {from} to {to} ms,
+        and the other values are {playhead === undefined ? `at ${to} ms` : 'at the playhead'}. The second value is the dashed line. Click a
+        chart to go to that time.
       </p>
       <TrendTable trend={trend} leaderSpans={leaderSpans} />
     </div>
@@ -117,6 +128,8 @@ interface ChartStackProps {
   readonly leaderSpans: readonly LeaderSpan[];
   /** Index of the time bin whose values are displayed. */
   readonly bin: number;
+  /** The state at the playhead, unless the pointer selects a bin. */
+  readonly playhead: MomentMetrics | undefined;
   readonly onHoverBin: (bin: number | null) => void;
 }
 
@@ -127,7 +140,7 @@ const LEFT = 4;
 type TimeScale = (at: number) => number;
 
 /** Stacked charts on one time axis. Acts as a slider: arrow keys move by one bin. Everything after the playhead is dimmed. */
-function ChartStack({ trend, leaderSpans, bin, onHoverBin }: ChartStackProps) {
+function ChartStack({ trend, leaderSpans, bin, playhead, onHoverBin }: ChartStackProps) {
   const box = useRef<HTMLDivElement>(null);
   const { width, rem, em } = useElementMetrics(box);
   const left = LEFT * em;
@@ -148,7 +161,7 @@ function ChartStack({ trend, leaderSpans, bin, onHoverBin }: ChartStackProps) {
       aria-valuemin={0}
       aria-valuemax={trend.bins.length - 1}
       aria-valuenow={bin}
-      aria-valuetext={`${formatTime(bin * trend.binMicros)} ms. ${TREND_CHARTS.map((r) => `${r.title} ${formatTrendBin(r, trend, bin)}`).join('. ')}`}
+      aria-valuetext={`${formatTime(bin * trend.binMicros)} ms. ${TREND_CHARTS.map((r) => `${r.title} ${formatTrendBin(r, trend, bin, playhead)}`).join('. ')}`}
       data-own-keys=""
       onKeyDown={(event) => onKey(event, trend, bin)}
       {...makeScrubHandlers((offset) => seekTime(timeAt(offset)), hover)}
@@ -157,7 +170,7 @@ function ChartStack({ trend, leaderSpans, bin, onHoverBin }: ChartStackProps) {
         <>
           <LeaderSpans leaderSpans={leaderSpans} at={trend.at} x={x} />
           {TREND_CHARTS.map((row) => (
-            <Row key={row.id} row={row} trend={trend} bin={bin} axis={axis} height={HEIGHT * rem} />
+            <Row key={row.id} row={row} trend={trend} value={formatTrendBin(row, trend, bin, playhead)} axis={axis} height={HEIGHT * rem} />
           ))}
           <svg className="trend-times notranslate" width={width} height={1.4 * em} aria-hidden>
             <SvgShapes shapes={drawTimeTicks(axis, 0)} />
@@ -195,15 +208,15 @@ function LeaderSpans({ leaderSpans, at, x }: { readonly leaderSpans: readonly Le
 interface RowProps {
   readonly row: TrendChartSpec;
   readonly trend: TrendViewModel;
-  readonly bin: number;
+  readonly value: string;
   readonly axis: TimeAxis;
   readonly height: number;
 }
 
-function Row({ row, trend, bin, axis, height }: RowProps) {
+function Row({ row, trend, value, axis, height }: RowProps) {
   const { ink, ink3 } = axis.colors;
-  const lines = row.lines.map(({ of }, i) => ({
-    values: metricValuesPerBin(trend, of),
+  const lines = row.lines.map((line, i) => ({
+    values: metricValuesPerBin(trend, line),
     ...(i === 0 ? { color: ink, isFilled: true } : { color: ink3, isDashed: true }),
   }));
   const cap = findOutlierCutoff(trend.bins.map((_, i) => Math.max(...lines.map(({ values }) => values[i] ?? 0))));
@@ -212,7 +225,7 @@ function Row({ row, trend, bin, axis, height }: RowProps) {
     <figure className="trend-row">
       <figcaption>
         <span>{row.title}</span>
-        <b className="mono">{formatTrendBin(row, trend, bin)}</b>
+        <b className="mono">{value}</b>
       </figcaption>
       <svg className="notranslate" width={axis.right} height={height} aria-hidden>
         <SvgShapes shapes={shapes} />

@@ -57,6 +57,8 @@ const NARRATION = /^(\p{L}|\p{L}+\d+):? ((?:proposes|promise[sd]|(?:accept|rejec
 const SECOND_ARROW = /\w ?(?:--?>>?|→) ?\w+ ?: ?(?:prepare|promise|accept|reject|nack)/i;
 /** A note of Synod's Mermaid export, such as a partition or a changed setting. The export draws its effects as arrows and notes. */
 const EXPORTED_BAND = /\(event \d+ of the run\)$/;
+/** The export's remark on a message that arrives after its sender has crashed. */
+const SENT_EARLIER_REMARK = ' (sent before the crash)';
 const ACTOR_NAME = /^(?:[APSNL]\d+|(?:proposer|acceptor|learner|leader|node|server)(?:s|\d*)|all)$/i;
 
 const isRequestLabel = (label: string): boolean => ['prepare', 'accept', 'propose'].includes(findMessageWord(label)?.word ?? '');
@@ -129,7 +131,7 @@ class DiagramReader {
     if (SECOND_ARROW.test(written.label)) refuse(source.line, 'a second message', EXPECTED_ARROW_SYNTAX_HINT);
     const isExchange = written.head === 'double' && isRequestLabel(written.label.split(REPLY_IN_EXCHANGE)[0]!);
     const separator = (isExchange ? REPLY_IN_EXCHANGE : REPLY_ON_SAME_LINE).exec(written.label);
-    const first = { ...written, label: written.label.slice(0, separator?.index) };
+    const first = { ...written, label: written.label.slice(0, separator?.index).replace(SENT_EARLIER_REMARK, '') };
     const arrow = written.head === 'double' ? this.orient(first, source) : first;
     this.addArrows(arrow, source);
     if (separator === null) return;

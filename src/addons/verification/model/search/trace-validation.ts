@@ -1,8 +1,8 @@
 // Checks a run of the random search against its protocol's specification (docs/reference/specifications.md).
 import { formatEventNumber } from '../../../../base/index.ts';
 import type { AnyEventRecord, AnyWorld } from '../../../../core/sim/types.ts';
-import { isEventDeferred } from '../../../../core/trace/exports/replay-events.ts';
 import { bugSearchAdapterOf, type IllegalAction, type RunValidator } from './protocol-search.ts';
+import { isEventDeferred } from '../../../../core/sim/event-facts.ts';
 
 /** Returns an empty string for a run without an illegal action. */
 export const describeIllegalAction = (action: IllegalAction | null): string =>

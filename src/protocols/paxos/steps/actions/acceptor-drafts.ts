@@ -3,11 +3,11 @@ import { sameBallot, sameEntry } from '../../../../consensus/index.ts';
 import type { ClaimFields } from '../../../../core/claims/claim.ts';
 import type { RequestAnswer } from '../../../../core/claims/rule-code-claims.ts';
 import { claim, deliveredMessages, toMessageRef, type Claims } from '../../../../core/steps/step-context.ts';
-import { isHandled } from '../../../../core/steps/step-memory.ts';
 import type { Message } from '../../algorithm/messages.ts';
 import { groupOfMessage, type Draft } from './draft.ts';
 import { notesOf, roundKey, toSlotEntry, type EventContext } from './event-context.ts';
 import { claimProgressOf, toOptionalVote, toVote } from './state-claims.ts';
+import { isHandled } from '../../../../core/sim/event-facts.ts';
 
 type AnsweredRequest = ClaimFields['request-answered'];
 

@@ -5,13 +5,13 @@ import type { Claim } from '../../../../core/claims/claim.ts';
 import type { LossReason } from '../../../../core/claims/parts.ts';
 import type { Flight } from '../../../../core/sim/types.ts';
 import { claim, deliveredMessages, toMessageRef } from '../../../../core/steps/step-context.ts';
-import { isHandled } from '../../../../core/steps/step-memory.ts';
 import type { MultiPaxos } from '../../simulation/multi-paxos.ts';
 import { groupOfMessage, type Draft } from './draft.ts';
 import { notesOf, roundKey, type EventContext } from './event-context.ts';
 import { claimBroadcasts } from './proposer-drafts.ts';
 import { claimProgressOf } from './state-claims.ts';
 import { claimCopiesUnderWay } from '../../../../core/steps/delays/delay-steps.ts';
+import { isHandled } from '../../../../core/sim/event-facts.ts';
 
 export function draftLoss(c: EventContext, flight: Flight<MultiPaxos>, why: LossReason): Draft[] {
   const message = toMessageRef(flight);
