@@ -27,11 +27,11 @@ export function answerBrokenLine(violation: Violation, literal: CompletionSearch
   const reason = remaining === undefined ? violation.reason : `${violation.reason} ${describeRemaining(remaining)}`;
   const earlier = { ...search.problem, statements: search.problem.statements.slice(0, index) };
   const earlierRun = nullIfSearchLimitReached(() => search.complete(scopes, earlier.statements));
-  const completion = literal && nullIfSearchLimitReached(() => findFootnote(literal, search !== literal));
+  const completion = literal && nullIfSearchLimitReached(() => findFootnote(literal, search.problem !== literal.problem));
   const details = {
     line,
     inferences: earlierRun === null ? [] : describeOwnRequests(earlierRun),
-    switchOffers: literal === null ? [] : listSwitchOffers(search, literal),
+    switchOffers: literal === null ? [] : listSwitchOffers(violation, literal),
     ...(completion !== null && { completion }),
   };
   const guesses = [...new Set([violation, remaining ?? []].flat().flatMap((each) => listDoubts(each, caveats)))];
@@ -65,9 +65,12 @@ export function nullIfSearchLimitReached<T>(search: () => T | null): T | null {
   }
 }
 
-function listSwitchOffers(search: CompletionSearch, literal: CompletionSearch): SwitchOffer[] {
-  const offers = findSwitchOffers(search.problem, 'assumable');
-  return offers.length > 0 || search === literal ? offers : findSwitchOffers(literal.problem, 'assumable');
+function listSwitchOffers({ rule, scopes, search }: Violation, literal: CompletionSearch): SwitchOffer[] {
+  // If only a late request explains a Reject, an added attempt would explain it too, and every switch would seem to help.
+  const isOvertaken = rule !== 'L3' && scopes === search.replyScopes;
+  const allowance = isOvertaken ? 'none' : 'assumable';
+  const offers = findSwitchOffers(search.problem, allowance);
+  return offers.length > 0 || search.problem === literal.problem ? offers : findSwitchOffers(literal.problem, allowance);
 }
 
 function findFootnote(literal: CompletionSearch, assumesOwnRequests: boolean): CompletionFootnote | null {

@@ -142,8 +142,9 @@ describe('a request that must arrive later than drawn', () => {
   });
 
   it('explains a Reject without another proposer', () => {
-    const { inferences } = findingOf([...PREPARED, 'Q -> A: Prepare(2)', 'A -> P: Nack']).completion!;
-    expect(inferences).toEqual(['After line 4, the delayed Prepare(1) of line 1 reaches A.']);
+    const { completion, switchOffers } = findingOf([...PREPARED, 'Q -> A: Prepare(2)', 'A -> P: Nack']);
+    expect(completion!.inferences).toEqual(['After line 4, the delayed Prepare(1) of line 1 reaches A.']);
+    expect(switchOffers).toEqual([]);
   });
 });
 

@@ -39,7 +39,7 @@ function judgeSequence(sequence: Sequence, maxWork: number): MessageAnswer[] {
   const judge: Judge = (allowance) => judgeWithOwnRequests(problem, allowance, maxWork);
   // A diagram is impossible only if drawing more requests cannot make it legal.
   const { search, broken } = judge('any');
-  const literal = search.problem === problem ? search : new CompletionSearch(problem, 'any', maxWork);
+  const literal = new CompletionSearch(problem, 'any', maxWork);
   const answerViolation = (violation: Violation): MessageAnswer[] =>
     answerBrokenLine(blameAsDrawn(violation, judge), unexpected === undefined ? literal : null, sequence);
   if (broken !== null && broken.rule !== null) return answerViolation({ ...broken, rule: broken.rule, search });
