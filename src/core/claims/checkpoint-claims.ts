@@ -2,8 +2,9 @@
 import { capitalize, nodeName, phrase, type NodeId, type Slot } from '../../base/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import { nameCheckpoint } from './disk-claims.ts';
-import { agree, describeValues, draw, inSlots, nameSlots, nodesAndVerb, type MessageRef, type SlotEntry, type Wordings } from './parts.ts';
+import { agree, describeValues, draw, inSlots, nameSlots, nodesAndVerb, type MessageRef, type SlotEntry } from './parts.ts';
 import { nameEntry } from './entry-names.ts';
+import { lasting, temporary, type ClaimRows } from './claim-row.ts';
 
 export interface CheckpointClaims {
   /** The node's checkpoint of `slot` is on disk. `values` are the keys and values after that slot, or null if they are not shown. */
@@ -55,8 +56,8 @@ export interface CheckpointClaims {
   };
 }
 
-export const CHECKPOINT_WORDINGS: Wordings<CheckpointClaims> = {
-  checkpoint({ node, slot, values, isTruncated, notAwaited, appliedIndex }, t) {
+export const CHECKPOINT_CLAIMS = {
+  checkpoint: lasting('recurring', 'built-in', ({ node, slot, values, isTruncated, notAwaited, appliedIndex }, t) => {
     const independence = notAwaited && `, without waiting for ${formatNodeNames(notAwaited)}: each node truncates independently`;
     return {
       label: capitalize(t.checkpoint.singular),
@@ -70,8 +71,8 @@ export const CHECKPOINT_WORDINGS: Wordings<CheckpointClaims> = {
       slots: [slot],
       captions: { [node]: `${t.checkpoint.singular} at ${slot}` },
     };
-  },
-  'checkpoint-sent': ({ node, to, slot, isAsked, messages }, t) => ({
+  }),
+  'checkpoint-sent': lasting('exchange', 'built-in', ({ node, to, slot, isAsked, messages }, t) => ({
     label: 'Too far behind',
     text: [
       `${nodeName(node)} sends ${nodeName(to)} its ${t.checkpoint.singular} of ${t.slot.singular} ${slot}.`,
@@ -80,8 +81,8 @@ export const CHECKPOINT_WORDINGS: Wordings<CheckpointClaims> = {
     nodes: [node, to],
     slots: [slot],
     messages: draw(messages, 'sent'),
-  }),
-  'checkpoint-installed': ({ node, from, slot, isWitness, messages }, t) => ({
+  })),
+  'checkpoint-installed': lasting('event', 'built-in', ({ node, from, slot, isWitness, messages }, t) => ({
     label: 'Install',
     text: isWitness
       ? `The witness ${nodeName(node)} learns from the checkpoint of ${nodeName(from)} that the log is chosen up to slot ${slot}, but gets no state.`
@@ -90,36 +91,48 @@ export const CHECKPOINT_WORDINGS: Wordings<CheckpointClaims> = {
     slots: [slot],
     messages: draw(messages, 'arrived'),
     captions: { [node]: `${t.checkpoint.singular} at ${slot}` },
-  }),
-  'truncated-during-install': ({ node, to, slot }, t) => ({
-    text: [
-      `While ${nodeName(to)} installed the ${t.checkpoint.singular} of ${nameSlots([slot], t)}, ${nodeName(node)} truncated its log again.`,
-      `${nodeName(to)} cannot catch up as long as that happens during each install.`,
-    ],
-  }),
-  'checkpoint-outdated': ({ node, slot, appliedIndex }, t) => ({
+  })),
+  'truncated-during-install': temporary(
+    'reason',
+    'built-in',
+    ({ to }, now) => now.applied(to),
+    ({ node, to, slot }, t) => ({
+      text: [
+        `While ${nodeName(to)} installed the ${t.checkpoint.singular} of ${nameSlots([slot], t)}, ${nodeName(node)} truncated its log again.`,
+        `${nodeName(to)} cannot catch up as long as that happens during each install.`,
+      ],
+    }),
+  ),
+  'checkpoint-outdated': lasting('reason', 'built-in', ({ node, slot, appliedIndex }, t) => ({
     text: `The ${t.checkpoint.singular} ends at ${nameSlots([slot], t)}, and ${nodeName(node)} has already applied the log up to ${appliedIndex === slot ? 'there' : nameSlots([appliedIndex], t)}.`,
-  }),
-  'later-entries-kept': ({ node, slot }, t) => ({
+  })),
+  'later-entries-kept': lasting('reason', 'built-in', ({ node, slot }, t) => ({
     text: `${nodeName(node)} keeps its entries after ${nameSlots([slot], t)}, which the ${t.checkpoint.singular} does not cover.`,
-  }),
-  'checkpoint-interrupted': ({ nodes, slot }, t) => ({
+  })),
+  'checkpoint-interrupted': lasting('detail', 'built-in', ({ nodes, slot }, t) => ({
     text: `${formatNodeNames(nodes)} had begun ${nameCheckpoint(slot, t)} but not written it, so that work is lost.`,
-  }),
-  'checkpoint-erased': ({ node, slot }, t) => ({ text: `${nodeName(node)} had ${nameCheckpoint(slot, t)}, but lost it in a crash.` }),
-  'truncated-records-lost': ({ nodes }, t) => ({
+  })),
+  'checkpoint-erased': lasting('reason', 'built-in', ({ node, slot }, t) => ({
+    text: `${nodeName(node)} had ${nameCheckpoint(slot, t)}, but lost it in a crash.`,
+  })),
+  'truncated-records-lost': lasting('detail', 'built-in', ({ nodes }, t) => ({
     text: `${nodesAndVerb(nodes, 'had already truncated its log', 'had already truncated their logs')}, so the ${t.promise.plural} and ${phrase('votes')} that the ${t.checkpoint.singular} replaced are gone too.`,
-  }),
-  'checkpoint-withheld': ({ node, to, messages }, t) => ({
-    label: 'Wait',
-    text: [
-      `${nodeName(to)} still needs the ${t.checkpoint.singular}, but ${nodeName(node)} does not send it again yet.`,
-      `${nodeName(node)} assumes that its last copy is still in flight, and repeats ${t.checkpoint.withArticle} only after a timeout.`,
-    ],
-    nodes: [node, to],
-    messages: draw(messages, 'arrived'),
-  }),
-  'entry-skipped': ({ node, slot, entry }, t) => ({
+  })),
+  'checkpoint-withheld': temporary(
+    'event',
+    'built-in',
+    ({ to }, now) => now.applied(to),
+    ({ node, to, messages }, t) => ({
+      label: 'Wait',
+      text: [
+        `${nodeName(to)} still needs the ${t.checkpoint.singular}, but ${nodeName(node)} does not send it again yet.`,
+        `${nodeName(node)} assumes that its last copy is still in flight, and repeats ${t.checkpoint.withArticle} only after a timeout.`,
+      ],
+      nodes: [node, to],
+      messages: draw(messages, 'arrived'),
+    }),
+  ),
+  'entry-skipped': lasting('event', 'built-in', ({ node, slot, entry }, t) => ({
     label: 'Skipped',
     text: [
       `${nodeName(node)} skips ${nameEntry(entry)}, which is ${t.choose.participle} ${inSlots([slot], t)}.`,
@@ -127,15 +140,15 @@ export const CHECKPOINT_WORDINGS: Wordings<CheckpointClaims> = {
     ],
     nodes: [node],
     slots: [slot],
-  }),
-  'checkpoint-round': ({ leader, slot, messages }, t) => ({
+  })),
+  'checkpoint-round': lasting('recurring', 'built-in', ({ leader, slot, messages }, t) => ({
     label: capitalize(t.checkpoint.singular),
     text: `${nodeName(leader)} starts a coordinated ${t.checkpoint.singular} of ${nameSlots([slot], t)}, and asks ${formatNodeNames(messages.map(({ to }) => to))} to take one too.`,
     nodes: [leader],
     slots: [slot],
     messages: draw(messages, 'sent'),
-  }),
-  'checkpoint-round-ended'({ leader, slot, lacking, witnesses, messages }, t) {
+  })),
+  'checkpoint-round-ended': lasting('event', 'built-in', ({ leader, slot, lacking, witnesses, messages }, t) => {
     const text = [
       `${nodeName(leader)} ends the coordinated ${t.checkpoint.singular}: it truncates its log up to ${nameSlots([slot], t)}, and sends Truncate.`,
     ];
@@ -148,5 +161,5 @@ export const CHECKPOINT_WORDINGS: Wordings<CheckpointClaims> = {
         `The ${agree(witnesses, 'witness', 'witnesses')} ${nodesAndVerb(witnesses, 'keeps its', 'keep their')} entries until every replica has the ${t.checkpoint.singular}.`,
       );
     return { label: 'Truncate', text, nodes: [leader], slots: [slot], messages: draw(messages, 'sent') };
-  },
-};
+  }),
+} satisfies ClaimRows<CheckpointClaims>;

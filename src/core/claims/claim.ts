@@ -1,29 +1,32 @@
 // A claim is one statement about a run, as data. Steps and the answers to "Why?" consist of claims, and all their text and highlights come
 // from `wordClaim`. The comment on each kind of claim defines when it is true. `tools/search/claims` checks that against a run's events.
-import type { EventNumber } from '../../base/index.ts';
-import { CLIENT_WORDINGS, type ClientClaims } from './client-claims.ts';
-import { ELECTION_WORDINGS, type ElectionClaims } from './election-claims.ts';
-import { FAULT_WORDINGS, type FaultClaims } from './fault-claims.ts';
+import { assert, type EventNumber } from '../../base/index.ts';
+import { CLIENT_CLAIMS, type ClientClaims } from './client-claims.ts';
+import { ELECTION_CLAIMS, type ElectionClaims } from './election-claims.ts';
+import { FAULT_CLAIMS, type FaultClaims } from './fault-claims.ts';
 import { IDEAS, type IdeaName } from './ideas.ts';
-import { LOG_WORDINGS, type LogClaims } from './log-claims.ts';
-import { MEMBERSHIP_WORDINGS, type MembershipClaims } from './membership-claims.ts';
-import type { Vocabulary, Wording, Wordings } from './parts.ts';
-import { RUN_WORDINGS, type RunClaims } from './run-claims.ts';
-import { SETTING_WORDINGS, type SettingClaims } from './setting-claims.ts';
+import { LOG_CLAIMS, type LogClaims } from './log-claims.ts';
+import { MEMBERSHIP_CLAIMS, type MembershipClaims } from './membership-claims.ts';
+import type { Vocabulary, Wording } from './parts.ts';
+import { RUN_CLAIMS, type RunClaims } from './run-claims.ts';
+import { SETTING_CLAIMS, type SettingClaims } from './setting-claims.ts';
 import type { StateClaims } from './state-claims.ts';
-import { TAKEOVER_WORDINGS, type TakeoverClaims } from './takeover-claims.ts';
-import { ROUND_WORDINGS, type RoundClaims } from './round-claims.ts';
-import { DISK_WORDINGS, type DiskClaims } from './disk-claims.ts';
-import { RECOVERY_WORDINGS, type RecoveryClaims } from './recovery-claims.ts';
-import { TRIAL_WORDINGS, type TrialClaims } from './trial-claims.ts';
-import { LOSS_WORDINGS, type LossClaims } from './loss-claims.ts';
-import { CHECKPOINT_WORDINGS, type CheckpointClaims } from './checkpoint-claims.ts';
+import { TAKEOVER_CLAIMS, type TakeoverClaims } from './takeover-claims.ts';
+import { ROUND_CLAIMS, type RoundClaims } from './round-claims.ts';
+import { DISK_CLAIMS, type DiskClaims } from './disk-claims.ts';
+import { RECOVERY_CLAIMS, type RecoveryClaims } from './recovery-claims.ts';
+import { TRIAL_CLAIMS, type TrialClaims } from './trial-claims.ts';
+import { LOSS_CLAIMS, type LossClaims } from './loss-claims.ts';
+import { CHECKPOINT_CLAIMS, type CheckpointClaims } from './checkpoint-claims.ts';
 import type { OneValueClaims } from './one-value-claims.ts';
 import type { RuleCodeClaims } from './rule-code-claims.ts';
-import { DELAY_WORDINGS, type DelayClaims } from './delay-claims.ts';
-import { LOAD_WORDINGS, type LoadClaims } from './load-claims.ts';
+import { DELAY_CLAIMS, type DelayClaims } from './delay-claims.ts';
+import { LOAD_CLAIMS, type LoadClaims } from './load-claims.ts';
+import { lasting, type ClaimRow, type ClaimRows, type Word } from './claim-row.ts';
+import type { SupportingRole } from './claim-roles.ts';
 
-export interface ClaimFields
+/** The claims whose rows are part of the first load. */
+interface CoreClaimFields
   extends
     FaultClaims,
     DiskClaims,
@@ -40,14 +43,15 @@ export interface ClaimFields
     MembershipClaims,
     LoadClaims,
     RunClaims,
-    OneValueClaims,
-    RuleCodeClaims,
-    SettingClaims,
-    StateClaims {
+    SettingClaims {
   idea: { name: IdeaName };
 }
 
+/** The other rows load on demand, with their mode or with the answers to "Why?". */
+export interface ClaimFields extends CoreClaimFields, OneValueClaims, RuleCodeClaims, StateClaims {}
+
 export type ClaimKind = keyof ClaimFields;
+type CoreClaimKind = keyof CoreClaimFields;
 
 /** The parts into which a step is divided. Each part is a list of claims, like the step itself, and is about the same state. */
 interface Substeps {
@@ -71,35 +75,52 @@ export type Claim<K extends ClaimKind = ClaimKind> = {
   [P in K]: { readonly kind: P } & ClaimBase & Readonly<ClaimFields[P]>;
 }[K];
 
-/** The wordings of a mode's own claims, and those that it replaces. */
-export type ClaimWordingOverrides = Partial<Wordings<ClaimFields>>;
+/** A claim that any step can make. A kind whose row loads on demand would have no wording there. */
+export type CoreClaim = Claim<CoreClaimKind>;
+/** A claim that a step of a run for one value or with rule code can make. */
+export type ModeClaim = Claim<Exclude<ClaimKind, keyof StateClaims>>;
 
-export interface RunVocabulary extends Vocabulary {
+/** Other sentences for claims whose usual ones do not fit a mode. */
+export type ClaimWordingOverrides = { readonly [K in ClaimKind]?: Word<Readonly<ClaimFields[K]>> };
+
+/** What a mode or an answer to "Why?" adds to the rows of the first load. */
+export interface LoadedClaims {
+  readonly rows?: Partial<ClaimRows<ClaimFields>>;
   readonly wordings?: ClaimWordingOverrides;
 }
 
-/** The other wordings load on demand, with their mode or with the answers to "Why?". */
-const WORDINGS: ClaimWordingOverrides = {
-  ...FAULT_WORDINGS,
-  ...DISK_WORDINGS,
-  ...RECOVERY_WORDINGS,
-  ...DELAY_WORDINGS,
-  ...TRIAL_WORDINGS,
-  ...CHECKPOINT_WORDINGS,
-  ...LOSS_WORDINGS,
-  ...ELECTION_WORDINGS,
-  ...ROUND_WORDINGS,
-  ...TAKEOVER_WORDINGS,
-  ...LOG_WORDINGS,
-  ...CLIENT_WORDINGS,
-  ...MEMBERSHIP_WORDINGS,
-  ...LOAD_WORDINGS,
-  ...RUN_WORDINGS,
-  ...SETTING_WORDINGS,
-  idea: ({ name }, t) => ({ text: IDEAS[name](t) }),
-} satisfies Wordings<Omit<ClaimFields, keyof OneValueClaims | keyof RuleCodeClaims | keyof StateClaims>>;
+export interface RunVocabulary extends Vocabulary, LoadedClaims {}
+
+export const CORE_CLAIMS = {
+  ...FAULT_CLAIMS,
+  ...DISK_CLAIMS,
+  ...RECOVERY_CLAIMS,
+  ...DELAY_CLAIMS,
+  ...TRIAL_CLAIMS,
+  ...CHECKPOINT_CLAIMS,
+  ...LOSS_CLAIMS,
+  ...ELECTION_CLAIMS,
+  ...ROUND_CLAIMS,
+  ...TAKEOVER_CLAIMS,
+  ...LOG_CLAIMS,
+  ...CLIENT_CLAIMS,
+  ...MEMBERSHIP_CLAIMS,
+  ...LOAD_CLAIMS,
+  ...RUN_CLAIMS,
+  ...SETTING_CLAIMS,
+  idea: lasting('detail', 'built-in', ({ name }, t) => ({ text: IDEAS[name](t) })),
+} satisfies ClaimRows<CoreClaimFields>;
+
+/** The kinds of the first load that can be the headline of a step. */
+export type HeadlineKind = { [K in CoreClaimKind]: (typeof CORE_CLAIMS)[K]['role'] extends SupportingRole ? never : K }[CoreClaimKind];
+
+export function rowOf<K extends ClaimKind>({ kind }: Claim<K>, { rows }: LoadedClaims): ClaimRow<Claim<K>> {
+  const coreRows: LoadedClaims['rows'] = CORE_CLAIMS;
+  const row = coreRows[kind] ?? rows?.[kind];
+  assert(row !== undefined, 'the row of the claim is loaded', { kind });
+  return row;
+}
 
 export function wordClaim<K extends ClaimKind>(claim: Claim<K>, t: RunVocabulary): Wording {
-  const word = (t.wordings?.[claim.kind] ?? WORDINGS[claim.kind]) as Wordings<ClaimFields>[K];
-  return word(claim, t);
+  return (t.wordings?.[claim.kind] ?? rowOf(claim, t).word)(claim, t);
 }

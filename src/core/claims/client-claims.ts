@@ -13,17 +13,9 @@ import {
 } from '../../base/index.ts';
 import { type CommonNodeDecision, type Operation, type OperationResult, type ReadMode } from '../../consensus/index.ts';
 import { formatClientAndVerb, READ_MODE_LABELS } from '../narration/narration-helpers.ts';
-import {
-  draw,
-  inSlots,
-  wordMissingReplies,
-  type ClientCommand,
-  type MessageRef,
-  type MissingReply,
-  type Wording,
-  type Wordings,
-} from './parts.ts';
+import { draw, inSlots, wordMissingReplies, type ClientCommand, type MessageRef, type MissingReply, type Wording } from './parts.ts';
 import { nameKey, nameOperation } from './entry-names.ts';
+import { lasting, temporary, type ClaimRows } from './claim-row.ts';
 
 /** `basic`: the node leads in Basic Paxos mode, and has proposed its command. */
 export type QueueReason = Extract<CommonNodeDecision, { kind: 'queue' }>['why'] | 'basic';
@@ -135,24 +127,43 @@ function describeResult(operation: Operation, { value, ok, version }: OperationR
   return `${nameOperation(operation)} is done`;
 }
 
-export const CLIENT_WORDINGS: Wordings<ClientClaims> = {
-  request: ({ commands }) => wordRequests(commands, 'Request', (what, to) => `You send ${what} to ${to}.`),
+export const CLIENT_CLAIMS = {
+  request: lasting('request', 'neutral', ({ commands }) => wordRequests(commands, 'Request', (what, to) => `You send ${what} to ${to}.`)),
   // A removed node has the role of a follower too, but follows nobody.
-  'not-leader': ({ node, role }) => ({ text: `${nodeName(node)} is ${role === 'candidate' ? 'a candidate, ' : ''}not the leader.` }),
-  unanswered: ({ missing }) => wordMissingReplies([missing]),
-  'will-retry': ({ client, micros }) => ({
-    text: `Without a reply, ${formatAddress(client)} will retry in ${formatDuration(micros)}.`,
-  }),
-  retry: ({ commands }) => wordRequests(commands, 'Retry', (what, to) => `You have no reply in time, and send ${what} again, to ${to}.`),
-  'retry-at-leader': (command) => wordRequests([command], 'Retry', (what, to) => `You try again, and send ${what} to ${to}.`),
-  'from-retry': ({ node }) => ({ text: `The previous attempt had gone to ${nodeName(node)}.` }),
-  'retry-arrives': (claim) => ({
+  'not-leader': temporary(
+    'reason',
+    'neutral',
+    ({ node }, now) => now.role(node),
+    ({ node, role }) => ({ text: `${nodeName(node)} is ${role === 'candidate' ? 'a candidate, ' : ''}not the leader.` }),
+  ),
+  unanswered: temporary(
+    'reason',
+    'neutral',
+    (command, now) => [now.isPending(command), now.obstacle(command.missing)],
+    ({ missing }) => wordMissingReplies([missing]),
+  ),
+  'will-retry': temporary(
+    'reason',
+    'neutral',
+    (command, now) => [now.isPending(command), now.attempt(command)],
+    ({ client, micros }) => ({
+      text: `Without a reply, ${formatAddress(client)} will retry in ${formatDuration(micros)}.`,
+    }),
+  ),
+  retry: lasting('attempt', 'neutral', ({ commands }) =>
+    wordRequests(commands, 'Retry', (what, to) => `You have no reply in time, and send ${what} again, to ${to}.`),
+  ),
+  'retry-at-leader': lasting('attempt', 'neutral', (command) =>
+    wordRequests([command], 'Retry', (what, to) => `You try again, and send ${what} to ${to}.`),
+  ),
+  'from-retry': lasting('reason', 'built-in', ({ node }) => ({ text: `The previous attempt had gone to ${nodeName(node)}.` })),
+  'retry-arrives': lasting('repeated-request', 'built-in', (claim) => ({
     label: 'Retry',
     text: `You have sent ${nameWithMode(claim)} again, and it now reaches ${nodeName(claim.message.to)}.`,
     nodes: [claim.message.to],
     messages: draw([claim.message], 'arrived'),
-  }),
-  'duplicate-request': (claim) => ({
+  })),
+  'duplicate-request': lasting('repeated-request', 'built-in', (claim) => ({
     label: 'Duplicate',
     text: claim.isOutdated
       ? [
@@ -165,9 +176,9 @@ export const CLIENT_WORDINGS: Wordings<ClientClaims> = {
         ],
     nodes: [claim.node],
     messages: draw([claim.message], 'arrived'),
-  }),
-  logged: ({ slot }, t) => ({ text: `It was ${t.choose.participle} ${inSlots([slot], t)}.`, slots: [slot] }),
-  redirect: (claim) => ({
+  })),
+  logged: lasting('reason', 'built-in', ({ slot }, t) => ({ text: `It was ${t.choose.participle} ${inSlots([slot], t)}.`, slots: [slot] })),
+  redirect: lasting('attempt', 'neutral', (claim) => ({
     label: 'Redirect',
     text:
       claim.leader === 0
@@ -175,67 +186,82 @@ export const CLIENT_WORDINGS: Wordings<ClientClaims> = {
         : `${nodeName(claim.node)} redirects ${nameCommand(claim)} to ${nodeName(claim.leader)}, which it believes to be the leader.`,
     nodes: [claim.node],
     messages: draw([claim.message], 'sent'),
-  }),
-  queued: (claim) => ({
-    label: 'Queued',
-    text: `${nodeName(claim.node)} queues ${nameCommand(claim)}, because ${queueReasons()[claim.why]}.`,
-    nodes: [claim.node],
-  }),
-  'stored-reply': (claim) => ({
+  })),
+  queued: temporary(
+    'attempt',
+    'built-in',
+    (command, now) => [now.isPending(command), now.logEnd(command.node)],
+    (claim) => ({
+      label: 'Queued',
+      text: `${nodeName(claim.node)} queues ${nameCommand(claim)}, because ${queueReasons()[claim.why]}.`,
+      nodes: [claim.node],
+    }),
+  ),
+  'stored-reply': lasting('reply', 'built-in', (claim) => ({
     label: 'Stored reply',
     text: `${nodeName(claim.node)} has already applied ${nameCommand(claim)}, so it sends the stored reply.`,
     nodes: [claim.node],
     messages: draw([claim.message], 'sent'),
-  }),
-  'stored-replies': ({ commands }) => ({
+  })),
+  'stored-replies': lasting('event', 'built-in', ({ commands }) => ({
     label: 'Stored replies',
     text: `${nodeName(commands[0]!.message.from)} has already applied your ${nameCommands(commands)}, so it sends the stored replies.`,
-  }),
-  'answered-together': ({ commands }) => ({
+  })),
+  'answered-together': lasting('event', 'built-in', ({ commands }) => ({
     label: 'Replies',
     text: `You hear from ${nodeName(commands[0]!.message.from)} that ${nameCommands(commands)} are done.`,
-  }),
-  'late-reply': (claim, t) => ({
+  })),
+  'late-reply': lasting('event', 'built-in', (claim, t) => ({
     label: 'Late reply',
     text: `${nodeName(claim.node)} learns that ${nameCommand(claim)} is ${t.choose.participle}, and replies, although it does not lead.`,
     nodes: [claim.node],
     messages: draw([claim.message], 'sent'),
-  }),
-  'proposed-again': ({ leader, slot }, t) => ({
+  })),
+  'proposed-again': lasting('reason', 'built-in', ({ leader, slot }, t) => ({
     text: `That is a second copy of the command ${inSlots([slot], t)}, which ${nodeName(leader)} has not applied yet.`,
-  }),
-  'duplicate-skipped': (claim, t) => ({
+  })),
+  'duplicate-skipped': lasting('reason', 'built-in', (claim, t) => ({
     text: `The log has ${nameCommand(claim)} a second time ${inSlots([claim.slot], t)}, and ${nodeName(claim.node)} does not execute it again.`,
-  }),
-  'routine-write': ({ client, operation, leader, slot, micros }, t) => ({
+  })),
+  'routine-write': lasting('event', 'built-in', ({ client, operation, leader, slot, micros }, t) => ({
     label: 'Write',
     text: `${formatClientAndVerb(client, 'sent', 'sent')} ${nameOperation(operation)} to ${nodeName(leader)}. It is ${t.choose.participle} ${inSlots([slot], t)}, and done after ${formatDuration(micros)}.`,
     nodes: [leader],
     slots: [slot],
-  }),
-  answered: ({ client, operation, result, micros, timeouts, message }) => ({
+  })),
+  answered: lasting('answer', 'neutral', ({ client, operation, result, micros, timeouts, message }) => ({
     label: 'Reply',
     text: `${formatClientAndVerb(client, 'hears', 'hear')} from ${nodeName(message.from)} that ${describeResult(operation, result)}, after ${formatDuration(micros)}${timeouts === 0 ? '' : ` and ${pluralize(timeouts, 'timeout')}`}.`,
     messages: draw([message], 'arrived'),
-  }),
-  'unapplied-write': ({ node, slot, operation }, t) => ({
-    text: `That state is out of date: ${nodeName(node)} has not applied ${nameOperation(operation)}, which is ${t.choose.participle} ${inSlots([slot], t)}.`,
-    slots: [slot],
-  }),
-  'state-current': ({ node }, t) => ({
+  })),
+  'unapplied-write': temporary(
+    'reason',
+    'built-in',
+    ({ node }, now) => now.applied(node),
+    ({ node, slot, operation }, t) => ({
+      text: `That state is out of date: ${nodeName(node)} has not applied ${nameOperation(operation)}, which is ${t.choose.participle} ${inSlots([slot], t)}.`,
+      slots: [slot],
+    }),
+  ),
+  'state-current': lasting('reason', 'built-in', ({ node }, t) => ({
     text: `By this time ${nodeName(node)} has received and applied every ${t.choose.participle} entry, so the result happens to be current.`,
-  }),
-  'read-check': (claim) => ({
-    label: 'Read check',
-    text: `${nodeName(claim.node)} ${claim.mode === 'leader-lease' ? 'has no lease that it can use, so it ' : ''}holds ${nameCommand(claim)} until ${claim.needs === 'quorum' ? 'a quorum confirms that it still leads' : 'the leader grants it a lease'}.`,
-    nodes: [claim.node],
-    messages: draw(claim.messages, 'sent'),
-    captions: { [claim.node]: 'read waits' },
-  }),
-  'local-read': (claim) => ({
+  })),
+  'read-check': temporary(
+    'event',
+    'built-in',
+    (command, now) => now.isPending(command),
+    (claim) => ({
+      label: 'Read check',
+      text: `${nodeName(claim.node)} ${claim.mode === 'leader-lease' ? 'has no lease that it can use, so it ' : ''}holds ${nameCommand(claim)} until ${claim.needs === 'quorum' ? 'a quorum confirms that it still leads' : 'the leader grants it a lease'}.`,
+      nodes: [claim.node],
+      messages: draw(claim.messages, 'sent'),
+      captions: { [claim.node]: 'read waits' },
+    }),
+  ),
+  'local-read': lasting('exchange', 'built-in', (claim) => ({
     label: 'Read',
     text: `${nodeName(claim.node)} answers ${nameCommand(claim)} from its own state${claim.isStale ? ', without any check' : claim.by === null ? '' : `, ${READ_CHECKS[claim.by]}`}.`,
     nodes: [claim.node],
     messages: draw([claim.message], 'sent'),
-  }),
-};
+  })),
+} satisfies ClaimRows<ClientClaims>;

@@ -14,8 +14,8 @@ import {
   type MissingReply,
   type Round,
   type SlotVote,
-  type Wordings,
 } from './parts.ts';
+import { lasting, temporary, type ClaimRows } from './claim-row.ts';
 
 /** What has become of a message that its receiver has not handled. `delayed` is in flight too, and `queued` waits at its receiver. */
 export type AttemptFate = LossReason | 'in-flight' | 'delayed' | 'held' | 'queued';
@@ -78,49 +78,84 @@ function describeWhereabouts({ isHeld, isDelayed }: DelayClaims['entry-under-way
   return isDelayed ? FATES.delayed : FATES['in-flight'];
 }
 
-export const DELAY_WORDINGS: Wordings<DelayClaims> = {
-  'copies-under-way': ({ message, copies }) => ({
-    text: `But ${pluralize(copies, 'more copy', 'more copies')} of ${nameMessage(message)} ${copies === 1 ? 'is' : 'are'} still under way.`,
-  }),
-  'request-orphaned': ({ node, client, cause }) => ({
-    text: {
-      restarted: `${nodeName(node)} has restarted since ${formatAddress(client)} sent it the request, and pending requests do not survive a crash.`,
-      'stepped-down': `${nodeName(node)} had added the command to its log, but then lost its leadership.`,
-      'read-unconfirmed': `${nodeName(node)} received the read as the leader, but lost its leadership before it could answer.`,
-    }[cause],
-  }),
-  'leader-unheard': ({ message: { from, to, type }, isLost, wasCut }) => ({
-    text: wasCut
-      ? `${nodeName(from)} is the leader, but a cut link blocked its messages to ${nodeName(to)}.`
-      : `${nodeName(from)} is the leader, but its ${type} to ${nodeName(to)} ${isLost ? 'was lost' : 'has not arrived yet'}.`,
-  }),
-  'one-way-cut': ({ from, to }) => ({
+export const DELAY_CLAIMS = {
+  'copies-under-way': temporary(
+    'detail',
+    'built-in',
+    ({ message }, now) => now.messagesOf(message.from),
+    ({ message, copies }) => ({
+      text: `But ${pluralize(copies, 'more copy', 'more copies')} of ${nameMessage(message)} ${copies === 1 ? 'is' : 'are'} still under way.`,
+    }),
+  ),
+  'request-orphaned': temporary(
+    'reason',
+    'built-in',
+    (command, now) => [now.isPending(command), now.role(command.node)],
+    ({ node, client, cause }) => ({
+      text: {
+        restarted: `${nodeName(node)} has restarted since ${formatAddress(client)} sent it the request, and pending requests do not survive a crash.`,
+        'stepped-down': `${nodeName(node)} had added the command to its log, but then lost its leadership.`,
+        'read-unconfirmed': `${nodeName(node)} received the read as the leader, but lost its leadership before it could answer.`,
+      }[cause],
+    }),
+  ),
+  'leader-unheard': temporary(
+    'detail',
+    'built-in',
+    ({ message }, now) => [now.isInFlight(message), now.role(message.from)],
+    ({ message: { from, to, type }, isLost, wasCut }) => ({
+      text: wasCut
+        ? `${nodeName(from)} is the leader, but a cut link blocked its messages to ${nodeName(to)}.`
+        : `${nodeName(from)} is the leader, but its ${type} to ${nodeName(to)} ${isLost ? 'was lost' : 'has not arrived yet'}.`,
+    }),
+  ),
+  'one-way-cut': lasting('detail', 'built-in', ({ from, to }) => ({
     text: `The link from ${nodeName(from)} to ${nodeName(to)} is cut in one direction: ${nodeName(to)} can still send to ${nodeName(from)}.`,
-  }),
-  'election-unsent': ({ node, ballot }, t) => ({
-    text: `The disk of ${nodeName(node)} has held up its election: ${nodeName(node)} must sync ${nameBallot(ballot, t)} before it can ask for ${t.promise.plural}.`,
-    captions: { [node]: 'waits for fsync' },
-  }),
-  'caught-up-after-pause': ({ node, slot }, t) => ({
+  })),
+  'election-unsent': temporary(
+    'detail',
+    'built-in',
+    ({ node }, now) => now.syncedRecords(node),
+    ({ node, ballot }, t) => ({
+      text: `The disk of ${nodeName(node)} has held up its election: ${nodeName(node)} must sync ${nameBallot(ballot, t)} before it can ask for ${t.promise.plural}.`,
+      captions: { [node]: 'waits for fsync' },
+    }),
+  ),
+  'caught-up-after-pause': lasting('event', 'built-in', ({ node, slot }, t) => ({
     label: 'Catch up',
     text: `${nodeName(node)} catches up on what it missed during its pause, up to ${nameSlots([slot], t)}.`,
     nodes: [node],
     slots: [slot],
     captions: { [node]: 'catches up' },
-  }),
-  'awaited-fsync': ({ node, reply: { from }, micros }) => ({
+  })),
+  'awaited-fsync': lasting('reason', 'built-in', ({ node, reply: { from }, micros }) => ({
     text: `${nodeName(node)} had to wait ${formatDuration(micros)} for ${from === node ? 'its own fsync' : `the fsync of ${nodeName(from)}`}.`,
-  }),
-  'awaited-message': ({ node, message, micros }) => ({
+  })),
+  'awaited-message': lasting('reason', 'built-in', ({ node, message, micros }) => ({
     text: `${nodeName(node)} had to wait for ${nameMessage(message)}, which took ${formatDuration(micros)}.`,
-  }),
-  'promise-unheard': ({ vote, missing }, t) => ({
-    text: `${nodeName(missing.node)} ${phrase('voted for')} ${nameEntries([vote])} ${inSlots([vote.slot], t)}, but ${missing.reason === 'cut-back' ? 'its Promise is lost on the cut link' : describeMissingGroup([missing])}.`,
-  }),
-  'entry-under-way': (claim, t) => ({
-    text: `The ${claim.message.type} for ${nameSlots([claim.slot], t)} to ${nodeName(claim.message.to)} ${describeWhereabouts(claim)}.`,
-  }),
-  'previous-attempt': ({ message: { type, from, to }, fate }) => ({
-    text: `The previous ${type} from ${nodeName(from)} to ${nodeName(to)} ${FATES[fate]}.`,
-  }),
-};
+  })),
+  'promise-unheard': temporary(
+    'detail',
+    'built-in',
+    ({ missing }, now) => now.obstacle(missing),
+    ({ vote, missing }, t) => ({
+      text: `${nodeName(missing.node)} ${phrase('voted for')} ${nameEntries([vote])} ${inSlots([vote.slot], t)}, but ${missing.reason === 'cut-back' ? 'its Promise is lost on the cut link' : describeMissingGroup([missing])}.`,
+    }),
+  ),
+  'entry-under-way': temporary(
+    'reason',
+    'built-in',
+    ({ message }, now) => [now.isInFlight(message), now.applied(message.to), now.logEnd(message.to)],
+    (claim, t) => ({
+      text: `The ${claim.message.type} for ${nameSlots([claim.slot], t)} to ${nodeName(claim.message.to)} ${describeWhereabouts(claim)}.`,
+    }),
+  ),
+  'previous-attempt': temporary(
+    'reason',
+    'built-in',
+    ({ message }, now) => [now.isInFlight(message), now.isQueued(message)],
+    ({ message: { type, from, to }, fate }) => ({
+      text: `The previous ${type} from ${nodeName(from)} to ${nodeName(to)} ${FATES[fate]}.`,
+    }),
+  ),
+} satisfies ClaimRows<DelayClaims>;

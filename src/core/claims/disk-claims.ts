@@ -27,9 +27,9 @@ import {
   type SlotEntry,
   type SlotVote,
   type Vocabulary,
-  type Wordings,
 } from './parts.ts';
 import { nameEntry } from './entry-names.ts';
+import { lasting, temporary, type ClaimRows } from './claim-row.ts';
 
 /**
  * How a disk lost a record. `unsynced`: the node stopped before a sync covered it. `false-sync`: the node stopped after a sync had
@@ -191,14 +191,14 @@ const ERASURES: Readonly<Record<ErasureCause, string>> = {
   damage: 'that record was corrupted',
 };
 
-export const DISK_WORDINGS: Wordings<DiskClaims> = {
-  'initial-disks': ({ nodes, lastSlot }, t) => ({
+export const DISK_CLAIMS = {
+  'initial-disks': lasting('reason', 'neutral', ({ nodes, lastSlot }, t) => ({
     text:
       lastSlot === 0
         ? `${nodesAndVerb(nodes, 'has', 'have')} already ${t.describePromiseMade(t.ballot.withArticle)}.`
         : `${nodesAndVerb(nodes, 'already has a log on disk, which', 'already have logs on disk, and the longest')} ends at ${nameSlots([lastSlot], t)}.`,
-  }),
-  crash: ({ node, wasLeader, cause, lostRecords, lost }, t) => ({
+  })),
+  crash: lasting('fault', 'neutral', ({ node, wasLeader, cause, lostRecords, lost }, t) => ({
     label: cause === 'crash' && wasLeader ? 'Leader crashes' : STOPS[cause].label,
     text: [
       `${wasLeader ? 'The leader ' : ''}${nodeName(node)} ${STOPS[cause].predicate}.`,
@@ -206,26 +206,28 @@ export const DISK_WORDINGS: Wordings<DiskClaims> = {
     ],
     nodes: [node],
     slots: slotsOf(lost.entries),
-  }),
-  'records-kept': ({ records }) => ({ text: `By chance, ${pluralize(records, 'record')} reached its disk without an fsync.` }),
-  'still-chosen': ({ entries, nodes }, t) => ({
+  })),
+  'records-kept': lasting('detail', 'neutral', ({ records }) => ({
+    text: `By chance, ${pluralize(records, 'record')} reached its disk without an fsync.`,
+  })),
+  'still-chosen': lasting('detail', 'neutral', ({ entries, nodes }, t) => ({
     text: sentenceCase(
       `${nameEntries(entries)} ${agree(entries, 'stays', 'stay')} ${t.choose.participle}: ${nodesAndVerb(nodes, 'has', 'have')} ${agree(entries, 'it', 'them')} on disk.`,
     ),
-  }),
-  'battery-outcome': ({ nodes, losesSynced }) => ({
+  })),
+  'battery-outcome': lasting('detail', 'neutral', ({ nodes, losesSynced }) => ({
     text: `The cache battery had failed on ${formatNodeNames(nodes)}, ${losesSynced ? 'so fsync did not protect the newest records' : 'but by chance every synced record had reached the disk'}.`,
-  }),
-  'records-lost': ({ nodes, lost, byNode }, t) => ({
+  })),
+  'records-lost': lasting('reason', 'neutral', ({ nodes, lost, byNode }, t) => ({
     text:
       byNode !== undefined
         ? describeLossesByNode(byNode, t)
         : `${nodesAndVerb(nodes, 'loses', 'lose')} ${describeLostRecords(lost, t)}${describeKeptRecords(lost, agree(nodes, 'keeps', 'keep'), t)}.`,
     nodes,
     slots: slotsOf(lost.entries),
-  }),
-  'entry-lost': ({ node, slot }) => ({ text: [], nodes: [node], slots: [slot] }),
-  'sync-retried': ({ node, records }, t) => ({
+  })),
+  'entry-lost': lasting('reason', 'built-in', ({ node, slot }) => ({ text: [], nodes: [node], slots: [slot] })),
+  'sync-retried': lasting('event', 'neutral', ({ node, records }, t) => ({
     label: 'fsync fails',
     text: [
       `The fsync of ${nodeName(node)} returns an error, and ${nodeName(node)} tries again.`,
@@ -234,34 +236,39 @@ export const DISK_WORDINGS: Wordings<DiskClaims> = {
     nodes: [node],
     slots: slotsOf(records.entries),
     captions: { [node]: 'not on disk' },
-  }),
-  restart({ node, ballot, checkpoint, lastSlot, isDamaged, isWitness }, t) {
-    // The checkpoint of a witness need not replace its log.
-    const replaced = isWitness ? 0 : checkpoint;
-    const kept = [
-      ...(ballot.round === 0 ? [] : [nameBallot(ballot, t)]),
-      ...(checkpoint === 0 ? [] : [`${nameCheckpoint(checkpoint, t)}${isWitness ? ' (without state)' : ''}`]),
-      ...(lastSlot <= replaced ? [] : [`${replaced === 0 ? 'a log' : 'the later log'} up to ${nameSlots([lastSlot], t)}`]),
-    ];
-    return {
-      label: 'Restart',
-      text: isDamaged
-        ? [
-            `${nodeName(node)} has restarted, but cannot trust its disk.`,
-            `It may have forgotten a ${t.promise.singular} or an entry, so it takes no part.`,
-          ]
-        : `${nodeName(node)} has restarted as a follower, with ${kept.length === 0 ? 'an empty log' : `${formatWordList(kept)} from its disk`}.`,
-      nodes: [node],
-      captions: { [node]: isDamaged ? 'disk damaged' : 'recovered' },
-    };
-  },
-  'checkpoints-loaded': ({ nodes, slots }, t) => ({
+  })),
+  restart: temporary(
+    'node-start',
+    'neutral',
+    ({ node }, now) => now.writtenRecords(node),
+    ({ node, ballot, checkpoint, lastSlot, isDamaged, isWitness }, t) => {
+      // The checkpoint of a witness need not replace its log.
+      const replaced = isWitness ? 0 : checkpoint;
+      const kept = [
+        ...(ballot.round === 0 ? [] : [nameBallot(ballot, t)]),
+        ...(checkpoint === 0 ? [] : [`${nameCheckpoint(checkpoint, t)}${isWitness ? ' (without state)' : ''}`]),
+        ...(lastSlot <= replaced ? [] : [`${replaced === 0 ? 'a log' : 'the later log'} up to ${nameSlots([lastSlot], t)}`]),
+      ];
+      return {
+        label: 'Restart',
+        text: isDamaged
+          ? [
+              `${nodeName(node)} has restarted, but cannot trust its disk.`,
+              `It may have forgotten a ${t.promise.singular} or an entry, so it takes no part.`,
+            ]
+          : `${nodeName(node)} has restarted as a follower, with ${kept.length === 0 ? 'an empty log' : `${formatWordList(kept)} from its disk`}.`,
+        nodes: [node],
+        captions: { [node]: isDamaged ? 'disk damaged' : 'recovered' },
+      };
+    },
+  ),
+  'checkpoints-loaded': lasting('detail', 'built-in', ({ nodes, slots }, t) => ({
     text: `${nodesAndVerb(nodes, `has loaded its ${t.checkpoint.singular}`, `have loaded their ${t.checkpoint.plural}`)} of ${nameSlots(slots, t)}.`,
-  }),
-  'entry-erased': ({ node, slot, entry, cause }, t) => ({
+  })),
+  'entry-erased': lasting('reason', 'neutral', ({ node, slot, entry, cause }, t) => ({
     text: `${nodeName(node)} had written ${nameEntry(entry)} ${inSlots([slot], t)}, but ${ERASURES[cause]}.`,
-  }),
-  'too-few-copies'({ ballot, nodes, isSpread, rejectedBy, isSyncDoubtful }, t) {
+  })),
+  'too-few-copies': lasting('reason', 'built-in', ({ ballot, nodes, isSpread, rejectedBy, isSyncDoubtful }, t) => {
     const names = formatNodeNames(nodes);
     if (isSpread && isTerm(ballot))
       return { text: `It reached ${names}, a majority, but too late: only copies made during its own ${nameBallot(ballot, t)} count.` };
@@ -273,8 +280,8 @@ export const DISK_WORDINGS: Wordings<DiskClaims> = {
         : `Only ${names} had ${isSyncDoubtful ? 'completed an fsync for it' : 'it on disk'}, which is too few`;
     const rejection = `; ${formatNodeNames(rejectedBy)} rejected it because ${agree(rejectedBy, 'it', 'they')} had ${t.describePromiseMade(`a higher ${t.ballot.singular}`)}`;
     return { text: `${copies}${rejectedBy.length === 0 ? '' : rejection}.` };
-  },
-  'checkpoint-delay': ({ node, slot, entry, micros, messages }, t) => ({
+  }),
+  'checkpoint-delay': lasting('event', 'built-in', ({ node, slot, entry, micros, messages }, t) => ({
     label: 'Disk busy',
     text: [
       `${nodeName(node)} writes ${nameEntry(entry)}, but its disk is still syncing a ${t.checkpoint.singular}.`,
@@ -284,8 +291,8 @@ export const DISK_WORDINGS: Wordings<DiskClaims> = {
     slots: [slot],
     messages: draw(messages, 'arrived'),
     captions: { [node]: 'disk busy' },
-  }),
-  'accepted-without-vote': ({ message, entry }) => ({
+  })),
+  'accepted-without-vote': lasting('event', 'built-in', ({ message, entry }) => ({
     label: 'Already chosen',
     text: [
       `${nodeName(message.to)} answers the Accept for ${nameEntry(entry)} with Accepted, but stores no ${phrase('vote')}.`,
@@ -294,5 +301,5 @@ export const DISK_WORDINGS: Wordings<DiskClaims> = {
     nodes: [message.to],
     slots: [message.slot],
     messages: draw([message], 'arrived'),
-  }),
-};
+  })),
+} satisfies ClaimRows<DiskClaims>;

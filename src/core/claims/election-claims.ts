@@ -17,8 +17,8 @@ import {
   nameOtherBallot,
   type MessageRef,
   type Tally,
-  type Wordings,
 } from './parts.ts';
+import { lasting, temporary, type ClaimRows } from './claim-row.ts';
 
 export type ElectionTrigger = 'timeout' | 'retry' | 'request' | 'asked' | 'transfer' | 'elected' | 'pre-vote' | 'forced' | 'basic';
 
@@ -70,6 +70,8 @@ export interface ElectionClaims {
   'vote-refused': { node: NodeId; candidate: NodeId; isPreVote: boolean; messages: readonly MessageRef[] } & VoteRefusal & LeaseKnowledge;
   /** No node that is up leads or is a candidate. */
   'no-leader-now': { node: NodeId };
+  /** No node that is up has the role of leader. */
+  leaderless: object;
   /** A candidate in `ballot` handles a promise for an earlier ballot, and ignores it or, by a rule switch, counts it. */
   'old-promise': { message: MessageRef; ballot: Ballot; isCounted: boolean };
   /** The candidate's timer ends its election. It had counted the replies of `tally`, which are no quorum. */
@@ -177,51 +179,53 @@ const nameLogEnd = ({ index, term }: LogEnd, hidesTerm = false): string =>
   index === 0 ? 'is empty' : `ends at index ${index}${hidesTerm ? '' : ` in term ${term}`}`;
 const nameCandidate = (voter: NodeId, candidate: NodeId): string => (candidate === voter ? 'itself' : nodeName(candidate));
 
-export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
-  'pre-vote': ({ node, occasion, messages }) => ({
+export const ELECTION_CLAIMS = {
+  'pre-vote': lasting('event', 'built-in', ({ node, occasion, messages }) => ({
     label: 'Pre-vote',
     text: `${nodeName(node)} ${occasion === null ? '' : `${OCCASIONS[occasion]}, and `}asks for pre-votes.`,
     nodes: [node],
     messages: draw(messages, 'sent'),
     captions: { [node]: 'asks first' },
-  }),
-  'pre-vote-before': ({ node }) => ({ text: `${nodeName(node)} had started another pre-vote in the meantime.` }),
-  'pre-vote-granted': ({ message }) => ({
+  })),
+  'pre-vote-before': lasting('reason', 'built-in', ({ node }) => ({
+    text: `${nodeName(node)} had started another pre-vote in the meantime.`,
+  })),
+  'pre-vote-granted': lasting('reason', 'built-in', ({ message }) => ({
     text: `The pre-vote of ${nodeName(message.from)} completes its quorum, so the refusal does not matter.`,
     messages: draw([message], 'arrived'),
-  }),
-  follows: ({ message }) => ({
+  })),
+  follows: lasting('event', 'built-in', ({ message }) => ({
     label: 'Follow',
     text: `${nodeName(message.to)} handles the ${message.type} of ${nodeName(message.from)}, and now follows ${nodeName(message.from)}.`,
     nodes: [message.to],
     messages: draw([message], 'arrived'),
-  }),
-  'ballot-raised': ({ node, ballot, elected }, t) => ({
+  })),
+  'ballot-raised': lasting('event', 'built-in', ({ node, ballot, elected }, t) => ({
     label: 'Probe',
     text: [
       `The elected node, ${nodeName(elected.node)}, has not told ${nodeName(node)} in this probe round that it reaches a quorum, so ${nodeName(node)} moves to ${nameOtherBallot('higher', ballot, t)}.`,
       `Each node answers a probe only with its own ${t.ballot.singular}, so a node that cannot reach ${nodeName(node)} does not try to outbid it.`,
     ],
     nodes: [node],
-  }),
-  campaign: ({ node, ballot, trigger }, t) => ({
+  })),
+  campaign: lasting('event', 'built-in', ({ node, ballot, trigger }, t) => ({
     label: trigger === 'timeout' || trigger === 'retry' ? 'Timeout' : 'Election',
     text: `${nodeName(node)} ${triggers()[trigger]} an election ${inBallot(ballot, t)}.`,
     nodes: [node],
-  }),
-  'no-campaign': ({ node, occasion, reason, ...lease }) => ({
+  })),
+  'no-campaign': lasting('event', 'built-in', ({ node, occasion, reason, ...lease }) => ({
     label: reason === 'lease' ? 'Lease' : 'No election',
     text: `${nodeName(node)} ${occasion === null ? '' : `${OCCASIONS[occasion]}, but `}${occasion === 'asked' ? 'does not' : 'starts no election'}${reason === null ? '' : `, because ${reason === 'lease' ? describeLease(lease) : NO_CAMPAIGN_REASONS[reason]}`}.`,
     nodes: [node],
-  }),
-  rival: ({ rivals }, t) => ({
+  })),
+  rival: lasting('reason', 'built-in', ({ rivals }, t) => ({
     text:
       rivals.length === 1
         ? `${nodeName(rivals[0]!.node)} is also a candidate, ${inBallot(rivals[0]!.ballot, t)}.`
         : `${formatNodeNames(rivals.map((r) => r.node))} are also candidates.`,
     nodes: rivals.map((r) => r.node),
-  }),
-  'election-request': ({ node, messages, firstSlot, logEnd }, t) => ({
+  })),
+  'election-request': lasting('event', 'built-in', ({ node, messages, firstSlot, logEnd }, t) => ({
     label: messages[0]!.type,
     text:
       `${nodeName(node)} sends ${messages[0]!.type} to ${formatNodeNames(messages.map((m) => m.to))}` +
@@ -230,8 +234,8 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
         : `, and reports that its log ${nameLogEnd(logEnd, t.hidesBallots)}.`),
     nodes: [node],
     messages: draw(messages, 'sent'),
-  }),
-  'vote-refused'(claim, t) {
+  })),
+  'vote-refused': lasting('event', 'built-in', (claim, t) => {
     const { node, candidate } = claim;
     const refuses = `${nodeName(node)} ${claim.isPreVote ? 'says no to the pre-vote of' : t.rejectsCandidate} ${nodeName(candidate)}`;
     const shown = { label: 'Refused', nodes: [node, candidate], messages: draw(claim.messages, 'sent') };
@@ -258,9 +262,15 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
       'not-member': `${nodeName(candidate)} is not a member`,
     }[claim.reason];
     return { ...shown, text: `${refuses}, because ${reason}.` };
-  },
-  'no-leader-now': ({ node }) => ({ text: `In fact no running node leads any more, but ${nodeName(node)} cannot know that.` }),
-  'old-promise': ({ message, ballot, isCounted }, t) => ({
+  }),
+  'no-leader-now': temporary(
+    'reason',
+    'built-in',
+    (_claim, now) => now.nodes.map(now.role),
+    ({ node }) => ({ text: `In fact no running node leads any more, but ${nodeName(node)} cannot know that.` }),
+  ),
+  leaderless: lasting('reason', 'neutral', () => ({ text: 'No running node is a leader.' })),
+  'old-promise': lasting('event', 'built-in', ({ message, ballot, isCounted }, t) => ({
     label: 'Old promise',
     text: [
       `${nodeName(message.to)} ${isCounted ? 'counts' : 'ignores'} a promise from ${nodeName(message.from)} for its earlier ${t.hidesBallots ? t.ballot.singular : nameBallot(message.ballot!, t)}.`,
@@ -268,23 +278,28 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
     ],
     nodes: [message.to],
     messages: draw([message], 'arrived'),
-  }),
-  'election-failed': ({ node, tally }, t) => ({
+  })),
+  'election-failed': lasting('major', 'built-in', ({ node, tally }, t) => ({
     label: 'Election fails',
     text: `The election of ${nodeName(node)} times out with ${describeShortfall(tally, t.promise.plural)}.`,
     nodes: [node],
     captions: { ...captionEachNode(tally.nodes, `${t.promise.singular} counted`), [node]: 'election failed' },
-  }),
-  'split-vote': ({ ballot, down, candidates }, t) => ({
-    label: 'Split vote',
-    text: [
-      `The vote splits ${candidates.map((c) => c.voters.length).join(' to ')}, so ${down.length === 0 ? `${nameBallot(ballot, t)} has no leader` : `no candidate can win ${nameBallot(ballot, t)} while ${nodesAndVerb(down, 'is', 'are')} down`}.`,
-      `${joinClauses(candidates.map((c) => `${nodeName(c.node)} has the ${agree(c.voters, 'vote', 'votes')} of ${formatNodeNames(c.voters)}`))}.`,
-    ],
-    nodes: candidates.map((c) => c.node),
-    captions: Object.fromEntries(candidates.flatMap((c) => c.voters.map((v) => [v, `voted for ${nodeName(c.node)}`]))),
-  }),
-  elected: ({ leader, ballot, tally, countsOldPromise, replies, late }, t) =>
+  })),
+  'split-vote': temporary(
+    'major',
+    'built-in',
+    (_claim, now) => now.nodes.map(now.writtenRecords),
+    ({ ballot, down, candidates }, t) => ({
+      label: 'Split vote',
+      text: [
+        `The vote splits ${candidates.map((c) => c.voters.length).join(' to ')}, so ${down.length === 0 ? `${nameBallot(ballot, t)} has no leader` : `no candidate can win ${nameBallot(ballot, t)} while ${nodesAndVerb(down, 'is', 'are')} down`}.`,
+        `${joinClauses(candidates.map((c) => `${nodeName(c.node)} has the ${agree(c.voters, 'vote', 'votes')} of ${formatNodeNames(c.voters)}`))}.`,
+      ],
+      nodes: candidates.map((c) => c.node),
+      captions: Object.fromEntries(candidates.flatMap((c) => c.voters.map((v) => [v, `voted for ${nodeName(c.node)}`]))),
+    }),
+  ),
+  elected: lasting('election', 'built-in', ({ leader, ballot, tally, countsOldPromise, replies, late }, t) =>
     tally.nodes.length === 0
       ? { label: 'No Phase 1', text: `${nodeName(leader)} leads ${inBallot(ballot, t)} without promises from a quorum.`, nodes: [leader] }
       : {
@@ -297,46 +312,59 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
           messages: [...draw(replies, 'arrived'), ...draw(late, 'late')],
           captions: { [leader]: captionQuorum(tally) },
         },
-  'step-down': ({ node, was, why, seen, messages }, t) => ({
+  ),
+  'step-down': lasting('major', 'built-in', ({ node, was, why, seen, messages }, t) => ({
     label: 'Step down',
     text: `${nodeName(node)} ${was === 'leader' ? 'steps down as leader' : 'abandons its election'}, because ${seen === null ? stepDownReasons()[why] : `it learns of ${nameOtherBallot('higher', seen, t)}${messages.length === 0 ? '' : ` from the ${messages[0]!.type} of ${nodeName(messages[0]!.from)}`}`}.`,
     nodes: [node],
     messages: draw(messages, 'arrived'),
     captions: { [node]: 'stepped down' },
-  }),
-  disrupted: ({ node, leader }, t) => ({
+  })),
+  disrupted: lasting('reason', 'built-in', ({ node, leader }, t) => ({
     text: `${nodeName(node)} raised its ${t.ballot.singular} while it was cut off, and now deposes ${nodeName(leader)}, which can still reach enough nodes.`,
     nodes: [node],
-  }),
-  'check-quorum': ({ node, micros }, t) => ({
+  })),
+  'check-quorum': lasting('reason', 'built-in', ({ node, micros }, t) => ({
     text: `The setting check-quorum makes a leader step down after ${formatDuration(micros)} without replies from a quorum. With it off, ${nodeName(node)} would lead until it learns of a higher ${t.ballot.singular}.`,
-  }),
-  'just-resumed': ({ node }) => ({
+  })),
+  'just-resumed': lasting('reason', 'built-in', ({ node }) => ({
     text: `${nodeName(node)} sent and handled nothing during its pause, and its timer was overdue when it resumed.`,
-  }),
-  reconnected: ({ node }) => ({ text: `${nodeName(node)} can reach enough nodes at this moment, but has not heard from them yet.` }),
-  'asked-again': ({ message, isReply }) => ({
+  })),
+  reconnected: lasting('reason', 'built-in', ({ node }) => ({
+    text: `${nodeName(node)} can reach enough nodes at this moment, but has not heard from them yet.`,
+  })),
+  'asked-again': lasting('reason', 'built-in', ({ message, isReply }) => ({
     text: `${nodeName(isReply ? message.to : message.from)} had to ask again, because ${nameMessage(message)} was lost.`,
-  }),
-  'lease-over': ({ node }) => ({ text: `The lease that held ${nodeName(node)} back has ended.` }),
-  abdicate: ({ node, ballot }, t) => ({
+  })),
+  'lease-over': lasting('reason', 'built-in', ({ node }) => ({ text: `The lease that held ${nodeName(node)} back has ended.` })),
+  abdicate: lasting('event', 'built-in', ({ node, ballot }, t) => ({
     label: 'Done',
     text: `${nodeName(node)} gives up ${nameBallot(ballot, t)}, because Basic Paxos has no stable leader.`,
     nodes: [node],
-  }),
-  'two-leaders': ({ leader, ballot, old, oldBallot }, t) => ({
+  })),
+  'two-leaders': lasting('event', 'built-in', ({ leader, ballot, old, oldBallot }, t) => ({
     label: 'Two leaders',
     text: `There are two leaders: ${nodeName(old)} ${inBallot(oldBallot, t)}, and ${nodeName(leader)} ${inBallot(ballot, t)}.`,
     nodes: [leader, old],
-  }),
-  outranked: ({ node, leader, ballot }, t) => ({
-    text: `${nodeName(node)} does not know that ${nodeName(leader)} leads ${t.ballotPreposition} ${nameOtherBallot('higher', ballot, t)}.`,
-  }),
-  fenced: ({ old, tally, isSafe }, t) => ({
-    text: `${isSafe ? 'That is safe: ' : ''}${nodesAndVerb(tally.nodes, 'has', 'have')} ${t.describePromiseMade(`a higher ${t.ballot.singular}${isSafe ? '' : ` than that of ${nodeName(old)}, which has not stepped down`}`)}${isSafe ? `, and without ${agree(tally.nodes, 'it', 'them')} ${nodeName(old)} cannot get a new entry ${t.choose.participle}` : ''}.`,
-    captions: captionEachNode(tally.nodes, isSafe ? `rejects ${nodeName(old)}` : `higher ${t.ballot.singular}`),
-  }),
-  'second-vote': ({ node, candidate, earlier, ballot }, t) => ({
+  })),
+  outranked: temporary(
+    'reason',
+    'built-in',
+    ({ node, leader }, now) => [now.role(node), now.role(leader)],
+    ({ node, leader, ballot }, t) => ({
+      text: `${nodeName(node)} does not know that ${nodeName(leader)} leads ${t.ballotPreposition} ${nameOtherBallot('higher', ballot, t)}.`,
+    }),
+  ),
+  fenced: temporary(
+    'reason',
+    'built-in',
+    ({ old }, now) => [now.role(old), now.nodes.map(now.promise)],
+    ({ old, tally, isSafe }, t) => ({
+      text: `${isSafe ? 'That is safe: ' : ''}${nodesAndVerb(tally.nodes, 'has', 'have')} ${t.describePromiseMade(`a higher ${t.ballot.singular}${isSafe ? '' : ` than that of ${nodeName(old)}, which has not stepped down`}`)}${isSafe ? `, and without ${agree(tally.nodes, 'it', 'them')} ${nodeName(old)} cannot get a new entry ${t.choose.participle}` : ''}.`,
+      captions: captionEachNode(tally.nodes, isSafe ? `rejects ${nodeName(old)}` : `higher ${t.ballot.singular}`),
+    }),
+  ),
+  'second-vote': lasting('event', 'built-in', ({ node, candidate, earlier, ballot }, t) => ({
     label: 'Second vote',
     text: [
       `${nodeName(node)} votes for ${nodeName(candidate)}, although it has voted for ${nameCandidate(node, earlier)} ${inBallot(ballot, t)}.`,
@@ -344,8 +372,8 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
     ],
     nodes: [node, candidate],
     captions: { [node]: `votes for ${nodeName(candidate)}` },
-  }),
-  'vote-for-old-log': ({ node, candidate, own, candidates }) => ({
+  })),
+  'vote-for-old-log': lasting('event', 'built-in', ({ node, candidate, own, candidates }) => ({
     label: 'Unsafe vote',
     text: [
       `${nodeName(node)} votes for ${nodeName(candidate)}, although its own log is more up to date.`,
@@ -354,10 +382,10 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
     nodes: [node, candidate],
     slots: [own.index],
     captions: { [node]: `votes for ${nodeName(candidate)}` },
-  }),
-  'vote-forgotten': ({ node, candidate, ballot }, t) => ({
+  })),
+  'vote-forgotten': lasting('event', 'built-in', ({ node, candidate, ballot }, t) => ({
     label: 'Vote lost',
     text: `${nodeName(node)} has forgotten that it voted for ${nameCandidate(node, candidate)}, so it can vote again ${inBallot(ballot, t)}.`,
     captions: { [node]: 'vote lost' },
-  }),
-};
+  })),
+} satisfies ClaimRows<ElectionClaims>;

@@ -34,9 +34,9 @@ import {
   type LossReason,
   type MessageRef,
   type Tally,
-  type Wordings,
 } from './parts.ts';
 import { isFaultOf, traitsOf } from '../sim/input-kinds.ts';
+import { lasting, temporary, type ClaimRows } from './claim-row.ts';
 
 export type QuorumPurpose = 'election' | 'write' | 'read';
 
@@ -154,71 +154,94 @@ function describeNoQuorum({ tally, hasLeader, repliesEarly, isProvisional }: Fau
     : 'No possible leader can reach enough nodes, so no new write can complete.';
 }
 
-export const FAULT_WORDINGS: Wordings<FaultClaims> = {
-  start: ({ nodes, members, election, write, isBasic }, t) => ({
-    label: 'Start',
-    text: [
-      `${pluralize(nodes, 'node starts', 'nodes start')} without a leader.`,
-      `${isBasic ? 'Basic Paxos' : t.title} makes them agree on one log of commands${election === write ? `, and every decision needs a quorum: ${write} of ${members}` : `, here with quorums of ${election} for an election (Phase 1) and ${write} for a write (Phase 2)`}.`,
-    ],
-  }),
-  input: ({ input }, t) => ({
+export const FAULT_CLAIMS = {
+  start: temporary(
+    'overview',
+    'neutral',
+    (_claim, now) => now.leaders(),
+    ({ nodes, members, election, write, isBasic }, t) => ({
+      label: 'Start',
+      text: [
+        `${pluralize(nodes, 'node starts', 'nodes start')} without a leader.`,
+        `${isBasic ? 'Basic Paxos' : t.title} makes them agree on one log of commands${election === write ? `, and every decision needs a quorum: ${write} of ${members}` : `, here with quorums of ${election} for an election (Phase 1) and ${write} for a write (Phase 2)`}.`,
+      ],
+    }),
+  ),
+  input: lasting('fault', 'neutral', ({ input }, t) => ({
     label: traitsOf(input).label,
     text: wordInput(input, t),
     nodes: 'node' in input ? [input.node] : [],
     ...wordSyncPolicyInput(input),
     ...(input.kind === 'break-rule' && { text: `From here on, the nodes skip ${nameRemovedLine(input.name, t)}.` }),
-  }),
-  'load-set': (settings) => ({ label: 'Load', text: wordLoad(settings) }),
-  'input-refused': ({ why }) => ({ label: 'No effect', text: ['The action changes nothing.', ...(why === null ? [] : [why])] }),
-  unfinished: ({ node, slots }, t) => ({
+  })),
+  'load-set': lasting('event', 'neutral', (settings) => ({ label: 'Load', text: wordLoad(settings) })),
+  'input-refused': lasting('event', 'neutral', ({ why }) => ({
+    label: 'No effect',
+    text: ['The action changes nothing.', ...(why === null ? [] : [why])],
+  })),
+  unfinished: lasting('detail', 'built-in', ({ node, slots }, t) => ({
     text: `${nodeName(node)} had not yet learned the outcome of its ${slots.length === 1 ? 'entry' : 'entries'} for ${nameSlots(slots, t)}.`,
     slots,
-  }),
-  reach({ node, isLeader, goal, tally, isLogRead, repliesEarly, isProvisional }, t) {
-    const others = tally.nodes.filter((n) => n !== node);
-    const subject = `${isLeader ? 'The leader ' : ''}${nodeName(node)}`;
-    if (isQuorum(tally)) {
-      const partners = `can ${goal === 'election' ? 'hold an election with' : 'exchange messages with'} ${formatNodeNames(others)}, and together they are`;
-      return { text: `${subject} ${others.length === 0 ? 'alone is' : partners} ${nameQuorum(tally.electorates)}.` };
-    }
-    const replies = { election: t.promise.plural, write: 'acknowledgments', read: 'confirmations' }[goal];
-    const sources = formatWordList([...(tally.nodes.includes(node) ? ['itself'] : []), ...others.map(formatAddress)]);
-    const offer = sources === '' ? `no ${replies}` : `${replies} only from ${sources}, ${describeShortfall(tally, '')}`;
-    if (isProvisional) return { text: `${subject} can get ${offer}.` };
-    if (repliesEarly) return { text: `${subject} can get ${offer}, so it cannot get an entry chosen${EARLY_REPLY_CLAUSE}.` };
-    return {
-      text: `${subject} can get ${offer}, so it cannot ${goal === 'election' ? 'win for now' : `complete a ${isLogRead ? 'read through the log' : goal}`}.`,
-    };
-  },
-  connected: ({ tally }) => ({
+  })),
+  reach: temporary(
+    'detail',
+    'built-in',
+    ({ node, isProvisional }, now) => [now.role(node), isProvisional && now.nodes.map(now.progress)],
+    ({ node, isLeader, goal, tally, isLogRead, repliesEarly, isProvisional }, t) => {
+      const others = tally.nodes.filter((n) => n !== node);
+      const subject = `${isLeader ? 'The leader ' : ''}${nodeName(node)}`;
+      if (isQuorum(tally)) {
+        const partners = `can ${goal === 'election' ? 'hold an election with' : 'exchange messages with'} ${formatNodeNames(others)}, and together they are`;
+        return { text: `${subject} ${others.length === 0 ? 'alone is' : partners} ${nameQuorum(tally.electorates)}.` };
+      }
+      const replies = { election: t.promise.plural, write: 'acknowledgments', read: 'confirmations' }[goal];
+      const sources = formatWordList([...(tally.nodes.includes(node) ? ['itself'] : []), ...others.map(formatAddress)]);
+      const offer = sources === '' ? `no ${replies}` : `${replies} only from ${sources}, ${describeShortfall(tally, '')}`;
+      if (isProvisional) return { text: `${subject} can get ${offer}.` };
+      if (repliesEarly) return { text: `${subject} can get ${offer}, so it cannot get an entry chosen${EARLY_REPLY_CLAUSE}.` };
+      return {
+        text: `${subject} can get ${offer}, so it cannot ${goal === 'election' ? 'win for now' : `complete a ${isLogRead ? 'read through the log' : goal}`}.`,
+      };
+    },
+  ),
+  connected: lasting('detail', 'built-in', ({ tally }) => ({
     text: `${formatNodeNames(tally.nodes)} can ${tally.nodes.length > 2 ? 'all ' : ''}exchange messages, and they are ${nameQuorum(tally.electorates)}.`,
-  }),
-  'no-quorum': (claim) => ({ label: 'No quorum', text: describeNoQuorum(claim) }),
-  'losses-end': () => ({ text: 'The network also stops dropping messages by their type.' }),
-  'sent-while-blocked': ({ messages }) => ({
+  })),
+  'no-quorum': temporary(
+    'event',
+    'built-in',
+    ({ isProvisional }, now) => [now.leaders(), isProvisional && now.nodes.map(now.progress)],
+    (claim) => ({ label: 'No quorum', text: describeNoQuorum(claim) }),
+  ),
+  'losses-end': lasting('reason', 'neutral', () => ({ text: 'The network also stops dropping messages by their type.' })),
+  'sent-while-blocked': lasting('reason', 'neutral', ({ messages }) => ({
     text:
       messages.length === 1
         ? sentenceCase(`${nameMessage(messages[0]!)} was blocked before this repair, and will not arrive.`)
         : `The ${formatWordList([...new Set(messages.map(({ type }) => type))])} messages that were blocked before this repair will not arrive.`,
     messages: draw(messages, 'sent'),
-  }),
-  'leader-paused': ({ node }) => ({ text: `${nodeName(node)} is the leader, so its heartbeats stop.` }),
-  'node-added': ({ node }) => ({
+  })),
+  'leader-paused': lasting('reason', 'built-in', ({ node }) => ({ text: `${nodeName(node)} is the leader, so its heartbeats stop.` })),
+  'node-added': lasting('node-start', 'built-in', ({ node }) => ({
     label: 'New node',
     text: [`${nodeName(node)} is added, with an empty disk.`, 'It is not a member yet, so it counts toward no quorum.'],
     nodes: [node],
-  }),
-  behind: ({ nodes, leader, upTo }, t) => ({
-    text: `${nodesAndVerb(nodes, 'is', 'are')} behind ${nodeName(leader)}, which has applied the log up to ${t.slot.singular} ${upTo}.`,
-  }),
-  'quorum-fsync': ({ micros, before, tally }) => ({
+  })),
+  behind: temporary(
+    'detail',
+    'built-in',
+    ({ nodes, leader }, now) => [...nodes, leader].map((id) => [now.applied(id), now.logEnd(id)]),
+    ({ nodes, leader, upTo }, t) => ({
+      text: `${nodesAndVerb(nodes, 'is', 'are')} behind ${nodeName(leader)}, which has applied the log up to ${t.slot.singular} ${upTo}.`,
+    }),
+  ),
+  'quorum-fsync': lasting('reason', 'built-in', ({ micros, before, tally }) => ({
     text:
       micros === before
         ? `${articleAOr('Each')} write waits only for the fastest ${quorumNoun(tally.electorates[0]!)}, and that wait is unchanged: ${nodesAndVerb(tally.nodes, 'syncs', 'sync')} within ${formatDuration(micros)}.`
         : `${articleAOr('Each')} write waits for the fsync of a ${quorumNoun(tally.electorates[0]!)}, now about ${formatDuration(micros)}.`,
-  }),
-  dropped({ messages }) {
+  })),
+  dropped: lasting('message-fault', 'neutral', ({ messages }) => {
     const first = messages[0]!;
     const type = messages.every((m) => m.type === first.type) ? `${first.type} ` : '';
     const routes = [...groupBy(messages, (m) => m.from)].map(
@@ -230,31 +253,31 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
       slots: [...new Set(messages.map((m) => m.slot))].filter((slot) => slot > 0),
       messages: draw(messages, 'lost'),
     };
-  },
-  'delivery-changed'({ action, message, micros }) {
+  }),
+  'delivery-changed': lasting('message-fault', 'neutral', ({ action, message, micros }) => {
     const [label, effect] = {
       delay: ['Delay', `is delayed by ${formatExactDuration(micros)}`],
       hold: ['Hold', 'is held for later delivery'],
       duplicate: ['Duplicate', 'is duplicated'],
     }[action];
     return { label: label!, text: sentenceCase(`${nameMessage(message)} ${effect!}.`), messages: draw([message], 'sent') };
-  },
-  'resent-copy': ({ message: { from, to } }) => ({
+  }),
+  'resent-copy': lasting('reason', 'built-in', ({ message: { from, to } }) => ({
     text: `That is a repeated request: ${nodeName(from)} has asked ${nodeName(to)} before.`,
-  }),
-  'was-queued': ({ message }) => ({
+  })),
+  'was-queued': lasting('detail', 'built-in', ({ message }) => ({
     text: `${nodeName(message.to)} is handling ${nameReceivedMessage(message)}, which was queued during its pause.`,
-  }),
-  'message-lost': ({ message, why }) => ({
+  })),
+  'message-lost': lasting('message-fault', 'neutral', ({ message, why }) => ({
     label: 'Lost',
     text: sentenceCase(`${nameMessage(message)} ${LOSS_REASONS[why]}.`),
     messages: draw([message], 'lost'),
-  }),
-  handled: ({ message, action = 'deliver', outcome, isKnown }, t) => ({
+  })),
+  handled: lasting('event', 'built-in', ({ message, action = 'deliver', outcome, isKnown }, t) => ({
     label: message.type,
     text: `${formatClientAndVerb(message.to, 'receives', 'receive')} ${nameReceivedMessage(message, DELIVERIES[action])}${isKnown ? `, but already knows that ${nameSlots([message.slot], t)} is ${t.choose.participle}` : describeOutcome(outcome)}.`,
     nodes: isClient(message.to) ? [] : [message.to],
     slots: message.slot === 0 ? [] : [message.slot],
     messages: draw([message], 'arrived'),
-  }),
-};
+  })),
+} satisfies ClaimRows<FaultClaims>;

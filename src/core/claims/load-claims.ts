@@ -3,7 +3,8 @@ import { capitalize, formatDuration, formatInteger, nodeName, pluralize, type Mi
 import { hasSlowDisk } from '../metrics/load/load-faults.ts';
 import type { LoadLimit, LoadReport, LoadSetup, LoadState, OutageCause } from '../metrics/load/load-report.ts';
 import { describeFaults, explainLimit, formatMeasuredDuration, nameLimits, nounOf, type Load } from './load-causes.ts';
-import { agree, nodesAndVerb, type Vocabulary, type Wordings } from './parts.ts';
+import { agree, nodesAndVerb, type Vocabulary } from './parts.ts';
+import { lasting, temporary, type ClaimRows } from './claim-row.ts';
 
 export interface LoadClaims {
   /**
@@ -187,20 +188,25 @@ const WORDINGS_BY_STATE: Readonly<Record<LoadState, (load: Load, t: Vocabulary) 
   unstable: wordElections,
 };
 
-export const LOAD_WORDINGS: Wordings<LoadClaims> = {
-  load(load, t) {
-    const { state, lagging } = load.report;
-    const { headline, details } = WORDINGS_BY_STATE[state](load, t);
-    const sentences = [toSentence(headline), ...details.filter((detail) => detail !== null)];
-    // A follower that falls behind has a sentence of its own in the same step.
-    return { label: LOAD_STATE_LABELS[state], text: sentences.slice(0, MAX_SENTENCES - Math.min(1, lagging.length)) };
-  },
-  'follower-lag': ({ nodes }) => ({
+export const LOAD_CLAIMS = {
+  load: temporary(
+    'overview',
+    'built-in',
+    ({ report }, now) => [now.loadReport(), report.outage !== null && now.workingLeader()],
+    (load, t) => {
+      const { state, lagging } = load.report;
+      const { headline, details } = WORDINGS_BY_STATE[state](load, t);
+      const sentences = [toSentence(headline), ...details.filter((detail) => detail !== null)];
+      // A follower that falls behind has a sentence of its own in the same step.
+      return { label: LOAD_STATE_LABELS[state], text: sentences.slice(0, MAX_SENTENCES - Math.min(1, lagging.length)) };
+    },
+  ),
+  'follower-lag': lasting('overview', 'built-in', ({ nodes }) => ({
     label: 'Falling behind',
     text: `${nodesAndVerb(nodes, 'falls', 'fall')} behind, but a quorum does not wait for ${agree(nodes, 'it', 'them')}.`,
     nodes,
-  }),
-  'load-unchanged': ({ micros, state, latencyMicros, limits }, t) => {
+  })),
+  'load-unchanged': lasting('routine', 'built-in', ({ micros, state, latencyMicros, limits }, t) => {
     const showsRise = latencyMicros !== null && !t.isBesideChart;
     return {
       label: 'Same state',
@@ -212,5 +218,5 @@ export const LOAD_WORDINGS: Wordings<LoadClaims> = {
           : []),
       ],
     };
-  },
-};
+  }),
+} satisfies ClaimRows<LoadClaims>;

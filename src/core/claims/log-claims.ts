@@ -40,9 +40,9 @@ import {
   type SlotVote,
   type DurabilityRisks,
   type Tally,
-  type Wordings,
 } from './parts.ts';
 import { nameEntry } from './entry-names.ts';
+import { lasting, temporary, type ClaimRows } from './claim-row.ts';
 
 export interface LogClaims {
   /**
@@ -150,8 +150,8 @@ const nameRound = ({ slot }: Round, t: Parameters<typeof nameSlots>[1]): string 
 
 const clientsOf = (replies: readonly MessageRef[]): string => formatNodeNames([...new Set(replies.map((m) => m.to))]);
 
-export const LOG_WORDINGS: Wordings<LogClaims> = {
-  propose({ leader, entries, isRecovery, isPartial = false, messages }, t) {
+export const LOG_CLAIMS = {
+  propose: lasting('proposal', 'built-in', ({ leader, entries, isRecovery, isPartial = false, messages }, t) => {
     const slots = slotsOf(entries);
     const first = entries[0]!;
     const type = messages[0]?.type;
@@ -165,33 +165,43 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
       slots,
       messages: draw(messages, 'sent'),
     };
-  },
-  vote: ({ node, slot, entry, waits, micros, messages }, t) => ({
-    label: waits ? 'fsync' : 'No fsync',
-    text: waits
-      ? `${nodeName(node)} writes ${nameEntry(entry)} to its log ${inSlots([slot], t)}, and waits${micros === null ? '' : ` ${formatDuration(micros)}`} for fsync.`
-      : `${nodeName(node)} acknowledges ${nameEntry(entry)} before fsync.`,
-    nodes: [node],
-    slots: [slot],
-    messages: draw(messages, 'arrived'),
-    captions: { [node]: waits ? 'waits for fsync' : 'does not wait' },
   }),
-  'accept-refused': ({ message, promised, messages }, t) => ({
+  vote: temporary(
+    'vote',
+    'built-in',
+    ({ node }, now) => now.syncedRecords(node),
+    ({ node, slot, entry, waits, micros, messages }, t) => ({
+      label: waits ? 'fsync' : 'No fsync',
+      text: waits
+        ? `${nodeName(node)} writes ${nameEntry(entry)} to its log ${inSlots([slot], t)}, and waits${micros === null ? '' : ` ${formatDuration(micros)}`} for fsync.`
+        : `${nodeName(node)} acknowledges ${nameEntry(entry)} before fsync.`,
+      nodes: [node],
+      slots: [slot],
+      messages: draw(messages, 'arrived'),
+      captions: { [node]: waits ? 'waits for fsync' : 'does not wait' },
+    }),
+  ),
+  'accept-refused': lasting('event', 'built-in', ({ message, promised, messages }, t) => ({
     label: 'Refused',
     text: `${nodeName(message.to)} rejects the Accept of ${nodeName(message.from)}, because it has promised ${nameOtherBallot('higher', promised, t)}.`,
     nodes: [message.to],
     slots: [message.slot],
     messages: [...draw([message], 'arrived'), ...draw(messages, 'sent')],
-  }),
-  'chosen-unknown': ({ votes, isEarlier = false, isSyncDoubtful }, t) => ({
-    label: isSyncDoubtful ? capitalize(t.choose.participle) : 'On disk',
-    // More of a crashed leader's entries can become chosen while the caption is shown, so the sentence names its moment.
-    text: sentenceCase(
-      `${isEarlier ? `At the crash, ${nameEntries(votes)} ${agree(votes, 'was', 'were')} already` : `${nameEntries(votes)} ${agree(votes, 'is', 'are')} now`} ${t.choose.participle} ${inSlots(slotsOf(votes), t)}, and no running node knows it yet.`,
-    ),
-    slots: slotsOf(votes),
-  }),
-  'on-disk'(claim, t) {
+  })),
+  'chosen-unknown': temporary(
+    'vote',
+    'built-in',
+    ({ votes }, now) => votes.map(({ slot }) => now.isKnownAsChosen(slot)),
+    ({ votes, isEarlier = false, isSyncDoubtful }, t) => ({
+      label: isSyncDoubtful ? capitalize(t.choose.participle) : 'On disk',
+      // More of a crashed leader's entries can become chosen while the caption is shown, so the sentence names its moment.
+      text: sentenceCase(
+        `${isEarlier ? `At the crash, ${nameEntries(votes)} ${agree(votes, 'was', 'were')} already` : `${nameEntries(votes)} ${agree(votes, 'is', 'are')} now`} ${t.choose.participle} ${inSlots(slotsOf(votes), t)}, and no running node knows it yet.`,
+      ),
+      slots: slotsOf(votes),
+    }),
+  ),
+  'on-disk': lasting('reason', 'built-in', (claim, t) => {
     const { entry, ballot, tally, unwritten = [], unprotected = [] } = claim;
     const quorum = `${formatNodeNames(tally.nodes)}, ${nameQuorum(tally.electorates)}`;
     const vote = `${nameEntry(entry)} from ${nameBallot(ballot, t)}`;
@@ -211,76 +221,113 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
         ...captionEachNode(unprotected, 'battery failed'),
       },
     };
-  },
-  'chosen-late': ({ slot, entry }, t) => ({
+  }),
+  'chosen-late': lasting('event', 'built-in', ({ slot, entry }, t) => ({
     label: 'On disk',
     text: `The entry ${inSlots([slot], t)}, ${nameEntry(entry)}, is ${t.choose.participle} only now that a quorum has completed its fsync.`,
     slots: [slot],
-  }),
-  chosen: ({ slot, entry }, t) => ({
+  })),
+  chosen: lasting('reason', 'built-in', ({ slot, entry }, t) => ({
     text: `But ${nameEntry(entry)} is already ${t.choose.participle} ${inSlots([slot], t)}.`,
     slots: [slot],
-  }),
-  learned({ leader, entries, isChosen, replies }, t) {
-    const slots = slotsOf(entries);
-    const what = entries.length <= MAX_NAMED_COMMANDS ? `${nameEntries(entries)} ${inSlots(slots, t)}` : nameSlots(slots, t);
-    const applies = `applies ${agree(slots, 'it', 'them')}`;
-    const then = replies === null ? '' : replies.length === 0 ? `, and ${applies}` : `, ${applies} and replies to ${clientsOf(replies)}`;
-    return {
-      label: capitalize(t.choose.participle),
-      text: isChosen
-        ? `${nodeName(leader)} learns that ${what} ${agree(slots, 'is', 'are')} ${t.choose.participle}${then}.`
-        : [
-            `${nodeName(leader)} treats ${what} as ${t.choose.participle}${then}.`,
-            `At this moment, ${entries.length === 1 ? 'that entry is not' : 'not all of those entries are'} ${t.choose.participle}.`,
-          ],
-      nodes: [leader],
-      slots,
-      messages: draw(replies ?? [], 'sent'),
-    };
-  },
-  acknowledged: ({ node, slot, tally, replies }, t) => ({
+  })),
+  learned: temporary(
+    'choice',
+    'built-in',
+    ({ entries }, now) => entries.map(({ slot }) => now.isChosen(slot)),
+    ({ leader, entries, isChosen, replies }, t) => {
+      const slots = slotsOf(entries);
+      const what = entries.length <= MAX_NAMED_COMMANDS ? `${nameEntries(entries)} ${inSlots(slots, t)}` : nameSlots(slots, t);
+      const applies = `applies ${agree(slots, 'it', 'them')}`;
+      const then = replies === null ? '' : replies.length === 0 ? `, and ${applies}` : `, ${applies} and replies to ${clientsOf(replies)}`;
+      return {
+        label: capitalize(t.choose.participle),
+        text: isChosen
+          ? `${nodeName(leader)} learns that ${what} ${agree(slots, 'is', 'are')} ${t.choose.participle}${then}.`
+          : [
+              `${nodeName(leader)} treats ${what} as ${t.choose.participle}${then}.`,
+              `At this moment, ${entries.length === 1 ? 'that entry is not' : 'not all of those entries are'} ${t.choose.participle}.`,
+            ],
+        nodes: [leader],
+        slots,
+        messages: draw(replies ?? [], 'sent'),
+      };
+    },
+  ),
+  acknowledged: lasting('detail', 'built-in', ({ node, slot, tally, replies }, t) => ({
     text:
       tally.electorates.length > 1
         ? `It needs both majorities: ${describeQuorum(tally)}.`
         : `${formatNodeNames(tally.nodes)}, ${nameQuorum(tally.electorates)}, ${agree(tally.nodes, 'has', 'have')} acknowledged ${nameSlots([slot!], t)}.`,
     messages: draw(replies, 'arrived'),
     captions: { ...captionEachNode(tally.nodes, t.voted), [node]: captionQuorum(tally) },
-  }),
-  'not-on-disk': ({ nodes, slot }, t) => ({
-    text: `${formatNodeNames(nodes)} acknowledged ${nameSlots([slot!], t)} without having it on disk.`,
-    captions: captionEachNode(nodes, 'not on disk'),
-  }),
-  short: (claim, t) => ({
-    text: `${nodeName(claim.node)} has ${describeShortfall(claim.tally, claim.slot === null ? t.promise.plural : 'acknowledgments')} for ${nameRound(claim, t)}.`,
-    slots: claim.slot === null ? [] : [claim.slot],
-  }),
-  missing: ({ missing }) => wordMissingReplies(missing),
-  'not-awaited'({ missing }) {
-    const ending = `, but the leader has enough replies without ${agree(missing, nodeName(missing[0]!.node), 'them')}`;
-    const { captions = {}, text } = wordMissingReplies(missing, ending);
-    return { captions, text };
-  },
-  'round-over': (claim, t) => ({
+  })),
+  'not-on-disk': temporary(
+    'reason',
+    'built-in',
+    ({ nodes }, now) => nodes.map((id) => now.syncedRecords(id)),
+    ({ nodes, slot }, t) => ({
+      text: `${formatNodeNames(nodes)} acknowledged ${nameSlots([slot!], t)} without having it on disk.`,
+      captions: captionEachNode(nodes, 'not on disk'),
+    }),
+  ),
+  short: temporary(
+    'reason',
+    'built-in',
+    (round, now) => now.countedReplies(round),
+    (claim, t) => ({
+      text: `${nodeName(claim.node)} has ${describeShortfall(claim.tally, claim.slot === null ? t.promise.plural : 'acknowledgments')} for ${nameRound(claim, t)}.`,
+      slots: claim.slot === null ? [] : [claim.slot],
+    }),
+  ),
+  missing: temporary(
+    'reason',
+    'built-in',
+    (round, now) => [now.countedReplies(round), round.missing.map((missing) => now.obstacle(missing))],
+    ({ missing }) => wordMissingReplies(missing),
+  ),
+  'not-awaited': temporary(
+    'detail',
+    'built-in',
+    (round, now) => round.missing.map((missing) => now.obstacle(missing)),
+    ({ missing }) => {
+      const ending = `, but the leader has enough replies without ${agree(missing, nodeName(missing[0]!.node), 'them')}`;
+      const { captions = {}, text } = wordMissingReplies(missing, ending);
+      return { captions, text };
+    },
+  ),
+  'round-over': lasting('reason', 'built-in', (claim, t) => ({
     text: `That changes nothing for ${nameRound(claim, t)}, for which ${nodeName(claim.node)} needs no more replies.`,
-  }),
-  prospect: (claim, t) => ({
-    text: isQuorum(claim.tally)
-      ? `For ${nameRound(claim, t)}, ${nodeName(claim.node)} may still get ${nameQuorum(claim.tally.electorates)}, from ${formatNodeNames(claim.tally.nodes)}.`
-      : `For ${nameRound(claim, t)}, ${nodeName(claim.node)} has or can expect ${describeShortfall(claim.tally, claim.slot === null ? t.promise.plural : 'acknowledgments', { addsOnly: true })}.`,
-  }),
-  'lease-wait': ({ leader, slot, holders }) => ({
-    label: 'Lease',
-    text: [
-      `Slot ${slot} has its quorum, but ${nodeName(leader)} waits for ${formatNodeNames(holders)}.`,
-      `${nodesAndVerb(holders, 'holds a lease', 'hold leases')} and may answer reads from the old state until the lease ends.`,
-    ],
-    nodes: [leader],
-    slots: [slot],
-    captions: captionEachNode(holders, 'holds a lease'),
-  }),
-  'lease-expired': ({ leader }) => ({ text: `The lease for which ${nodeName(leader)} was waiting has expired.` }),
-  applied: ({ node, slots, waited, isCumulative = false, replies }, t) => ({
+  })),
+  prospect: temporary(
+    'reason',
+    'built-in',
+    (round, now) => [now.countedReplies(round), now.messagesOf(round.node), now.nodes.map(now.heldReplies)],
+    (claim, t) => ({
+      text: isQuorum(claim.tally)
+        ? `For ${nameRound(claim, t)}, ${nodeName(claim.node)} may still get ${nameQuorum(claim.tally.electorates)}, from ${formatNodeNames(claim.tally.nodes)}.`
+        : `For ${nameRound(claim, t)}, ${nodeName(claim.node)} has or can expect ${describeShortfall(claim.tally, claim.slot === null ? t.promise.plural : 'acknowledgments', { addsOnly: true })}.`,
+    }),
+  ),
+  'lease-wait': temporary(
+    'event',
+    'built-in',
+    ({ leader, slot }, now) => now.knowsChosen(leader, slot),
+    ({ leader, slot, holders }) => ({
+      label: 'Lease',
+      text: [
+        `Slot ${slot} has its quorum, but ${nodeName(leader)} waits for ${formatNodeNames(holders)}.`,
+        `${nodesAndVerb(holders, 'holds a lease', 'hold leases')} and may answer reads from the old state until the lease ends.`,
+      ],
+      nodes: [leader],
+      slots: [slot],
+      captions: captionEachNode(holders, 'holds a lease'),
+    }),
+  ),
+  'lease-expired': lasting('reason', 'built-in', ({ leader }) => ({
+    text: `The lease for which ${nodeName(leader)} was waiting has expired.`,
+  })),
+  applied: lasting('reply', 'built-in', ({ node, slots, waited, isCumulative = false, replies }, t) => ({
     label: 'Apply',
     text: [
       `${nodeName(node)} ${isCumulative ? `has now applied the log up to ${nameSlots(slots.slice(-1), t)}` : `applies ${nameSlots(slots, t)}`}${replies.length === 0 ? '' : ` and replies to ${clientsOf(replies)}`}.`,
@@ -294,88 +341,120 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     slots,
     messages: draw(replies, 'sent'),
     captions: { [node]: `applied ${nameSlots(slots, t)}` },
-  }),
-  gap: ({ leader, chosen, open, isChosen }) => ({
-    label: 'Gap',
-    text: `${nodeName(leader)} ${isChosen ? `learns that slot ${chosen} is` : `treats slot ${chosen} as`} chosen, but cannot apply it before slot ${open}.`,
-    nodes: [leader],
-    slots: [open],
-  }),
-  blocked: ({ node, open }) => ({
-    text: `${nodeName(node)} applies the log in order, so it must wait for the open slots, of which the first is slot ${open}.`,
-  }),
-  resend: ({ leader, slots, isRepeat, messages }, t) => ({
+  })),
+  gap: temporary(
+    'recurring',
+    'built-in',
+    ({ leader, open }, now) => now.knowsChosen(leader, open),
+    ({ leader, chosen, open, isChosen }) => ({
+      label: 'Gap',
+      text: `${nodeName(leader)} ${isChosen ? `learns that slot ${chosen} is` : `treats slot ${chosen} as`} chosen, but cannot apply it before slot ${open}.`,
+      nodes: [leader],
+      slots: [open],
+    }),
+  ),
+  blocked: temporary(
+    'recurring',
+    'built-in',
+    ({ node, open }, now) => now.knowsChosen(node, open),
+    ({ node, open }) => ({
+      text: `${nodeName(node)} applies the log in order, so it must wait for the open slots, of which the first is slot ${open}.`,
+    }),
+  ),
+  resend: lasting('recurring', 'built-in', ({ leader, slots, isRepeat, messages }, t) => ({
     label: 'Resend',
     text: `${nodeName(leader)} ${isRepeat ? 'tries again, and ' : ''}sends ${messages[0]!.type} ${messages[0]!.type === 'Accept' ? 'for' : `with the ${agree(slots, 'entry', 'entries')} at`} ${nameSlots(slots, t)} to ${formatNodeNames(messages.map((m) => m.to))}.`,
     nodes: [leader],
     slots,
     messages: draw(messages, 'sent'),
-  }),
-  'catch-up-request': ({ node, from, first, last, unchosen, messages }) => ({
-    label: unchosen === undefined ? 'Behind' : 'Not chosen',
-    text:
-      unchosen !== undefined
-        ? `${nodeName(node)} wrongly believes that slot ${unchosen} is chosen, and asks ${nodeName(from)} for ${last > first ? `the entries in slots ${first}–${last}` : 'its entry'}.`
-        : `${nodeName(node)} is behind, and asks ${nodeName(from)} for the chosen ${last > first ? `entries in slots ${first}–${last}` : `entry in slot ${first}`}.`,
-    nodes: [node],
-    slots: [first],
-    messages: draw(messages, 'sent'),
-    captions: { [node]: unchosen === undefined ? 'behind' : 'misinformed' },
-  }),
-  'commit-heard': ({ message: { type, from, to }, slot, isSenderDown }) => ({
+  })),
+  'catch-up-request': temporary(
+    'exchange',
+    'built-in',
+    ({ node }, now) => now.applied(node),
+    ({ node, from, first, last, unchosen, messages }) => ({
+      label: unchosen === undefined ? 'Behind' : 'Not chosen',
+      text:
+        unchosen !== undefined
+          ? `${nodeName(node)} wrongly believes that slot ${unchosen} is chosen, and asks ${nodeName(from)} for ${last > first ? `the entries in slots ${first}–${last}` : 'its entry'}.`
+          : `${nodeName(node)} is behind, and asks ${nodeName(from)} for the chosen ${last > first ? `entries in slots ${first}–${last}` : `entry in slot ${first}`}.`,
+      nodes: [node],
+      slots: [first],
+      messages: draw(messages, 'sent'),
+      captions: { [node]: unchosen === undefined ? 'behind' : 'misinformed' },
+    }),
+  ),
+  'commit-heard': lasting('reason', 'built-in', ({ message: { type, from, to }, slot, isSenderDown }) => ({
     text: isSenderDown
       ? `Before ${nodeName(from)} crashed, it sent the ${type} that told ${nodeName(to)} that slot ${slot} is chosen. ${nodeName(to)} does not know of the crash.`
       : `The ${type} from ${nodeName(from)} said that slot ${slot} is chosen, but not which entry.`,
-  }),
-  'entry-missed'({ message: { type, slot, from, to }, why }) {
+  })),
+  'entry-missed': lasting('reason', 'built-in', ({ message: { type, slot, from, to }, why }) => {
     const what = type === 'Accept' ? `the Accept for slot ${slot}` : `an ${type} from ${nodeName(from)}`;
     return {
       text: `${nodeName(to)} missed ${what}, ${why === 'down' ? 'because it was down' : `which was lost${why === 'cut' ? ' on a cut link' : ''}`}${type === 'InstallSnapshot' ? ', and a leader repeats a snapshot only after a timeout' : ''}.`,
     };
-  },
-  'not-asked': ({ node, slot }) => ({ text: `${nodeName(node)} is not a member for slot ${slot}, so it got no Accept for it.` }),
-  'entry-refused': ({ message: { to }, slot }) => ({
+  }),
+  'not-asked': lasting('reason', 'built-in', ({ node, slot }) => ({
+    text: `${nodeName(node)} is not a member for slot ${slot}, so it got no Accept for it.`,
+  })),
+  'entry-refused': lasting('reason', 'built-in', ({ message: { to }, slot }) => ({
     text: `${nodeName(to)} had to refuse index ${slot} earlier, because it did not yet have the entry before it.`,
-  }),
-  'needs-checkpoint': ({ node, leader }, t) => ({
-    text: `${nodeName(leader)} has truncated the entries that ${nodeName(node)} lacks, so ${nodeName(node)} needs a ${t.checkpoint.singular}.`,
-  }),
-  'vote-unconfirmed': ({ node, slot, ballot, entry }, t) => ({
-    text: `${nodeName(node)} ${phrase('voted for')} ${nameEntry(entry)} in slot ${slot}, but ${t.ballotPreposition} ${nameOtherBallot('earlier', ballot, t)}, so it cannot tell whether that is the chosen entry.`,
-  }),
-  'catch-up': ({ node, entries, gap, alreadyHeld, messages }, t) => ({
-    label: 'Catch up',
-    text: `${nodeName(node)} ${gap === undefined ? 'catches up: it ' : ''}copies ${nameSlots(slotsOf(entries), t)}${messages.length === 0 ? '' : ` from ${nodeName(messages[0]!.from)}`}${alreadyHeld === undefined ? '' : ` (it already had ${nameSlots(alreadyHeld, t)})`}${gap === undefined ? '' : `, but cannot apply ${agree(entries, 'it', 'them')} while it lacks ${nameSlots([gap], t)}`}.`,
-    nodes: [node],
-    slots: slotsOf(entries),
-    messages: draw(messages, 'arrived'),
-    captions: { [node]: gap === undefined ? 'catches up' : 'behind' },
-  }),
-  replaced: ({ node, old, entry, messages }, t) => ({
+  })),
+  'needs-checkpoint': temporary(
+    'reason',
+    'built-in',
+    ({ node }, now) => now.applied(node),
+    ({ node, leader }, t) => ({
+      text: `${nodeName(leader)} has truncated the entries that ${nodeName(node)} lacks, so ${nodeName(node)} needs a ${t.checkpoint.singular}.`,
+    }),
+  ),
+  'vote-unconfirmed': temporary(
+    'reason',
+    'built-in',
+    ({ node, slot }, now) => now.knowsChosen(node, slot),
+    ({ node, slot, ballot, entry }, t) => ({
+      text: `${nodeName(node)} ${phrase('voted for')} ${nameEntry(entry)} in slot ${slot}, but ${t.ballotPreposition} ${nameOtherBallot('earlier', ballot, t)}, so it cannot tell whether that is the chosen entry.`,
+    }),
+  ),
+  'catch-up': temporary(
+    'event',
+    'built-in',
+    ({ node, gap }, now) => gap !== undefined && now.knowsChosen(node, gap),
+    ({ node, entries, gap, alreadyHeld, messages }, t) => ({
+      label: 'Catch up',
+      text: `${nodeName(node)} ${gap === undefined ? 'catches up: it ' : ''}copies ${nameSlots(slotsOf(entries), t)}${messages.length === 0 ? '' : ` from ${nodeName(messages[0]!.from)}`}${alreadyHeld === undefined ? '' : ` (it already had ${nameSlots(alreadyHeld, t)})`}${gap === undefined ? '' : `, but cannot apply ${agree(entries, 'it', 'them')} while it lacks ${nameSlots([gap], t)}`}.`,
+      nodes: [node],
+      slots: slotsOf(entries),
+      messages: draw(messages, 'arrived'),
+      captions: { [node]: gap === undefined ? 'catches up' : 'behind' },
+    }),
+  ),
+  replaced: lasting('event', 'built-in', ({ node, old, entry, messages }, t) => ({
     label: 'Replace',
     text: `${nodeName(node)} had ${nameEntry(old.entry)} from ${nameBallot(old.ballot, t)} ${inSlots([old.slot], t)}, and replaces it with ${nameEntry(entry)}.`,
     nodes: [node],
     slots: [old.slot],
     messages: draw(messages, 'arrived'),
-  }),
-  overwritten: ({ node, old, isDeleted }, t) => ({
+  })),
+  overwritten: lasting('reason', 'built-in', ({ node, old, isDeleted }, t) => ({
     text: `${nodeName(node)} had ${nameEntry(old.entry)} from ${nameBallot(old.ballot, t)} there, and has ${isDeleted ? 'deleted' : 'overwritten'} it.`,
-  }),
-  'suffix-deleted': ({ node, count }) => ({
+  })),
+  'suffix-deleted': lasting('reason', 'built-in', ({ node, count }) => ({
     text: `A conflict discards the rest of the log, so ${nodeName(node)} also deletes the ${count === 1 ? 'entry' : `${count} entries`} after it.`,
-  }),
-  'not-chosen': ({ slot, entry, isSafe }, t) => ({
+  })),
+  'not-chosen': lasting('reason', 'built-in', ({ slot, entry, isSafe }, t) => ({
     text: `${isSafe ? 'That is safe, because ' : 'In this case, '}${nameEntry(entry, 'that')} was never ${t.choose.participle} ${inSlots([slot], t)}.`,
-  }),
-  mismatch: ({ node, slot, term, messages }) => ({
+  })),
+  mismatch: lasting('event', 'built-in', ({ node, slot, term, messages }) => ({
     label: 'Mismatch',
     text: `${nodeName(node)} tells the leader that their logs do not match: it has ${term === null ? 'no entry' : `an entry of another term (${term})`} at index ${slot}.`,
     nodes: [node],
     slots: [slot],
     messages: draw(messages, 'sent'),
     captions: { [node]: 'log differs' },
-  }),
-  truncated: ({ node, slots, messages }, t) => ({
+  })),
+  truncated: lasting('event', 'built-in', ({ node, slots, messages }, t) => ({
     label: 'Truncate',
     text: [
       `An outdated AppendEntries makes ${nodeName(node)} delete ${nameSlots(slots, t)}.`,
@@ -385,8 +464,8 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     slots,
     messages: draw(messages, 'arrived'),
     captions: { [node]: `loses ${pluralize(slots.length, 'entry', 'entries')}` },
-  }),
-  'unchecked-commit': ({ node, slot, term, leadersTerm, messages }) => ({
+  })),
+  'unchecked-commit': lasting('event', 'built-in', ({ node, slot, term, leadersTerm, messages }) => ({
     label: 'Unchecked',
     text: [
       `${nodeName(node)} believes a heartbeat, and takes its own entry at index ${slot} as committed.`,
@@ -395,5 +474,5 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     nodes: [node],
     slots: [slot],
     messages: draw(messages, 'arrived'),
-  }),
-};
+  })),
+} satisfies ClaimRows<LogClaims>;

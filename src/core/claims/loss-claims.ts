@@ -4,8 +4,9 @@ import { formatWordList, pluralize, type NodeId, type Slot } from '../../base/in
 import { formatCommandId, type Operation } from '../../consensus/index.ts';
 import { formatClientAndVerb } from '../narration/narration-helpers.ts';
 import { MAX_NAMED_COMMANDS, nameCommand } from './client-claims.ts';
-import { agree, inSlots, sentenceCase, type ClientCommand, type Wordings } from './parts.ts';
+import { agree, inSlots, sentenceCase, type ClientCommand } from './parts.ts';
 import { nameOperation } from './entry-names.ts';
+import { lasting, type ClaimRows } from './claim-row.ts';
 
 export interface LossClaims {
   /** These writes are acknowledged, and no disk, no running node and no message has them. Others may be lost too. */
@@ -52,8 +53,8 @@ function describeAcknowledgment(writes: readonly ClientCommand[]): string {
   return `${formatClientAndVerb(writes[0]!.client, 'was', 'were')} told that ${formatWordList(operations)} ${agree(writes, 'is', 'are')} done`;
 }
 
-export const LOSS_WORDINGS: Wordings<LossClaims> = {
-  'write-lost'({ writes, isReplaced }, t) {
+export const LOSS_CLAIMS = {
+  'write-lost': lasting('outcome', 'neutral', ({ writes, isReplaced }, t) => {
     const named = writes.filter(({ client }) => client === writes[0]!.client).slice(0, MAX_NAMED_COMMANDS);
     const others = writes.length - named.length;
     return {
@@ -63,36 +64,40 @@ export const LOSS_WORDINGS: Wordings<LossClaims> = {
         ...(others === 0 ? [] : [`At least ${pluralize(others, 'more acknowledged write is', 'more acknowledged writes are')} lost too.`]),
       ],
     };
-  },
-  'acknowledged-at-risk': (write) => ({ text: `${describeAcknowledgment([write])}, and that is no longer guaranteed.` }),
-  'reply-at-risk': (write) => ({
+  }),
+  'acknowledged-at-risk': lasting('reason', 'neutral', (write) => ({
+    text: `${describeAcknowledgment([write])}, and that is no longer guaranteed.`,
+  })),
+  'reply-at-risk': lasting('reason', 'neutral', (write) => ({
     text: `The reply that ${nameCommand(write)} is done is already on its way, and is no longer guaranteed to be true.`,
-  }),
-  'wrong-reply': (command) => ({
+  })),
+  'wrong-reply': lasting('reason', 'neutral', (command) => ({
     text: `The reply to ${nameCommand(command)}${command.showsId ? `, called ${formatCommandId(command.session, command.sequence)} here,` : ''} cannot be trusted.`,
-  }),
-  'executed-again': ({ slot, earlierSlot, overwritten, ...command }, t) => ({
+  })),
+  'executed-again': lasting('reason', 'neutral', ({ slot, earlierSlot, overwritten, ...command }, t) => ({
     text: [
       sentenceCase(`${nameCommand(command)} has already run${earlierSlot === null ? '' : ` ${inSlots([earlierSlot], t)}`}.`),
       `It runs again ${inSlots([slot], t)}${overwritten === null ? '' : `, and overwrites ${nameOperation(overwritten)}`}.`,
     ],
-  }),
-  'no-loss-yet': ({ isNoneAcknowledged, isCheckpointPremature }, t) => ({
+  })),
+  'no-loss-yet': lasting('reason', 'built-in', ({ isNoneAcknowledged, isCheckpointPremature }, t) => ({
     text: isCheckpointPremature
       ? `No acknowledged write is lost so far, but a node that loads this ${t.checkpoint.singular} can give clients wrong results.`
       : isNoneAcknowledged
         ? 'No client has been told yet that a write is done, so none has lost one so far.'
         : 'So far, every write that was acknowledged to a client is still stored on at least one node.',
-  }),
-  'loss-unknown': () => ({
+  })),
+  'loss-unknown': lasting('outcome', 'built-in', () => ({
     label: 'Possible loss',
     text: 'An earlier acknowledged write may be lost: Synod cannot confirm that the disks still have all of them.',
-  }),
-  'missed-write': ({ command, write, isLost, isReplaced }, t) => ({
+  })),
+  'missed-write': lasting('reason', 'neutral', ({ command, write, isLost, isReplaced }, t) => ({
     text: [
       `That result misses ${nameCommand(write)}, which was acknowledged before this ${command.operation.op === 'get' ? 'read' : 'command'} began.`,
       ...(isLost ? [`No ${isReplaced ? `log or ${t.checkpoint.singular}` : 'disk'} has that write: it is lost.`] : []),
     ],
-  }),
-  'stale-read': ({ write }) => ({ text: `That is stale: ${nameCommand(write)} had been acknowledged before the read began.` }),
-};
+  })),
+  'stale-read': lasting('reason', 'neutral', ({ write }) => ({
+    text: `That is stale: ${nameCommand(write)} had been acknowledged before the read began.`,
+  })),
+} satisfies ClaimRows<LossClaims>;

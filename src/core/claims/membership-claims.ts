@@ -1,18 +1,8 @@
 // Claims about changes of the members and transfers of the leadership.
 import { nodeName, type NodeId, type Slot } from '../../base/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
-import {
-  agree,
-  captionEachNode,
-  draw,
-  inSlots,
-  isQuorum,
-  makeTally,
-  nodesAndVerb,
-  type Electorate,
-  type MessageRef,
-  type Wordings,
-} from './parts.ts';
+import { agree, captionEachNode, draw, inSlots, isQuorum, makeTally, nodesAndVerb, type Electorate, type MessageRef } from './parts.ts';
+import { lasting, temporary, type ClaimRows } from './claim-row.ts';
 
 type ChangeStage =
   | 'asked'
@@ -93,8 +83,8 @@ export interface MembershipClaims {
   };
 }
 
-export const MEMBERSHIP_WORDINGS: Wordings<MembershipClaims> = {
-  change({ node, stage, members, why }) {
+export const MEMBERSHIP_CLAIMS = {
+  change: lasting('event', 'built-in', ({ node, stage, members, why }) => {
     const names = formatNodeNames(members);
     const stages: Readonly<Record<ChangeStage, readonly [label: string, text: string]>> = {
       asked: ['Reconfigure', `${nodeName(node)} is asked to change the members to ${names}.`],
@@ -115,15 +105,15 @@ export const MEMBERSHIP_WORDINGS: Wordings<MembershipClaims> = {
     };
     const [label, text] = stages[stage];
     return { label, text, nodes: [node] };
-  },
-  'learner-progress': ({ leader, nodes, copied, commitIndex }, t) => ({
+  }),
+  'learner-progress': lasting('reason', 'built-in', ({ leader, nodes, copied, commitIndex }, t) => ({
     text:
       copied === commitIndex
         ? `${nodesAndVerb(nodes, 'has', 'have')} every entry that ${nodeName(leader)} knows to be ${t.choose.participle}.`
         : `${nodesAndVerb(nodes, 'has', 'have')} ${copied} of the ${commitIndex} entries that ${nodeName(leader)} knows to be ${t.choose.participle}, and can copy the rest during the change.`,
     nodes,
-  }),
-  'prepare-new-members': ({ leader, members, messages }) => ({
+  })),
+  'prepare-new-members': lasting('event', 'built-in', ({ leader, members, messages }) => ({
     label: 'Prepare',
     text: [
       `${nodeName(leader)} sends Prepare to ${formatNodeNames(messages.map((m) => m.to))}, although it already leads.`,
@@ -131,21 +121,26 @@ export const MEMBERSHIP_WORDINGS: Wordings<MembershipClaims> = {
     ],
     nodes: [leader],
     messages: draw(messages, 'sent'),
-  }),
-  'unaware-of-removal': ({ node, leader, members }) => ({
+  })),
+  'unaware-of-removal': lasting('reason', 'built-in', ({ node, leader, members }) => ({
     text: `${nodeName(node)} does not know that its removal has taken effect: the leader ${nodeName(leader)} counts only ${formatNodeNames(members)} as members.`,
-  }),
-  'change-unlearned'({ node, removed, electorates }) {
-    const needed = removed.filter((id) => !isQuorum(makeTally(electorates, (member) => member !== id)));
-    return {
-      text: `${nodeName(node)} has not learned that the change of the members is in effect, so it still needs ${needed.length > 0 ? formatNodeNames(needed) : 'a quorum of the old members'}.`,
-    };
-  },
-  'informed-by': ({ message }) => ({
+  })),
+  'change-unlearned': temporary(
+    'reason',
+    'built-in',
+    (_claim, now) => now.nodes.map(now.progress),
+    ({ node, removed, electorates }) => {
+      const needed = removed.filter((id) => !isQuorum(makeTally(electorates, (member) => member !== id)));
+      return {
+        text: `${nodeName(node)} has not learned that the change of the members is in effect, so it still needs ${needed.length > 0 ? formatNodeNames(needed) : 'a quorum of the old members'}.`,
+      };
+    },
+  ),
+  'informed-by': lasting('reason', 'built-in', ({ message }) => ({
     text: `It finds that out from ${SOURCES[message.type] ?? 'a message from'} ${nodeName(message.from)}.`,
     messages: draw([message], 'arrived'),
-  }),
-  'takes-effect'({ slot, from, members, old, followsPending }) {
+  })),
+  'takes-effect': lasting('event', 'built-in', ({ slot, from, members, old, followsPending }) => {
     const [removed, added] = [old.filter((m) => !members.includes(m)), members.filter((m) => !old.includes(m))];
     return {
       label: 'New members',
@@ -161,21 +156,21 @@ export const MEMBERSHIP_WORDINGS: Wordings<MembershipClaims> = {
       slots: [slot],
       captions: { ...captionEachNode(removed, `member until ${from - 1}`), ...captionEachNode(added, `member from ${from}`) },
     };
-  },
-  window: ({ leader, slots, from, messages }, t) => ({
+  }),
+  window: lasting('event', 'built-in', ({ leader, slots, from, messages }, t) => ({
     label: 'Fill the window',
     text: `${nodeName(leader)} proposes ${agree(slots, 'a no-op', 'no-ops')} ${inSlots(slots, t)}, to reach slot ${from} without waiting for commands.`,
     nodes: [leader],
     slots,
     messages: draw(messages, 'sent'),
-  }),
-  joint: ({ leader, old, members }) => ({
+  })),
+  joint: lasting('reason', 'built-in', ({ leader, old, members }) => ({
     text:
       old === null
         ? `A configuration counts as soon as it is in the log, so ${nodeName(leader)} now needs only a majority of ${formatNodeNames(members)}.`
         : `A decision of ${nodeName(leader)} now needs a majority of the old members ${formatNodeNames(old)}, and a majority of the new members ${formatNodeNames(members)}.`,
-  }),
-  'in-effect'({ node, from, members, old }, t) {
+  })),
+  'in-effect': lasting('event', 'built-in', ({ node, from, members, old }, t) => {
     const removed = old.filter((m) => !members.includes(m));
     return {
       label: 'In effect',
@@ -186,9 +181,9 @@ export const MEMBERSHIP_WORDINGS: Wordings<MembershipClaims> = {
       ],
       nodes: members,
     };
-  },
-  'stood-down': ({ node }) => ({ text: `${nodeName(node)} steps down.` }),
-  transfer({ node, to, stage, why, messages }) {
+  }),
+  'stood-down': lasting('reason', 'built-in', ({ node }) => ({ text: `${nodeName(node)} steps down.` })),
+  transfer: lasting('exchange', 'built-in', ({ node, to, stage, why, messages }) => {
     const text = {
       asked: `${nodeName(node)} starts to transfer the leadership to ${nodeName(to)}.`,
       sent: `${nodeName(node)} has seen that ${nodeName(to)} is up to date, and tells it to start an election.`,
@@ -201,5 +196,5 @@ export const MEMBERSHIP_WORDINGS: Wordings<MembershipClaims> = {
       nodes: [node],
       messages: draw(messages, 'sent'),
     };
-  },
-};
+  }),
+} satisfies ClaimRows<MembershipClaims>;

@@ -173,8 +173,6 @@ export interface Wording {
   readonly replay?: readonly ReplayProgress[];
 }
 
-export type Wordings<Claims> = { readonly [K in keyof Claims]: (claim: Readonly<Claims[K]>, t: Vocabulary) => Wording };
-
 /** Chooses the verb form that agrees with the number of subjects. */
 export const agree = (subjects: readonly unknown[], singular: string, plural: string): string =>
   subjects.length === 1 ? singular : plural;

@@ -4,8 +4,9 @@ import { formatStateItem, type Ballot, type Entry } from '../../consensus/index.
 import { formatInSlot, nameRange } from '../../base/notation/terms.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import { nameEntry } from './entry-names.ts';
-import { captionEachNode, describeValues, nameBallot, type Vocabulary, type Wording, type Wordings } from './parts.ts';
+import { captionEachNode, describeValues, nameBallot, type Vocabulary, type Wording } from './parts.ts';
 import type { ReplayCursor } from './replay-progress.ts';
+import { lasting, type ClaimRows } from './claim-row.ts';
 
 /** Pairs of a key and its value. */
 export type StateValues = readonly (readonly [string, string])[];
@@ -156,12 +157,12 @@ function describeCommonAction({ action, isSafe }: RecoveryClaims['nodes-recover'
   }
 }
 
-export const RECOVERY_WORDINGS: Wordings<RecoveryClaims> = {
-  'power-restored': () => ({
+export const RECOVERY_CLAIMS = {
+  'power-restored': lasting('event', 'built-in', () => ({
     label: 'Power failure',
     text: ['The power fails, and every node restarts with an empty memory.', 'Each must rebuild its state from its own disk.'],
-  }),
-  'tail-cut': (claim, t) =>
+  })),
+  'tail-cut': lasting('event', 'built-in', (claim, t) =>
     wordAction(
       'tail-cut',
       claim,
@@ -170,7 +171,8 @@ export const RECOVERY_WORDINGS: Wordings<RecoveryClaims> = {
       'The crash interrupted that write, so its checksum is wrong.',
       ...listIf(claim.isHarmless, HARMLESS_CUT_REASON),
     ),
-  'damage-found': (claim, t) =>
+  ),
+  'damage-found': lasting('event', 'built-in', (claim, t) =>
     wordAction(
       'damage-found',
       claim,
@@ -179,7 +181,8 @@ export const RECOVERY_WORDINGS: Wordings<RecoveryClaims> = {
       `Record ${claim.lsn} has a wrong checksum, although ${claim.isLast ? 'it is marked as completely written' : 'later records follow it'}.`,
       'So it is not a torn write, and other nodes may rely on it.',
     ),
-  'disk-found-empty': (claim, t) =>
+  ),
+  'disk-found-empty': lasting('event', 'built-in', (claim, t) =>
     wordAction(
       'disk-found-empty',
       claim,
@@ -187,7 +190,8 @@ export const RECOVERY_WORDINGS: Wordings<RecoveryClaims> = {
       'finds its disk empty',
       'Every disk starts with an identity record, so this one has lost its contents.',
     ),
-  'checkpoint-loaded': (claim, t) =>
+  ),
+  'checkpoint-loaded': lasting('event', 'built-in', (claim, t) =>
     wordAction(
       'checkpoint-loaded',
       claim,
@@ -197,7 +201,8 @@ export const RECOVERY_WORDINGS: Wordings<RecoveryClaims> = {
         ? `A witness has no state, so that only tells it that the log is chosen up to slot ${claim.slot}.`
         : `That restores its state after ${nameRange(t.slot, claim.slot)}${describeValues(claim.values, ':')}.`,
     ),
-  'promise-restored'(claim, t) {
+  ),
+  'promise-restored': lasting('event', 'built-in', (claim, t) => {
     const { ballot, votedFor, isSafe } = claim;
     const word = (restored: string, ...reasons: string[]): Wording =>
       wordAction('promise-restored', claim, t, `restores ${restored}`, ...reasons);
@@ -209,8 +214,8 @@ export const RECOVERY_WORDINGS: Wordings<RecoveryClaims> = {
     if (votedFor === 0) return word(nameBallot(ballot, t), 'Its disk has no vote in that term.');
     const vote = `its vote for ${votedFor === claim.node ? 'itself' : nodeName(votedFor)}`;
     return word(formatWordList([nameBallot(ballot, t), vote]), ...listIf(isSafe, 'So it cannot vote for another candidate in that term.'));
-  },
-  'promise-misread': (claim, t) =>
+  }),
+  'promise-misread': lasting('event', 'built-in', (claim, t) =>
     wordAction(
       'promise-misread',
       claim,
@@ -218,7 +223,8 @@ export const RECOVERY_WORDINGS: Wordings<RecoveryClaims> = {
       `restores ${claim.ballot.round === 0 ? 'no promise' : `a promise for ${nameBallot(claim.ballot, t)}`}`,
       `But the highest promise on its disk is for ${nameBallot(claim.stored, t)}.`,
     ),
-  'entries-replayed'(claim, t) {
+  ),
+  'entries-replayed': lasting('event', 'built-in', (claim, t) => {
     const { first, last, count, entry, overwritten, isDuplicate } = claim;
     const entries = entry ? nameEntry(entry) : pluralize(count, 'entry', 'entries');
     const effects = [
@@ -227,20 +233,20 @@ export const RECOVERY_WORDINGS: Wordings<RecoveryClaims> = {
     ];
     const predicate = `applies ${entries} from ${nameRange(t.slot, first, last)} again`;
     return { ...wordAction('entries-replayed', claim, t, predicate, ...effects), slots: endsOf(claim) };
-  },
-  'marked-chosen': ({ first, last }, t) => ({
+  }),
+  'marked-chosen': lasting('reason', 'built-in', ({ first, last }, t) => ({
     text: [
       ...listIf(t.onlySlot === undefined, 'A record also says how far the node knew the log to be chosen.'),
       first === last
         ? `Its records show that the entry ${formatInSlot(first, t)} is chosen.`
         : `Its records show that ${nameRange(t.slot, first, last)} are chosen, so it replays them in order.`,
     ],
-  }),
-  'entries-restored': (claim, t) => ({
+  })),
+  'entries-restored': lasting('event', 'built-in', (claim, t) => ({
     ...wordAction('entries-restored', claim, t, ...describeRestoredEntries(claim, t)),
     slots: endsOf(claim),
-  }),
-  'nodes-recover'(claim, t) {
+  })),
+  'nodes-recover': lasting('event', 'built-in', (claim, t) => {
     const { action, nodes } = claim;
     const [predicate, ...reasons] = describeCommonAction(claim, t);
     return {
@@ -249,9 +255,9 @@ export const RECOVERY_WORDINGS: Wordings<RecoveryClaims> = {
       nodes,
       captions: captionEachNode(nodes, REPLAY_CAPTION),
     };
-  },
-  'replay-progress': ({ node, cursor, isTailCut, memory }) => ({
+  }),
+  'replay-progress': lasting('reason', 'built-in', ({ node, cursor, isTailCut, memory }) => ({
     text: [],
     replay: [{ node, cursor, isTailCut, memory: { ...memory, values: memory.values.map(([key, value]) => formatStateItem(key, value)) } }],
-  }),
-};
+  })),
+} satisfies ClaimRows<RecoveryClaims>;

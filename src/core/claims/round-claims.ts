@@ -17,8 +17,8 @@ import {
   type SlotVote,
   type Tally,
   type Vocabulary,
-  type Wordings,
 } from './parts.ts';
+import { lasting, type ClaimRows } from './claim-row.ts';
 
 /**
  * The receiver no longer runs the reply's ballot (`left-ballot`), has handled the sender's reply before (`duplicate`), knew the slot to be
@@ -69,22 +69,22 @@ function describeUnneeded({ message: { from, to, ballot, slot }, reason }: Round
   }
 }
 
-export const ROUND_WORDINGS: Wordings<RoundClaims> = {
-  'acknowledgment-sent': ({ message }) => ({
+export const ROUND_CLAIMS = {
+  'acknowledgment-sent': lasting('vote', 'built-in', ({ message }) => ({
     label: message.type,
     text: `${nodeName(message.from)} has finished its fsync, and replies with ${message.type}.`,
     nodes: [message.from],
     slots: [message.slot],
     messages: draw([message], 'sent'),
-  }),
-  'follower-learned': ({ slot, entry, message }, t) => ({
+  })),
+  'follower-learned': lasting('event', 'built-in', ({ slot, entry, message }, t) => ({
     label: 'Follower learns',
     text: `${nodeName(message.to)} learns from the ${message.type} of ${nodeName(message.from)} that ${nameEntries([{ slot, entry }])} is ${t.choose.participle}, and applies it.`,
     nodes: [message.to],
     slots: [slot],
     messages: draw([message], 'arrived'),
-  }),
-  promise(claim, t) {
+  })),
+  promise: lasting('event', 'built-in', (claim, t) => {
     const { from, to, ballot } = claim.message;
     return {
       label: 'New promise',
@@ -96,13 +96,13 @@ export const ROUND_WORDINGS: Wordings<RoundClaims> = {
       slots: slotsOf(claim.votes),
       messages: draw([claim.message], 'arrived'),
     };
-  },
-  'promise-excludes': ({ node, ballot }) => ({
-    text: `From now on, ${nodeName(node)} must reject what ${nodeName(ballot.node)} sends ${phrase('in ballot')} ${formatBallot(ballot)}.`,
   }),
-  'round-rejected': ({ node, slot, tally }) => ({
+  'promise-excludes': lasting('reason', 'built-in', ({ node, ballot }) => ({
+    text: `From now on, ${nodeName(node)} must reject what ${nodeName(ballot.node)} sends ${phrase('in ballot')} ${formatBallot(ballot)}.`,
+  })),
+  'round-rejected': lasting('reason', 'built-in', ({ node, slot, tally }) => ({
     text: `${nodesAndVerb(tally.nodes, 'has', 'have')} now rejected this ${slot === null ? 'Prepare' : 'Accept'}, so too few members are left for ${nameQuorumBriefly(tally.electorates)}.`,
     captions: captionEachNode(tally.nodes, `rejects ${nodeName(node)}`),
-  }),
-  'reply-unneeded': (claim, t) => ({ text: describeUnneeded(claim, t) }),
-};
+  })),
+  'reply-unneeded': lasting('reason', 'built-in', (claim, t) => ({ text: describeUnneeded(claim, t) })),
+} satisfies ClaimRows<RoundClaims>;

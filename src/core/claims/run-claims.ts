@@ -31,13 +31,13 @@ import {
   type ClientCommand,
   type MessageRef,
   type Wording,
-  type Wordings,
   type SlotEntry,
   type Vocabulary,
 } from './parts.ts';
 import { nameEntry, nameKey, nameOperation } from './entry-names.ts';
 import type { ProtocolName, AnyRuleSwitch } from '../sim/protocol/protocol-registry.ts';
 import { nameCheckpoint } from './disk-claims.ts';
+import { lasting, temporary, type ClaimRows } from './claim-row.ts';
 
 const MAX_NAMED_CONDITIONS = 4;
 
@@ -174,8 +174,8 @@ function describeEnd({ endsChapter, awaitsDelivery, chosen }: RunClaims['summary
   return `The run ends with ${entries} ${t.choose.participle} ${inSlots(slotsOf(chosen), t)}, and`;
 }
 
-export const RUN_WORDINGS: Wordings<RunClaims> = {
-  conditions({ lossPpm, duplicatePpm, clients, disks, witnesses, hasLeases }) {
+export const RUN_CLAIMS = {
+  conditions: lasting('reason', 'neutral', ({ lossPpm, duplicatePpm, clients, disks, witnesses, hasLeases }) => {
     const parts = [
       ...(lossPpm === 0 ? [] : [`about ${lossPpm / 10_000}% of the messages are lost`]),
       ...(duplicatePpm === 0 ? [] : [`about ${duplicatePpm / 10_000}% of the messages are duplicated`]),
@@ -187,62 +187,82 @@ export const RUN_WORDINGS: Wordings<RunClaims> = {
       ...disks.map(({ node, micros }) => `the fsync of ${nodeName(node)} takes about ${formatDuration(micros)}`),
     ];
     return { text: `In this run, ${parts.length === 2 ? parts.join(', and ') : formatWordList(parts, MAX_NAMED_CONDITIONS)}.` };
-  },
-  unsafe({ protocol, causes, isBrief }, t) {
+  }),
+  unsafe: lasting('reason', 'neutral', ({ protocol, causes, isBrief }, t) => {
     const first = causes[0]!;
     const more = causes.length > 1 ? ` (and ${causes.length - 1} more)` : '';
     if (first === 'replies-before-sync' || first === 'disjoint-quorums')
       return { text: `The run has an unsafe setting${more}: ${UNSAFE_SETTINGS[first]}.` };
     const description = isBrief ? '.' : `: ${lowercaseFirst(describeRuleSwitch({ protocol, oneValue: t.oneValue }, first))}`;
     return { text: `On purpose, the nodes skip ${nameRemovedLine(first, t)}${more}${description}` };
-  },
-  routine: ({ slots, commands, isChosen }, t) => ({
+  }),
+  routine: lasting('routine', 'built-in', ({ slots, commands, isChosen }, t) => ({
     label: pluralize(commands, 'command'),
     text: `Meanwhile, ${pluralize(commands, 'more command has', 'more commands have')} been ${isChosen ? '' : 'treated as '}${t.choose.participle}, ${inSlots(slots, t)}.`,
-  }),
-  'time-passes': ({ micros }) => ({ label: 'Time passes', text: `${formatDuration(micros)} pass.` }),
-  summary(claim, t) {
-    const { leader } = claim;
-    const leadership = leader === null ? 'no leader' : `${nodeName(leader.node)} as the leader ${inBallot(leader.ballot, t)}`;
-    return { label: 'Summary', text: `${describeEnd(claim, t)} ${leadership}.`, nodes: leader === null ? [] : [leader.node] };
-  },
-  agreed({ nodes, slot, values }, t) {
-    if (slot === 0) return { text: 'No running node has applied an entry.' };
-    const state = describeValues(values, ', and the state is');
-    return { text: `${nodesAndVerb(nodes, 'has', 'have')} applied the log up to ${t.slot.singular} ${slot}${state}.` };
-  },
-  diverged({ slot, key, groups }, t) {
-    const states = groups.map(
-      ({ nodes, value }) =>
-        `${nodesAndVerb(nodes, 'has', 'have')} ${value === null ? `no ${nameKey({ op: 'get', key })}` : nameOperation({ op: 'put', key, value })}`,
-    );
-    return {
-      label: 'Disagreement',
-      text: `The replicas disagree after ${nameSlots([slot], t)}: ${joinClauses(states)}.`,
-      nodes: groups.flatMap(({ nodes }) => nodes),
-    };
-  },
-  'passed-over': ({ node, slot, entry }) => ({
+  })),
+  'time-passes': lasting('routine', 'built-in', ({ micros }) => ({ label: 'Time passes', text: `${formatDuration(micros)} pass.` })),
+  summary: temporary(
+    'outcome',
+    'built-in',
+    (_claim, now) => now.leaders(),
+    (claim, t) => {
+      const { leader } = claim;
+      const leadership = leader === null ? 'no leader' : `${nodeName(leader.node)} as the leader ${inBallot(leader.ballot, t)}`;
+      return { label: 'Summary', text: `${describeEnd(claim, t)} ${leadership}.`, nodes: leader === null ? [] : [leader.node] };
+    },
+  ),
+  agreed: temporary(
+    'detail',
+    'neutral',
+    (_claim, now) => now.nodes.map(now.applied),
+    ({ nodes, slot, values }, t) => {
+      if (slot === 0) return { text: 'No running node has applied an entry.' };
+      const state = describeValues(values, ', and the state is');
+      return { text: `${nodesAndVerb(nodes, 'has', 'have')} applied the log up to ${t.slot.singular} ${slot}${state}.` };
+    },
+  ),
+  diverged: temporary(
+    'event',
+    'neutral',
+    (_claim, now) => now.nodes.map(now.applied),
+    ({ slot, key, groups }, t) => {
+      const states = groups.map(
+        ({ nodes, value }) =>
+          `${nodesAndVerb(nodes, 'has', 'have')} ${value === null ? `no ${nameKey({ op: 'get', key })}` : nameOperation({ op: 'put', key, value })}`,
+      );
+      return {
+        label: 'Disagreement',
+        text: `The replicas disagree after ${nameSlots([slot], t)}: ${joinClauses(states)}.`,
+        nodes: groups.flatMap(({ nodes }) => nodes),
+      };
+    },
+  ),
+  'passed-over': lasting('reason', 'built-in', ({ node, slot, entry }) => ({
     text: `${nodeName(node)} has skipped slot ${slot}, and does not go back to apply ${nameEntry(entry)}.`,
     slots: [slot],
-  }),
-  'not-current'({ behind, stopped }) {
+  })),
+  'not-current': lasting('detail', 'neutral', ({ behind, stopped }) => {
     const parts = [
       behind.length > 0 && `${nodesAndVerb(behind, 'is', 'are')} behind`,
       stopped.length > 0 && `${nodesAndVerb(stopped, 'is', 'are')} not available`,
     ];
     return { text: `${parts.filter(Boolean).join(', and ')}.` };
-  },
-  'went-on': ({ invariant, slot }, t) => ({
+  }),
+  'went-on': lasting('reason', 'neutral', ({ invariant, slot }, t) => ({
     text: `The run has violated the invariant ${invariant}${slot === null ? '' : ` ${inSlots([slot], t)}`}, so this result is not guaranteed to be right.`,
     slots: slot === null ? [] : [slot],
-  }),
-  pending: ({ commands }) => ({
-    text: sentenceCase(
-      `${formatWordList(commands.map(nameCommand), MAX_NAMED_COMMANDS)} still ${commands.length === 1 ? 'has' : 'have'} no reply.`,
-    ),
-  }),
-  'rule-skipped'(claim, t) {
+  })),
+  pending: temporary(
+    'reason',
+    'neutral',
+    ({ commands }, now) => commands.map((command) => now.isPending(command)),
+    ({ commands }) => ({
+      text: sentenceCase(
+        `${formatWordList(commands.map(nameCommand), MAX_NAMED_COMMANDS)} still ${commands.length === 1 ? 'has' : 'have'} no reply.`,
+      ),
+    }),
+  ),
+  'rule-skipped': lasting('major', 'built-in', (claim, t) => {
     const { protocol, ruleSwitch, node, received, unsent, wouldRefuse } = claim;
     const what = received === null ? '' : nameReceivedMessage(received);
     const types = formatWordList([...new Set(unsent.map((m) => m.type))]);
@@ -259,8 +279,8 @@ export const RUN_WORDINGS: Wordings<RunClaims> = {
       messages: [...draw(received === null ? [] : [received], 'arrived'), ...draw(unsent, 'sent')],
       captions: node === null ? {} : { [node]: 'skips the rule' },
     };
-  },
-  violation({ violation, repeated, unchosen }, t) {
+  }),
+  violation: lasting('outcome', 'neutral', ({ violation, repeated, unchosen }, t) => {
     // The checks know a command only by its ID, such as `you#1`.
     const fact =
       (repeated && `${nameCommand(repeated)} takes effect a second time`) ??
@@ -270,5 +290,5 @@ export const RUN_WORDINGS: Wordings<RunClaims> = {
       label: 'Violation',
       text: fact === undefined ? describeViolation(violation) : `Invariant violated: ${fact}.`,
     };
-  },
-};
+  }),
+} satisfies ClaimRows<RunClaims>;

@@ -2,7 +2,8 @@
 import { capitalize, formatDuration, formatInteger, nodeName, type Micros, type NodeId, type Slot } from '../../base/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import { nameCheckpoint } from './disk-claims.ts';
-import { draw, nameReceivedMessage, nameSlots, type MessageRef, type Vocabulary, type Wordings } from './parts.ts';
+import { draw, nameReceivedMessage, nameSlots, type MessageRef, type Vocabulary } from './parts.ts';
+import { lasting, temporary, type ClaimRows } from './claim-row.ts';
 
 /** Why a node handles no messages or timers: its `fsync` with `blockingSync`, or a `checkpoint` that it serializes in blocking mode. */
 export type BlockingCause = 'fsync' | 'checkpoint';
@@ -58,38 +59,53 @@ const DEFERRALS = {
   deadline: 'has not become idle within the maximum wait, and now ',
 } as const;
 
-export const SETTING_WORDINGS: Wordings<SettingClaims> = {
-  'slow-leader-sync': ({ leader, micros, timeoutMicros, isBlocking }) => ({
-    label: 'Slow fsync',
-    text: [
-      `The fsync of the leader ${nodeName(leader)} needs another ${formatDuration(micros)}, longer than the election timeout of ${formatDuration(timeoutMicros)}.`,
-      ...(isBlocking
-        ? [
-            `In this run, fsync blocks the node, so ${nodeName(leader)} sends no heartbeats until it ends.`,
-            'Real systems differ: a slow disk can delay the heartbeats of etcd, but not those of a system that sends them independently.',
-          ]
-        : [
-            'In this run, heartbeats do not wait for fsync, so the slow disk causes no election.',
-            'Real systems differ: a slow disk can delay the heartbeats of etcd. The setting “fsync blocks the node” shows that.',
-          ]),
-    ],
-    nodes: [leader],
-    captions: { [leader]: 'slow fsync' },
-  }),
-  'leader-blocked': ({ leader, cause }, t) => ({
-    text: `The leader ${nodeName(leader)} is blocked by its ${nameCause(cause, t)}, and cannot send its heartbeat.`,
-    nodes: [leader],
-  }),
-  'request-blocked': ({ message, cause, micros }, t) => ({
-    label: 'Blocked',
-    text: `${capitalize(nameReceivedMessage(message))} is queued at ${nodeName(message.to)}, which is blocked by its ${nameCause(cause, t)} for another ${formatDuration(micros)}.`,
-    nodes: [message.to],
-    messages: draw([message], 'arrived'),
-  }),
-  'timeout-too-short': ({ timeoutMicros, micros, limit }) => ({
+export const SETTING_CLAIMS = {
+  'slow-leader-sync': temporary(
+    'event',
+    'built-in',
+    ({ leader }, now) => now.syncedRecords(leader),
+    ({ leader, micros, timeoutMicros, isBlocking }) => ({
+      label: 'Slow fsync',
+      text: [
+        `The fsync of the leader ${nodeName(leader)} needs another ${formatDuration(micros)}, longer than the election timeout of ${formatDuration(timeoutMicros)}.`,
+        ...(isBlocking
+          ? [
+              `In this run, fsync blocks the node, so ${nodeName(leader)} sends no heartbeats until it ends.`,
+              'Real systems differ: a slow disk can delay the heartbeats of etcd, but not those of a system that sends them independently.',
+            ]
+          : [
+              'In this run, heartbeats do not wait for fsync, so the slow disk causes no election.',
+              'Real systems differ: a slow disk can delay the heartbeats of etcd. The setting “fsync blocks the node” shows that.',
+            ]),
+      ],
+      nodes: [leader],
+      captions: { [leader]: 'slow fsync' },
+    }),
+  ),
+  'leader-blocked': temporary(
+    'reason',
+    'built-in',
+    ({ leader }, now) => now.hasHeartbeatTimer(leader),
+    ({ leader, cause }, t) => ({
+      text: `The leader ${nodeName(leader)} is blocked by its ${nameCause(cause, t)}, and cannot send its heartbeat.`,
+      nodes: [leader],
+    }),
+  ),
+  'request-blocked': temporary(
+    'event',
+    'built-in',
+    ({ message }, now) => now.isQueued(message),
+    ({ message, cause, micros }, t) => ({
+      label: 'Blocked',
+      text: `${capitalize(nameReceivedMessage(message))} is queued at ${nodeName(message.to)}, which is blocked by its ${nameCause(cause, t)} for another ${formatDuration(micros)}.`,
+      nodes: [message.to],
+      messages: draw([message], 'arrived'),
+    }),
+  ),
+  'timeout-too-short': lasting('detail', 'built-in', ({ timeoutMicros, micros, limit }) => ({
     text: `The election timeout of ${formatDuration(timeoutMicros)} is shorter than ${TIMEOUT_LIMITS[limit]}, ${formatDuration(micros)}.`,
-  }),
-  'checkpoint-begun': ({ node, slot, micros, isBlocking, deferral }, t) => ({
+  })),
+  'checkpoint-begun': lasting('event', 'built-in', ({ node, slot, micros, isBlocking, deferral }, t) => ({
     label: capitalize(t.checkpoint.singular),
     text: [
       `${nodeName(node)} ${deferral === null ? '' : DEFERRALS[deferral]}starts ${nameCheckpoint(slot, t)}, which takes ${formatDuration(micros)} to serialize.`,
@@ -102,40 +118,45 @@ export const SETTING_WORDINGS: Wordings<SettingClaims> = {
     nodes: [node],
     slots: [slot],
     captions: { [node]: isBlocking ? 'blocked' : 'serializes' },
-  }),
-  'checkpoint-awaited': ({ leader, slot, nodes }, t) => ({
-    label: 'Wait',
-    text: [
-      `${nodeName(leader)} waits for ${formatNodeNames(nodes)} to save the ${t.checkpoint.singular} of ${nameSlots([slot], t)}.`,
-      `A coordinated ${t.checkpoint.singular} truncates the logs only when every member has it, or a quorum after the maximum wait.`,
-    ],
-    nodes: [leader, ...nodes],
-    slots: [slot],
-  }),
-  'thrifty-skipped': ({ node, message: { from, slot } }) => ({
+  })),
+  'checkpoint-awaited': temporary(
+    'event',
+    'built-in',
+    ({ leader }, now) => now.logStart(leader),
+    ({ leader, slot, nodes }, t) => ({
+      label: 'Wait',
+      text: [
+        `${nodeName(leader)} waits for ${formatNodeNames(nodes)} to save the ${t.checkpoint.singular} of ${nameSlots([slot], t)}.`,
+        `A coordinated ${t.checkpoint.singular} truncates the logs only when every member has it, or a quorum after the maximum wait.`,
+      ],
+      nodes: [leader, ...nodes],
+      slots: [slot],
+    }),
+  ),
+  'thrifty-skipped': lasting('reason', 'built-in', ({ node, message: { from, slot } }) => ({
     text: `The thrifty leader ${nodeName(from)} sent the Accept for slot ${slot} only to a quorum, which did not include ${nodeName(node)}.`,
-  }),
-  'slow-link': ({ message: { to }, kibPerSecond, micros }) => ({
+  })),
+  'slow-link': lasting('detail', 'built-in', ({ message: { to }, kibPerSecond, micros }) => ({
     text: `At ${formatInteger(kibPerSecond)} KiB/s, the link to ${nodeName(to)} needs ${formatDuration(micros)} to transmit it, and later messages queue behind it.`,
-  }),
-  'remote-quorum': ({ leader, node, region, micros }) => ({
+  })),
+  'remote-quorum': lasting('detail', 'built-in', ({ leader, node, region, micros }) => ({
     text: `The quorum includes ${nodeName(node)} in another region (${region}), so ${nodeName(leader)} waits for a round trip of about ${formatDuration(micros)}.`,
-  }),
-  'lease-margin': ({ leaseMicros, driftPpm }) => ({
+  })),
+  'lease-margin': lasting('reason', 'built-in', ({ leaseMicros, driftPpm }) => ({
     text: `Clocks can drift by ${formatPpm(driftPpm)}, so a node that grants the ${formatDuration(leaseMicros)} lease waits that much longer, and the leader ends it that much sooner.`,
-  }),
-  'slow-clock': ({ node, driftPpm }) => ({
+  })),
+  'slow-clock': lasting('reason', 'built-in', ({ node, driftPpm }) => ({
     text: `The clock of ${nodeName(node)} runs ${formatPpm(driftPpm)} slow, and its lease does not allow for that.`,
-  }),
-  'torn-record': ({ node, isRemoved, isSafe }) => ({
+  })),
+  'torn-record': lasting('detail', 'built-in', ({ node, isRemoved, isSafe }) => ({
     text: isRemoved
       ? `It has cut off a torn record${isSafe === true ? ', which it had never acknowledged' : ' at the end of its log'}.`
       : `The disk had just begun to write a record from the cache, so the log of ${nodeName(node)} ends in a torn record, whose checksum is wrong.`,
-  }),
-  'quorum-sizes': ({ members, election, write }) => ({
+  })),
+  'quorum-sizes': lasting('detail', 'built-in', ({ members, election, write }) => ({
     text: `A write needs ${write} of the ${members} members, and an election needs ${election}. That is safe, because any ${write} and any ${election} have a member in common.`,
-  }),
-  witness: ({ node }) => ({
+  })),
+  witness: lasting('detail', 'built-in', ({ node }) => ({
     text: `${nodeName(node)} is a witness: it stores the log and counts toward a quorum, but has no state and never leads.`,
-  }),
-};
+  })),
+} satisfies ClaimRows<SettingClaims>;

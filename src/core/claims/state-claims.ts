@@ -19,10 +19,10 @@ import {
   type SlotVote,
   type DurabilityRisks,
   type Vocabulary,
-  type Wordings,
 } from './parts.ts';
 import { nameEntry, nameOperation } from './entry-names.ts';
 import { wordWait, type Wait } from './wait-claims.ts';
+import { lasting, type ClaimRows } from './claim-row.ts';
 
 /**
  * Why a leader did not keep a vote of a lower ballot. In Multi-Paxos, it proposed another entry in the slot, and its promises reported that
@@ -58,8 +58,6 @@ export interface StateClaims {
   role: { node: NodeId; role: 'leader' | 'candidate' | 'follower'; ballot: Ballot; leader: NodeId };
   /** See the comment on the wait's reason. */
   waiting: { node: NodeId; wait: Wait };
-  /** No node that is up has the role of leader. */
-  leaderless: object;
   /** In this event, the client sends the command in this message, for the first time or again. */
   sent: SentCommand & { isFirst: boolean };
   /** The client has sent no command. */
@@ -83,15 +81,15 @@ function describeDrop({ leader, ballot, reason }: StateClaims['value-dropped'], 
   }
 }
 
-export const STATE_WORDINGS: Wordings<StateClaims> = {
-  'no-entry': ({ node, slot, isTruncated }, t) => ({
+export const STATE_CLAIMS = {
+  'no-entry': lasting('reason', 'neutral', ({ node, slot, isTruncated }, t) => ({
     text: isTruncated
       ? `The ${t.checkpoint.singular} of ${nodeName(node)} covers ${nameSlots([slot], t)}, so ${nodeName(node)} needs no entry there.`
       : `${nodeName(node)} has no entry ${inSlots([slot], t)}.`,
     nodes: [node],
     slots: [slot],
-  }),
-  stored(claim, t) {
+  })),
+  stored: lasting('reason', 'neutral', (claim, t) => {
     const { nodes, slot, entry, ballot, isSynced } = claim;
     const doubts = describeDurabilityRisks(claim);
     const synced = doubts === '' ? 'on disk' : `and fsync has reported it as durable, but ${doubts}`;
@@ -100,13 +98,13 @@ export const STATE_WORDINGS: Wordings<StateClaims> = {
       nodes,
       slots: [slot],
     };
-  },
-  known: ({ node, slot, entry, isApplied, isChosen, isUncertain }, t) => ({
+  }),
+  known: lasting('reason', 'neutral', ({ node, slot, entry, isApplied, isChosen, isUncertain }, t) => ({
     text: `${nodeName(node)} ${isChosen ? 'knows' : isUncertain ? 'believes' : 'wrongly believes'} that ${nameEntry(entry)} is ${t.choose.participle} ${inSlots([slot], t)}, ${isApplied ? 'and has' : 'but has not'} applied it.`,
     nodes: [node],
     slots: [slot],
-  }),
-  outcome: ({ slot, entry, knownBy }, t) => ({
+  })),
+  outcome: lasting('reason', 'neutral', ({ slot, entry, knownBy }, t) => ({
     text:
       entry === null
         ? `Nothing is ${t.choose.participle} ${inSlots([slot], t)} yet.`
@@ -114,36 +112,41 @@ export const STATE_WORDINGS: Wordings<StateClaims> = {
             `${nameEntry(entry)} is ${t.choose.participle} ${inSlots([slot], t)}, and ${knownBy.length === 0 ? 'no running node knows' : nodesAndVerb(knownBy, 'knows', 'know')} it.`,
           ),
     slots: [slot],
-  }),
-  'value-dropped': (claim, t) => ({ text: sentenceCase(`${nameEntry(claim.old.entry)} was dropped, because ${describeDrop(claim, t)}.`) }),
-  unused: ({ slot }, t) => ({ text: `No node has an entry ${inSlots([slot], t)}.`, slots: [slot] }),
-  'committed-with': ({ slot, later }) => ({
+  })),
+  'value-dropped': lasting('reason', 'built-in', (claim, t) => ({
+    text: sentenceCase(`${nameEntry(claim.old.entry)} was dropped, because ${describeDrop(claim, t)}.`),
+  })),
+  unused: lasting('reason', 'neutral', ({ slot }, t) => ({ text: `No node has an entry ${inSlots([slot], t)}.`, slots: [slot] })),
+  'committed-with': lasting('reason', 'built-in', ({ slot, later }) => ({
     text: `That commits index ${later}, and with it the entry of an earlier term at index ${slot}.`,
-  }),
-  told: ({ slot, message }, t) => ({
+  })),
+  told: lasting('reason', 'built-in', ({ slot, message }, t) => ({
     text: `${nodeName(message.to)} learns from the ${message.type} of ${nodeName(message.from)} that ${nameSlots([slot], t)} is ${t.choose.participle}.`,
-  }),
-  role({ node, role, ballot, leader }, t) {
+  })),
+  role: lasting('reason', 'neutral', ({ node, role, ballot, leader }, t) => {
     const named = nameBallot(ballot, t);
     const follows = `${leader === 0 ? 'is a follower without a leader' : `follows ${nodeName(leader)}`}${ballot.round === 0 ? '' : `, and has ${t.describePromiseMade(named)}`}`;
     return {
       text: `${nodeName(node)} ${role === 'follower' ? follows : `is ${role === 'leader' ? 'the' : 'a'} ${role} ${t.ballotPreposition} ${named}`}.`,
       nodes: [node],
     };
-  },
-  waiting: ({ node, wait }, t) => ({ text: wordWait(node, wait, t), nodes: [node] }),
-  leaderless: () => ({ text: 'No running node is a leader.' }),
-  sent: ({ client, operation, message, isFirst }) => ({
+  }),
+  waiting: lasting('reason', 'built-in', ({ node, wait }, t) => ({ text: wordWait(node, wait, t), nodes: [node] })),
+  sent: lasting('reason', 'neutral', ({ client, operation, message, isFirst }) => ({
     text: `${formatClientAndVerb(client, 'sends', 'send')} ${nameOperation(operation)}${isFirst ? '' : ' again,'} to ${nodeName(message.to)}.`,
-  }),
-  'client-idle': ({ client }) => ({ text: `${formatClientAndVerb(client, 'has', 'have')} not sent a command yet.` }),
-  replied: (claim) => ({ text: sentenceCase(`${nameCommand(claim)} got its reply after ${formatDuration(claim.micros)}.`) }),
-  'promise-raised': ({ message, ballot }, t) => ({
+  })),
+  'client-idle': lasting('reason', 'neutral', ({ client }) => ({
+    text: `${formatClientAndVerb(client, 'has', 'have')} not sent a command yet.`,
+  })),
+  replied: lasting('reason', 'neutral', (claim) => ({
+    text: sentenceCase(`${nameCommand(claim)} got its reply after ${formatDuration(claim.micros)}.`),
+  })),
+  'promise-raised': lasting('reason', 'built-in', ({ message, ballot }, t) => ({
     text: `${nodeName(message.to)} receives ${nameReceivedMessage(message)}, and has now ${t.describePromiseMade(nameBallot(ballot, t))}.`,
-  }),
-  conflicting: ({ nodes, slot, entry }, t) => ({
+  })),
+  conflicting: lasting('reason', 'neutral', ({ nodes, slot, entry }, t) => ({
     text: `${nodesAndVerb(nodes, 'treats', 'treat')} ${nameEntry(entry)} as ${t.choose.participle} there instead.`,
     nodes,
     slots: [slot],
-  }),
-};
+  })),
+} satisfies ClaimRows<StateClaims>;

@@ -19,9 +19,9 @@ import {
   type SlotVote,
   type Tally,
   type Wording,
-  type Wordings,
 } from './parts.ts';
 import { nameEntry } from './entry-names.ts';
+import { lasting, temporary, type ClaimRows } from './claim-row.ts';
 
 /**
  * What a new leader finds in a slot for which a promise reports a vote. `competing`: the promises report different entries. Otherwise the
@@ -107,8 +107,8 @@ function describeCase({ case: kind, leader, entries }: TakeoverClaims['adopt-cas
   }
 }
 
-export const TAKEOVER_WORDINGS: Wordings<TakeoverClaims> = {
-  reports(claim, t) {
+export const TAKEOVER_CLAIMS = {
+  reports: lasting('reason', 'built-in', (claim, t) => {
     const { promises, chosenUpTo } = claim;
     const slots = [...new Set(promises.flatMap((p) => slotsOf(p.votes)))].filter((slot) => slot > (chosenUpTo ?? 0)).sort((a, b) => a - b);
     const chosen = chosenUpTo === null ? [] : [`that the log is chosen up to slot ${chosenUpTo}`];
@@ -118,30 +118,35 @@ export const TAKEOVER_WORDINGS: Wordings<TakeoverClaims> = {
       text: reported.length === 0 ? describeFreeChoice(claim) : `The promises report ${reported.join(', and ')}.`,
       slots,
     };
-  },
-  adopt: (claim, t) => ({
+  }),
+  adopt: lasting('event', 'built-in', (claim, t) => ({
     ...drawPhase1(claim, claim.entries, []),
     label: 'Adopt values',
     text: `${nodeName(claim.leader)} adopts ${nameEntries(claim.entries)} ${inSlots(slotsOf(claim.entries), t)}.`,
     slots: slotsOf(claim.entries),
-  }),
-  'adopt-case'(claim, t) {
-    const [label, clause] = describeCase(claim);
-    const slots = slotsOf(claim.entries);
-    return {
-      ...drawPhase1(claim, [...claim.earlier, ...claim.entries], []),
-      label,
-      text: `${capitalize(inSlots(slots, t))}, ${clause}.`,
-      slots,
-    };
-  },
-  'adopted-copies'({ entry, tally }) {
+  })),
+  'adopt-case': temporary(
+    'event',
+    'built-in',
+    ({ leader, entries }, now) => entries.map(({ slot }) => [now.isChosen(slot), now.knowsChosen(leader, slot)]),
+    (claim, t) => {
+      const [label, clause] = describeCase(claim);
+      const slots = slotsOf(claim.entries);
+      return {
+        ...drawPhase1(claim, [...claim.earlier, ...claim.entries], []),
+        label,
+        text: `${capitalize(inSlots(slots, t))}, ${clause}.`,
+        slots,
+      };
+    },
+  ),
+  'adopted-copies': lasting('reason', 'built-in', ({ entry, tally }) => {
     const holders = `${nodesAndVerb(tally.nodes, 'has', 'have')} ${nameEntry(entry)} on disk`;
     return {
       text: `You can see that ${isQuorum(tally) ? `${holders}, which is ${nameQuorumBriefly(tally.electorates)}` : `only ${holders}, which is too few`}.`,
     };
-  },
-  'must-adopt'({ leader, entry, reporters, unheard }) {
+  }),
+  'must-adopt': lasting('reason', 'built-in', ({ leader, entry, reporters, unheard }) => {
     const heard = `${nodeName(leader)} hears of it ${reporters.length === 1 ? 'only ' : ''}from ${formatNodeNames(reporters)}`;
     return {
       text:
@@ -149,36 +154,41 @@ export const TAKEOVER_WORDINGS: Wordings<TakeoverClaims> = {
           ? `${heard}, and must adopt ${nameEntry(entry)}: any other value would overwrite a chosen one.`
           : `${heard}. Without an answer from ${formatNodeNames(unheard)}, it cannot tell this case from a chosen value, so it must adopt ${nameEntry(entry)}.`,
     };
-  },
-  outvoted: ({ loser, winner }, t) => ({
-    text: `The higher ${phrase('ballot')} wins: if ${nameEntry(loser.entry)} had been chosen in ${nameBallot(loser.ballot, t)}, the leader of ${nameBallot(winner, t)} would have adopted it too.`,
   }),
-  'adopted-vote'({ adopted, nodes, rejected }) {
+  outvoted: lasting('reason', 'built-in', ({ loser, winner }, t) => ({
+    text: `The higher ${phrase('ballot')} wins: if ${nameEntry(loser.entry)} had been chosen in ${nameBallot(loser.ballot, t)}, the leader of ${nameBallot(winner, t)} would have adopted it too.`,
+  })),
+  'adopted-vote': lasting('reason', 'built-in', ({ adopted, nodes, rejected }) => {
     const reported = `In slot ${adopted.slot}, ${formatNodeNames(nodes)} reported ${nameEntry(adopted.entry)} from ${phrase('ballot')} ${formatBallot(adopted.ballot)}`;
     if (rejected === null) return { text: `${reported}.` };
     const order = compareBallots(adopted.ballot, rejected.ballot);
     const ballot = `the ${order > 0 ? 'lower' : order < 0 ? 'higher' : 'same'} ${phrase('ballot')} ${formatBallot(rejected.ballot)}`;
     return { text: `${reported}, and ${nodeName(rejected.node)} reported ${nameEntry(rejected.entry)} from ${ballot}.` };
-  },
-  'adopted-status'({ leader, chosen, open }, t) {
-    const all = chosen.length + open.length === 2 ? 'both' : 'all of them';
-    if (open.length === 0)
-      return { text: `These values are already chosen, but ${nodeName(leader)} has not learned that, so it proposes ${all} again.` };
-    if (chosen.length === 0)
-      return { text: `None of these values is chosen yet, but ${nodeName(leader)} does not know that, so it proposes ${all}.` };
-    const name = (entries: readonly SlotEntry[]): string =>
-      `${nameEntries(entries)} ${inSlots(slotsOf(entries), t)} ${agree(entries, 'is', 'are')}`;
-    return {
-      text: `In fact ${name(chosen)} already chosen, and ${name(open)} not. ${nodeName(leader)} has not learned that, so it proposes ${all}.`,
-    };
-  },
-  'late-promise': ({ message }) => ({
+  }),
+  'adopted-status': temporary(
+    'reason',
+    'built-in',
+    ({ leader, open, chosen }, now) => [...open, ...chosen].map(({ slot }) => [now.isChosen(slot), now.knowsChosen(leader, slot)]),
+    ({ leader, chosen, open }, t) => {
+      const all = chosen.length + open.length === 2 ? 'both' : 'all of them';
+      if (open.length === 0)
+        return { text: `These values are already chosen, but ${nodeName(leader)} has not learned that, so it proposes ${all} again.` };
+      if (chosen.length === 0)
+        return { text: `None of these values is chosen yet, but ${nodeName(leader)} does not know that, so it proposes ${all}.` };
+      const name = (entries: readonly SlotEntry[]): string =>
+        `${nameEntries(entries)} ${inSlots(slotsOf(entries), t)} ${agree(entries, 'is', 'are')}`;
+      return {
+        text: `In fact ${name(chosen)} already chosen, and ${name(open)} not. ${nodeName(leader)} has not learned that, so it proposes ${all}.`,
+      };
+    },
+  ),
+  'late-promise': lasting('reason', 'built-in', ({ message }) => ({
     text: `The promise of ${nodeName(message.from)} arrives only now, after the election, but ${nodeName(message.to)} has not used that slot yet.`,
-  }),
-  'never-seen': ({ leader, slot, entry }) => ({
+  })),
+  'never-seen': lasting('reason', 'built-in', ({ leader, slot, entry }) => ({
     text: `${nodeName(leader)} had ${byVocabulary('no vote for', 'not accepted')} ${nameEntry(entry)}, which is already chosen in slot ${slot}: only the promises keep ${nodeName(leader)} from overwriting it.`,
-  }),
-  'gap-skipped': ({ leader, slots, blocked }, t) => ({
+  })),
+  'gap-skipped': lasting('event', 'built-in', ({ leader, slots, blocked }, t) => ({
     label: blocked.length === 0 ? 'Gap left open' : 'Stalled',
     text:
       blocked.length === 0
@@ -189,8 +199,8 @@ export const TAKEOVER_WORDINGS: Wordings<TakeoverClaims> = {
         : `${capitalize(nameSlots(blocked, t))} ${agree(blocked, 'is', 'are')} chosen, but ${nodeName(leader)} cannot apply ${agree(blocked, 'it', 'them')}, because it never fills the gap ${inSlots(slots, t)}.`,
     nodes: [leader],
     slots,
-  }),
-  fill(claim, t) {
+  })),
+  fill: lasting('event', 'built-in', (claim, t) => {
     const { leader, slots, adopted } = claim;
     const votes = slots.flatMap((slot) => reportsIn(claim, slot).slice(0, 1));
     return {
@@ -202,8 +212,13 @@ export const TAKEOVER_WORDINGS: Wordings<TakeoverClaims> = {
           : `No promise reported ${phrase('a vote')} ${inSlots(slots, t)}, so ${nodeName(leader)} fills ${agree(slots, 'that gap with a no-op', 'those gaps with no-ops')}.`,
       slots,
     };
-  },
-  'unreported-vote': ({ nodes, slot, entry }, t) => ({
-    text: `${formatNodeNames(nodes)} ${phrase('voted for')} ${nameEntry(entry)} in ${nameSlots([slot], t)}, but that was not enough to choose it.`,
   }),
-};
+  'unreported-vote': temporary(
+    'reason',
+    'built-in',
+    ({ slot }, now) => now.isChosen(slot),
+    ({ nodes, slot, entry }, t) => ({
+      text: `${formatNodeNames(nodes)} ${phrase('voted for')} ${nameEntry(entry)} in ${nameSlots([slot], t)}, but that was not enough to choose it.`,
+    }),
+  ),
+} satisfies ClaimRows<TakeoverClaims>;

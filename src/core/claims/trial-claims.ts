@@ -1,7 +1,8 @@
 // The claim about what a change of fsync latency does to a write.
 import { formatDuration, formatExactDuration, formatWordList, nodeName, type Micros, type NodeId } from '../../base/index.ts';
 import type { DiskComparison, TrialFailure } from '../metrics/write-trial.ts';
-import { nodesAndVerb, type Wordings } from './parts.ts';
+import { nodesAndVerb } from './parts.ts';
+import { lasting, type ClaimRows } from './claim-row.ts';
 
 const OMISSIONS = {
   election: 'the wait for a leader',
@@ -41,8 +42,8 @@ function describeResult(result: DiskComparison): string {
   return before === after ? `but a write still takes about ${after}` : `so a new write takes about ${after} instead of ${before}`;
 }
 
-export const TRIAL_WORDINGS: Wordings<TrialClaims> = {
-  'write-trial'({ node, micros, result, omitted, unchanged, syncing }) {
+export const TRIAL_CLAIMS = {
+  'write-trial': lasting('event', 'built-in', ({ node, micros, result, omitted, unchanged, syncing }) => {
     const setting = `${node === null ? 'An' : `${nodeName(node)}’s`} fsync now takes ${formatExactDuration(micros)}`;
     const text = [`${setting}, ${describeResult(result)}.`];
     const exceptions: string[] = [];
@@ -52,5 +53,5 @@ export const TRIAL_WORDINGS: Wordings<TrialClaims> = {
     if (result.outcome === 'timed' && omitted.length > 0)
       text.push(`The estimate leaves out ${formatWordList(omitted.map((name) => OMISSIONS[name]))}.`);
     return { label: 'Setting', text };
-  },
-};
+  }),
+} satisfies ClaimRows<TrialClaims>;

@@ -3,7 +3,7 @@
 import { isClient, nodeName, type NodeId, type Terms } from '../../base/index.ts';
 import { termsOf } from '../sim/protocol/protocol-catalog.ts';
 import { formatBallot } from '../../consensus/index.ts';
-import type { Claim, ClaimKind } from '../claims/claim.ts';
+import type { Claim, ClaimKind, HeadlineKind } from '../claims/claim.ts';
 import { nameEntries, nameSlots, slotsOf, type Tally, type MessageRef } from '../claims/parts.ts';
 import { nameEntry, nameOperation } from '../claims/entry-names.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
@@ -73,8 +73,13 @@ function atReceiver({ to, type }: MessageRef, executed?: RuleUse['executed']): R
   return isClient(to) ? client({}) : rule && at(to, rule, executed);
 }
 
-const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) => RuleUse | undefined } = {
+type FindUse<K extends ClaimKind> = (claim: Claim<K>, t: Protocol) => RuleUse | undefined;
+type RuleUses = { readonly [K in ClaimKind]?: FindUse<K> | null };
+
+/** Each headline has an entry, which is null if no line of the pseudocode explains it. Another claim has one only to add lines. */
+const RULE_USES: RuleUses & Required<Pick<RuleUses, HeadlineKind>> = {
   ...ONE_VALUE_RULE_USES,
+  start: null,
   'messages-lost': ({ losses }) => fault({ network: `${losses.length} lost` }),
   'deliveries-changed': ({ messages }) => fault({ network: messages[0]!.type }),
   crash: ({ node, cause }) => (cause === 'sync-failed' ? at(node, 'accept', { failure: '' }) : fault({ crash: nodeName(node) })),
@@ -107,6 +112,7 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
 
   'pre-vote': ({ node, messages }) => at(node, 'pre-vote', { ask: formatNodeNames(messages.map((m) => m.to)) }),
   campaign: ({ node, ballot }) => at(node, 'campaign', { ballot: formatBallot(ballot) }),
+  'ballot-raised': ({ node }) => at(node, 'campaign'),
   'election-request': ({ messages }) => general('vote', `The rule at each node, when ${messages[0]!.type} arrives`),
   promise: ({ message }) => at(message.to, 'vote', { grant: formatBallot(message.ballot!) }),
   'vote-refused'(claim) {
@@ -156,16 +162,27 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
     if (limits[0] === 'window') return general('request', 'The rule at the leader');
     return general('accept', 'The rule at each node, for every entry');
   },
+  'time-passes': null,
+  'load-set': null,
+  'load-unchanged': null,
+  'follower-lag': null,
+  'write-trial': null,
+  'slow-leader-sync': null,
   'lease-wait': ({ leader, holders }) => at(leader, 'follower-lease', { wait: formatNodeNames(holders) }),
   gap: ({ leader, open }, t) => at(leader, 'apply', { gap: nameSlots([open], t.terms) }),
+  blocked: ({ node, open }, t) => at(node, 'apply', { gap: nameSlots([open], t.terms) }),
   applied: ({ node, slots, replies }, t) => at(node, 'apply', { apply: nameSlots(slots, t.terms), reply: replies.length > 0 && '' }),
   'duplicate-skipped': ({ node, operation }) => at(node, 'apply', { duplicate: nameOperation(operation) }),
   resend: ({ leader, slots }, t) => at(leader, 'resend', { send: nameSlots(slots, t.terms) }),
   'catch-up-request': ({ node, from }) => at(node, 'learn', { ask: nodeName(from) }),
   'catch-up': ({ node, entries }, t) => at(node, 'learn', { copy: nameSlots(slotsOf(entries), t.terms) }),
+  'caught-up-after-pause': ({ node }) => at(node, 'learn'),
+  'follower-learned': ({ message }) => atReceiver(message),
   'unchecked-commit': ({ node, slot }, t) => at(node, 'learn', { commit: nameSlots([slot], t.terms) }),
   checkpoint: ({ node, slot, isTruncated }, t) =>
     at(node, 'checkpoint', { state: `after ${nameSlots([slot], t.terms)}`, sessions: '', fsync: '', truncate: isTruncated && '' }),
+  'checkpoint-begun': ({ node }) => at(node, 'checkpoint'),
+  'checkpoint-awaited': ({ leader }) => at(leader, 'checkpoint'),
   'checkpoint-round': ({ leader }) => at(leader, 'checkpoint'),
   'checkpoint-round-ended': ({ leader }) => at(leader, 'checkpoint', { truncate: '' }),
   'entry-skipped': ({ node }) => at(node, 'checkpoint'),
@@ -183,12 +200,18 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
   queued: ({ node, operation }) => at(node, 'request', { queue: nameOperation(operation) }),
   'duplicate-request': ({ node }) => at(node, 'request'),
   'stored-reply': ({ node, operation }) => at(node, 'request', { stored: nameOperation(operation) }),
+  'request-blocked': null,
+  // These summarize several steps, and show the rule of the last one.
+  'routine-write': null,
+  'stored-replies': null,
+  'answered-together': null,
   'read-check': ({ node, needs }) => (needs === 'quorum' ? at(node, 'read', { confirm: '' }) : at(node, 'follower-lease', { ask: '' })),
   'local-read': ({ node, by, isStale }) =>
     by === 'lease'
       ? at(node, 'lease', { answer: '' })
       : at(node, 'read', isStale ? { stale: '' } : { confirm: by === 'quorum' && '', answer: by !== null && '' }),
 
+  'node-added': null,
   change: ({ node }) => at(node, 'change'),
   'prepare-new-members': ({ leader }) => at(leader, 'change'),
   'takes-effect': ({ from }) => general('change', 'The rule at each node', { effect: `slot ${from}` }),
@@ -197,12 +220,19 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
   transfer: ({ node, to, stage }) => at(node, 'transfer', stage === 'sent' ? { lease: '', send: nodeName(to) } : {}),
   input: ({ input }, t) =>
     input.kind === 'break-rule' ? general(ruleWithSwitch(t.catalog, input.name), 'The rule at each node') : fault(),
+  'input-refused': null,
   'rule-skipped': ({ ruleSwitch, node }, t) =>
     general(ruleWithSwitch(t.catalog, ruleSwitch), `The rule at ${node === null ? 'each node' : nodeName(node)}`),
   violation: ({ violation }) => general('check', 'The rule of the simulator', { check: '', stop: violation.invariant }),
+  'write-lost': null,
+  'loss-unknown': null,
+  diverged: null,
 };
 
-const findUse = <K extends ClaimKind>(claim: Claim<K>, t: Protocol): RuleUse | undefined => RULE_USES[claim.kind]?.(claim, t);
+function findUse<K extends ClaimKind>(claim: Claim<K>, t: Protocol): RuleUse | undefined {
+  const uses: RuleUses = RULE_USES;
+  return uses[claim.kind]?.(claim, t);
+}
 
 function listUses(claims: readonly Claim[], config: WorldConfig, catalog: Partial<RuleCatalog>): readonly RuleUse[] {
   const protocol = { terms: termsOf(config), catalog };

@@ -1,5 +1,5 @@
 // What `StepIndex` needs of the code that groups events into steps.
-import type { Claim } from '../claims/claim.ts';
+import type { CoreClaim } from '../claims/claim.ts';
 import type { Vocabulary } from '../claims/parts.ts';
 import type { AnyEventRecord, InputJournalEntry } from '../sim/types.ts';
 import type { Step } from '../view/board/step.ts';
@@ -26,13 +26,11 @@ export interface Detector {
   observeError?(error: unknown): void;
 }
 
-/** The steps that follow all others of their event. */
-const OUTCOMES: ReadonlySet<Claim['kind']> = new Set(['violation', 'write-lost', 'loss-unknown', 'summary']);
-
-export const isOutcome = ({ kind }: Step): boolean => OUTCOMES.has(kind);
+/** Whether the step follows all others of its event. */
+export const isOutcome = ({ role }: Step): boolean => role === 'outcome';
 
 /** Adds a step for an event that has already been observed, after that event's actions and before their outcome. */
-export function insertStep({ steps, vocabulary }: Detector, headline: Claim, { event, at }: Pick<Step, 'event' | 'at'>): void {
+export function insertStep({ steps, vocabulary }: Detector, headline: CoreClaim, { event, at }: Pick<Step, 'event' | 'at'>): void {
   const i = steps.findLastIndex((s) => s.event < event || (s.event === event && !isOutcome(s))) + 1;
   const previous = steps[i - 1];
   const index = previous?.event === event ? previous.index + 1 : 0;

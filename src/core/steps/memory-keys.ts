@@ -6,32 +6,29 @@ import type { Electorate, MissingReply } from '../claims/parts.ts';
 
 /** Something that can happen repeatedly. It gets a step when it begins, and no other while it keeps happening. */
 export type Topic = Readonly<
+  // Most topics are a kind of claim, with the fields that tell one occasion from another.
+  | { kind: ClaimKind; node?: NodeId | null; ballot?: Ballot; slot?: Slot; command?: CommandId }
   // Elections. All nodes that cannot reach a quorum share one topic, whose `node` is null.
-  | { kind: 'pre-vote' | 'futile-election'; node: NodeId | null }
-  | { kind: 'election-blocked-by-lease' | 'old-promise' | 'ballot-raised' | 'one-way-cut' }
-  | { kind: 'adoption' | 'promise'; ballot: Ballot }
+  | { kind: 'futile-election'; node: NodeId | null }
+  | { kind: 'election-blocked-by-lease' }
+  | { kind: 'adoption'; ballot: Ballot }
   | { kind: 'rejection'; request: 'Prepare' | 'Accept'; ballot: Ballot }
   | { kind: 'recovery'; node: NodeId; ballot: Ballot }
   // Replication.
-  | { kind: 'gap' | 'lease-wait' | 'queued-loss' }
-  | { kind: 'resend' | 'awaited-fsync' | 'awaited-message'; node: NodeId }
+  | { kind: 'queued-loss' }
   | { kind: 'absent-member'; node: NodeId; reason: MissingReply['reason'] }
-  | { kind: 'replaced-vote' | 'accepted-without-vote'; node: NodeId; ballot: Ballot }
+  | { kind: 'replaced-vote'; node: NodeId; ballot: Ballot }
   // The repair of a log, and checkpoints.
   | { kind: 'catch-up'; node: NodeId; reason: ClaimKind | null; configurationCount: number }
-  | { kind: 'catch-up-after-loss' | 'checkpoint' | 'checkpoint-delay' | 'checkpoint-round' | 'checkpoint-awaited' }
+  | { kind: 'catch-up-after-loss' }
   | { kind: 'checkpoint-round-ended'; isComplete: boolean }
-  | { kind: 'checkpoint-withheld'; node: NodeId }
   | { kind: 'futile-catch-up' | 'catch-up-by-checkpoint' | 'checkpoint-offer' | 'checkpoint-install'; node: NodeId; slot: Slot }
   | { kind: 'mismatch'; node: NodeId; isLogShort: boolean }
   | { kind: 'checkpoint-begun'; deferral: ClaimFields['checkpoint-begun']['deferral']; blocksLeader: boolean }
-  // A node that is blocked, or would be with `blockingSync`.
-  | { kind: 'slow-leader-sync' | 'request-blocked'; node: NodeId }
   // Membership.
   | { kind: 'change-stage'; node: NodeId; stage: ClaimFields['change']['stage'] }
-  | { kind: 'window'; node: NodeId; slot: Slot }
   // One command of the user.
-  | { kind: 'retry' | 'queued-command' | 'stored-reply' | 'duplicate-request' | 'read-check' | 'read'; command: CommandId }
+  | { kind: 'queued-command' | 'read'; command: CommandId }
   | { kind: 'redirect' | 'request-to-leader'; command: CommandId; leader: NodeId }
   // The reads of all other clients.
   | { kind: 'background-stale-read' | 'background-read-check' }

@@ -11,7 +11,7 @@ import {
   type Command,
   type CommandId,
 } from '../../consensus/index.ts';
-import type { Claim, ClaimFields, ClaimKind } from '../claims/claim.ts';
+import type { Claim, ClaimFields, ClaimKind, CoreClaim } from '../claims/claim.ts';
 import type { QueueReason } from '../claims/client-claims.ts';
 import type { IdeaName } from '../claims/ideas.ts';
 import type { Electorate, MessageRef, Phase1, Round, SlotEntry } from '../claims/parts.ts';
@@ -38,7 +38,7 @@ import { ProtocolRegistry, type HasProtocolName } from '../sim/protocol/protocol
 import type { StoryCaptions } from './story/caption.ts';
 import type { CommandHistory } from './commands/command-history.ts';
 
-export type Claims = readonly Claim[];
+export type Claims = readonly CoreClaim[];
 
 export interface StepContext<P extends AnyProtocol = AnyProtocol> {
   readonly record: EventRecord<P>;
@@ -100,11 +100,11 @@ export function claim<K extends ClaimKind>(
   kind: K,
   fields: ClaimFields[K],
   events: readonly EventNumber[] = [],
-): Claim {
+): Claim<K> {
   // What the initial disks held, or what precedes the history, has no event.
   const known = events.filter((event) => event >= 0);
   const support = known.length === 0 ? [record.number] : [...new Set(known)].sort((a, b) => a - b);
-  return { kind, ...fields, events: support } as unknown as Claim;
+  return { kind, ...fields, events: support } as unknown as Claim<K>;
 }
 
 /**

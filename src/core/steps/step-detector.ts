@@ -37,6 +37,8 @@ import { explainCatchUpAfterPause } from './delays/delay-steps.ts';
 import { listJoinedLoadInputs } from './load/load-input-steps.ts';
 import { explainDivergence } from './faults/divergence.ts';
 import { findLoadStep, isStepShownUnderLoad } from './load/load-steps.ts';
+import { roleTraitsOf } from '../claims/claim-roles.ts';
+import { CORE_CLAIMS } from '../claims/claim.ts';
 
 /** Routine is summarized at multiples of this event number, so that the positions do not depend on where detection started. */
 const ROUTINE_INTERVAL_EVENTS = 512;
@@ -163,8 +165,7 @@ export class StepDetector implements Detector {
   }
 
   private addNotable(c: StepContext, found: readonly Claims[]): void {
-    // A later summary would put these choices after the fault, or credit them to the next leader.
-    const isTurningPoint = found.some(([h]) => h!.kind === 'elected' || h!.kind === 'crash' || h!.kind === 'input');
+    const isTurningPoint = found.some(([headline]) => roleTraitsOf(CORE_CLAIMS[headline!.kind]).isTurningPoint);
     const last = this.isRoutineComplete ? this.lastRoutineChoice() : null;
     if (last !== null && last.event < c.world.events && countCommands(this.routineChoices) >= (isTurningPoint ? 1 : MIN_ROUTINE_COMMANDS))
       this.addRoutine(c, last);

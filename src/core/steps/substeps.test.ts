@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { Claim } from '../claims/claim.ts';
+import type { Claim, CoreClaim } from '../claims/claim.ts';
 import { compareStepPositions, listWithSubsteps } from '../view/board/step.ts';
 import { renderStep, vocabularyOf } from './display/render-step.ts';
 import { withSubsteps } from './step-context.ts';
 import { openSteppedScenario } from './testing.ts';
 
-const paused = (node: number): Claim => ({ kind: 'leader-paused', node, events: [0] });
+const paused = (node: number): CoreClaim => ({ kind: 'leader-paused', node, events: [0] });
 
 describe('substeps', () => {
   const vocabulary = vocabularyOf(openSteppedScenario('failover').source.momentAt(0).world.config);

@@ -241,6 +241,10 @@ export const ELECTION_CHECKS: Checks<Exclude<keyof ElectionClaims, ReconnectionK
     ensureEqual(claim.node, scene.event.actor, 'acting node');
     for (const { id, status, role } of scene.nodes) ensure(status !== 'up' || role === 'follower', `n${id} is a ${role}`);
   },
+  leaderless(claim, scene) {
+    scene.ensureSupport(claim);
+    ensure(!scene.nodes.some((n) => n.status === 'up' && hasRole(n, 'leader')), 'a running node leads');
+  },
   'old-promise'(claim, scene) {
     const now = scene.eventOf(claim);
     const { from, to, message } = now.ensureHandled([claim.message]);

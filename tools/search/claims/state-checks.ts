@@ -4,18 +4,7 @@ import type { SlotVote } from '../../../src/core/claims/parts.ts';
 import type { StateClaims } from '../../../src/core/claims/state-claims.ts';
 import { voteInRecord } from './choices.ts';
 import { ensure, ensureEqual, ensureList, ensureSameSet, isEqual, range } from './ensure.ts';
-import {
-  diskRowsOf,
-  hasRole,
-  hasSwitch,
-  isWitness,
-  knownEntryOf,
-  knowsChosen,
-  syncedRecordsOf,
-  viewNode,
-  voteOf,
-  type NodeView,
-} from './nodes.ts';
+import { diskRowsOf, hasSwitch, isWitness, knownEntryOf, knowsChosen, syncedRecordsOf, viewNode, voteOf, type NodeView } from './nodes.ts';
 import { includesEntry, supportsChoice, votesWrittenIn, type Checks, type Scene } from './scene.ts';
 import type { DroppedValueKind } from './dropped-value-checks.ts';
 import { isTrueWait } from './wait-checks.ts';
@@ -128,10 +117,6 @@ export const STATE_CHECKS: Checks<Exclude<keyof StateClaims, DroppedValueKind>> 
   waiting(claim, scene) {
     scene.ensureSupport(claim);
     ensure(isTrueWait(claim.wait, scene.node(claim.node), scene), `the node does not wait for “${claim.wait.reason}”`);
-  },
-  leaderless(claim, scene) {
-    scene.ensureSupport(claim);
-    ensure(!scene.nodes.some((n) => n.status === 'up' && hasRole(n, 'leader')), 'a running node leads');
   },
   sent(claim, scene) {
     const { requests } = scene.command(claim);

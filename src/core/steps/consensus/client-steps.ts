@@ -2,7 +2,7 @@
 import { USER_CLIENT_ID, type NodeId, type Slot, type EventNumber } from '../../../base/index.ts';
 import { sameBallot, type CommonNodeDecision, type Command, type CommandId } from '../../../consensus/index.ts';
 import type { QueueReason, SentCommand } from '../../claims/client-claims.ts';
-import type { ClaimKind } from '../../claims/claim.ts';
+import { CORE_CLAIMS, type ClaimKind } from '../../claims/claim.ts';
 import { operationsOf } from '../../view/board/step.ts';
 import { isQuorum, type ClientCommand } from '../../claims/parts.ts';
 import {
@@ -41,6 +41,7 @@ import { claimMissedWrite, claimPastViolation } from '../faults/loss-steps.ts';
 import { claimOrphanedRequest } from '../delays/delay-steps.ts';
 import { claimPassedOver } from '../faults/divergence.ts';
 import { isHandled } from '../../sim/event-facts.ts';
+import { roleTraitsOf } from '../../claims/claim-roles.ts';
 
 /** Returns the command, if its client still waits for it. */
 export function findPendingCommand(world: AnyWorld, { session, sequence }: CommandId): ClientCommand | null {
@@ -128,13 +129,12 @@ export function explainRequest(c: StepContext): Claims {
   ];
 }
 
-const COMMAND_STEPS: ReadonlySet<ClaimKind> = new Set(['request', 'propose', 'queued', 'redirect', 'retry']);
 const QUORUM_REASONS: ReadonlySet<ClaimKind> = new Set(['reach', 'short', 'no-quorum']);
 
 /** While no node reaches a quorum, each step of a write says so, because that is why the write waits. */
 export function withMissingQuorum(c: StepContext, claims: Claims): Claims {
   const headline = claims[0]!;
-  if (!COMMAND_STEPS.has(headline.kind) || claims.some(({ kind }) => QUORUM_REASONS.has(kind))) return claims;
+  if (!roleTraitsOf(CORE_CLAIMS[headline.kind]).awaitsQuorum || claims.some(({ kind }) => QUORUM_REASONS.has(kind))) return claims;
   const isStuck = operationsOf(headline).some(({ op }) => op !== 'get') && findNodeWithQuorum(c) === null;
   return isStuck ? [...claims, ...explainConnectivity(c)] : claims;
 }

@@ -1,6 +1,6 @@
 // The interface of the steps of Paxos for one value. The first load omits their code, and `loadProtocols` registers it.
 import type { NodeId } from '../../../base/index.ts';
-import type { ClaimWordingOverrides } from '../../claims/claim.ts';
+import type { LoadedClaims } from '../../claims/claim.ts';
 import type { Moment } from '../../history/moment.ts';
 import type { RuleCatalog } from '../../rules/rule.ts';
 import { ProtocolRegistry } from '../../sim/protocol/protocol-registry.ts';
@@ -8,8 +8,7 @@ import type { InputJournalEntry } from '../../sim/types.ts';
 import type { Detector } from '../detector.ts';
 import type { Findings, Inquiry } from '../why/inquiry.ts';
 
-export interface OneValueSteps {
-  readonly wordings: ClaimWordingOverrides;
+export interface OneValueSteps extends LoadedClaims {
   rules(): Partial<RuleCatalog>;
   makeDetector(moment: Moment, journal: readonly InputJournalEntry[]): Detector;
   explainNode(inquiry: Inquiry, node: NodeId): Findings;

@@ -2,7 +2,7 @@
 // proposals are routine.
 import { USER_CLIENT_ID, type NodeId, type Slot, type EventNumber } from '../../../base/index.ts';
 import { sameBallot, clientOfSession, sameEntry, type Ballot, type Entry } from '../../../consensus/index.ts';
-import type { Claim } from '../../claims/claim.ts';
+import type { CoreClaim } from '../../claims/claim.ts';
 import { isQuorum, makeTally, membersOf, slotsOf, type MessageRef, type Round, type SlotEntry, type SlotVote } from '../../claims/parts.ts';
 import { findChosenByQuorum, isUnsafeConfig, nodeStateReaderOf, syncedVotes, type AnyInFlightMessage } from '../../sim/index.ts';
 import { claimOutranked, canExchangeMessages } from '../delays/connectivity.ts';
@@ -211,7 +211,7 @@ const awaitsCommand = ({ memory, record }: StepContext): boolean =>
   memory.followedProposals.some((p) => p.leader === record.actor && !p.isLearned && commandsOf(p.entries).length > 0);
 
 /** Call when the acting leader learns of these choices from a quorum. They get a step if they complete or unblock a followed proposal. */
-export function explainLearned(c: StepContext, ballot: Ballot, choices: readonly SlotEntry[]): Claim[][] {
+export function explainLearned(c: StepContext, ballot: Ballot, choices: readonly SlotEntry[]): CoreClaim[][] {
   const { world, memory, record, protocol } = c;
   const { id: leader, node } = world.node(record.actor);
   const slots = slotsOf(choices);

@@ -2,27 +2,19 @@
 // retry lies before the block's warm-up, so `isRepeatedRetry` judges by the backoff state and the time since the last input.
 import { groupBy, USER_CLIENT_ID, type Micros } from '../../../base/index.ts';
 import { resendBackoffIntervals } from '../../../consensus/index.ts';
-import type { Claim } from '../../claims/claim.ts';
+import { CORE_CLAIMS, type Claim } from '../../claims/claim.ts';
 import type { MissingReply } from '../../claims/parts.ts';
 import { countAppliedInputs } from '../../history/running-script.ts';
 import type { InputJournalEntry } from '../../sim/index.ts';
 import type { Step } from '../../view/board/step.ts';
 import { findNodeWithQuorum } from '../delays/connectivity.ts';
 import type { Claims, StepContext } from '../step-context.ts';
+import { roleTraitsOf } from '../../claims/claim-roles.ts';
 
 type Journal = readonly InputJournalEntry[];
 
 /** The obstacles that last until an input removes them. */
 const LASTING_OBSTACLES: ReadonlySet<MissingReply['reason']> = new Set(['cut', 'cut-back', 'down', 'damaged', 'paused', 'standing-loss']);
-
-const CLIENT_ATTEMPT_KINDS: ReadonlySet<Claim['kind']> = new Set([
-  'retry',
-  'retry-at-leader',
-  'retry-arrives',
-  'redirect',
-  'queued',
-  'duplicate-request',
-]);
 
 const microsSinceInput = ({ world }: StepContext, journal: Journal): Micros =>
   world.now - (journal[countAppliedInputs(journal, world.events) - 1]?.at ?? 0);
@@ -45,16 +37,15 @@ function repeatsResend(c: StepContext, resend: Claim<'resend'>, claims: Claims, 
   return earlier > 0 && microsSinceInput(c, journal) > resendBackoffIntervals(earlier) * c.world.config.resendMicros;
 }
 
-function isClientAttempt(headline: Claim): boolean {
-  if (headline.kind !== 'message-lost') return CLIENT_ATTEMPT_KINDS.has(headline.kind);
-  return headline.message.from === USER_CLIENT_ID || headline.message.to === USER_CLIENT_ID;
-}
+const isLostClientMessage = (claim: Claim): boolean =>
+  claim.kind === 'message-lost' && (claim.message.from === USER_CLIENT_ID || claim.message.to === USER_CLIENT_ID);
 
 /** Whether the step shows an attempt that has failed before, for the same cause and with no input since. */
 export function isRepeatedRetry(c: StepContext, claims: Claims, journal: Journal): boolean {
   const headline = claims[0]!;
   if (headline.kind === 'resend') return repeatsResend(c, headline, claims, journal);
-  return isClientAttempt(headline) && hasTriedEveryNode(c, journal) && findNodeWithQuorum(c) === null;
+  const isClientAttempt = roleTraitsOf(CORE_CLAIMS[headline.kind]).isAttempt || isLostClientMessage(headline);
+  return isClientAttempt && hasTriedEveryNode(c, journal) && findNodeWithQuorum(c) === null;
 }
 
 const addsNothingTo = (step: Step, earlier: Step): boolean =>
@@ -70,7 +61,7 @@ export function foldShownRetries(steps: readonly Step[], journal: Journal): Step
     inputs = applied;
     if (ofEvent.every((step) => shown.some((earlier) => addsNothingTo(step, earlier))))
       return ofEvent.map((step) => ({ ...step, foldedInto: event }));
-    shown.push(...ofEvent.filter(({ claims }) => isClientAttempt(claims[0]!)));
+    shown.push(...ofEvent.filter((step) => roleTraitsOf(step).isAttempt || isLostClientMessage(step.claims[0]!)));
     return ofEvent;
   });
 }

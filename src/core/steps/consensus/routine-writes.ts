@@ -1,5 +1,5 @@
 // Folds the steps of a routine write into its last one. The others keep their positions, so that a bookmark or a lesson can still show them.
-import type { Claim } from '../../claims/claim.ts';
+import type { CoreClaim } from '../../claims/claim.ts';
 import type { Vocabulary } from '../../claims/parts.ts';
 import { countAppliedInputs } from '../../history/running-script.ts';
 import type { InputJournalEntry } from '../../sim/index.ts';
@@ -11,7 +11,7 @@ import { commandsOf, isSameCommand } from '../step-context.ts';
 const STEPS_PER_WRITE = 4;
 
 /** Returns the summary of these steps, if they show one successful write and have nothing to explain. */
-function summarizeWrite(steps: readonly Step[]): Claim | null {
+function summarizeWrite(steps: readonly Step[]): CoreClaim | null {
   const [request, proposal, choice, reply] = steps.map((step) => (step.sentences.length === 0 ? step.claims[0] : undefined));
   if (request?.kind !== 'request' || proposal?.kind !== 'propose' || choice?.kind !== 'learned' || reply?.kind !== 'answered') return null;
   const commandLists = [request.commands, commandsOf(proposal.entries), commandsOf(choice.entries)];

@@ -1,27 +1,17 @@
 // Folds the retries that a node answers from its session table. If the user retries several writes together, one step shows all their
 // stored replies leave, and one shows them arrive. The other steps keep their positions.
-import type { Claim } from '../../claims/claim.ts';
+import type { Claim, CoreClaim } from '../../claims/claim.ts';
 import type { Vocabulary } from '../../claims/parts.ts';
 import { isRoutineStep, type Step } from '../../view/board/step.ts';
 import { renderStep } from '../display/render-step.ts';
 import { isSameCommand } from '../step-context.ts';
+import { roleTraitsOf } from '../../claims/claim-roles.ts';
 
 type Reply = Claim<'stored-reply' | 'answered'>;
 
-/** The steps of retries that go well. Any other step ends a group. */
-const PROGRESS_KINDS: ReadonlySet<Step['kind']> = new Set([
-  'stored-reply',
-  'answered',
-  'propose',
-  'vote',
-  'chosen-unknown',
-  'learned',
-  'applied',
-]);
-
 const isJointRetry = ({ claims: [headline] }: Step): boolean => headline!.kind === 'retry' && headline!.commands.length > 1;
 
-const endsGroup = (step: Step): boolean => !PROGRESS_KINDS.has(step.kind) && !isRoutineStep(step);
+const endsGroup = (step: Step): boolean => !roleTraitsOf(step).isProgress && !isRoutineStep(step);
 
 function listGroup(steps: readonly Step[], retry: Step): readonly Step[] {
   const later = steps.slice(steps.indexOf(retry) + 1);
@@ -56,7 +46,7 @@ export function foldStoredReplies(steps: readonly Step[], vocabulary: Vocabulary
       operation,
       message,
     }));
-    const joined: Claim = { kind, commands, events: replies.flatMap(({ events }) => events) };
+    const joined: CoreClaim = { kind, commands, events: replies.flatMap(({ events }) => events) };
     for (const part of parts.slice(0, -1)) replacements.set(part, { ...part, foldedInto: last.event });
     replacements.set(last, { ...last, ...renderStep([{ ...last.claims[0]!, isImplied: true }, joined], vocabulary) });
   };

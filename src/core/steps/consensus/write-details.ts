@@ -2,7 +2,7 @@
 // none. These details are found apart from the other steps and follow those of their event, so that they change no stored position.
 import { USER_CLIENT_ID, type EventNumber, type NodeId } from '../../../base/index.ts';
 import { clientOfSession, sameBallot, type Command, type CommandId } from '../../../consensus/index.ts';
-import type { Claim } from '../../claims/claim.ts';
+import type { CoreClaim } from '../../claims/claim.ts';
 import type { MessageRef, SlotVote, Vocabulary } from '../../claims/parts.ts';
 import { countAppliedInputs } from '../../history/running-script.ts';
 import { isUnsafeConfig, nodeStateReaderOf, type AnyEventRecord, type AnyWorld } from '../../sim/index.ts';
@@ -21,7 +21,7 @@ interface OpenWrite extends SlotVote {
 }
 
 interface Detail extends Pick<Step, 'event' | 'at'> {
-  readonly claim: Claim;
+  readonly claim: CoreClaim;
 }
 
 export class WriteDetails {
@@ -82,7 +82,7 @@ export class WriteDetails {
     return oneFlightPerLink(flights).map(toMessageRef);
   }
 
-  private claimProposal(record: AnyEventRecord): Claim[] {
+  private claimProposal(record: AnyEventRecord): CoreClaim[] {
     const { world } = this;
     const leader = record.actor;
     const proposals = nodeStateReaderOf(world)
@@ -102,7 +102,7 @@ export class WriteDetails {
     return [claim({ record }, 'propose', fields)];
   }
 
-  private claimVote(record: AnyEventRecord): Claim[] {
+  private claimVote(record: AnyEventRecord): CoreClaim[] {
     if (this.openWrites.length === 0) return [];
     const { world } = this;
     const messages = deliveredMessages({ record });
@@ -119,7 +119,7 @@ export class WriteDetails {
     return [];
   }
 
-  private claimAcknowledgment(record: AnyEventRecord): Claim[] {
+  private claimAcknowledgment(record: AnyEventRecord): CoreClaim[] {
     if (this.openWrites.length === 0) return [];
     const [message] = this.listSent(record, this.openWrites, 'reply');
     if (message === undefined) return [];

@@ -1,7 +1,7 @@
 // Establishes why a reply is missing, from the messages in flight, the disks, the links, and what became of earlier messages.
 import { isClient, type Address, type EventNumber, type NodeId } from '../../../base/index.ts';
 import { protocolInfoOf } from '../../sim/protocol/protocol-catalog.ts';
-import type { Claim } from '../../claims/claim.ts';
+import type { CoreClaim } from '../../claims/claim.ts';
 import {
   isReplyStillExpected,
   makeTally,
@@ -190,7 +190,7 @@ export function withExpectedReplies(c: StepContext, round: Round, tally: Tally):
 }
 
 /** Says what an open round has, and why it lacks the other replies. */
-export const explainWait = (c: StepContext, round: Round, tally: Tally): Claim[] => [
+export const explainWait = (c: StepContext, round: Round, tally: Tally): CoreClaim[] => [
   claim(c, 'short', { ...round, tally }),
   ...claimMissingReplies(c, 'missing', round, findMissingReplies(c, round, tally)),
 ];

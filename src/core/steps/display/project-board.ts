@@ -164,10 +164,10 @@ function collectPast(
 }
 
 export function toMarker(step: Step): StepMarker {
-  const { at, kind, label, headline, episode, foldedInto, claims } = step;
+  const { at, kind, role, label, headline, episode, foldedInto, claims } = step;
   const claim = claims[0]!;
   const [operation, ...others] = operationsOf(claim);
-  const marker = { ...positionOf(step), at, kind, label, headline, episode, ...(foldedInto !== undefined && { foldedInto }) };
+  const marker = { ...positionOf(step), at, kind, role, label, headline, episode, ...(foldedInto !== undefined && { foldedInto }) };
   if (claims.some((c) => c.kind === 'load' && c.setup.isBackground)) return { ...marker, isBackground: true };
   if (claim.kind === 'input' && isSettingInput(claim.input)) return { ...marker, changesSetting: true };
   return operation === undefined || others.length > 0 ? marker : { ...marker, command: formatShortOperation(operation) };

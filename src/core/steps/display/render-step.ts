@@ -1,8 +1,8 @@
 // Turns a step's claims into its text and highlights. It sees only the claims and the protocol's vocabulary.
 import { currentNotation, withNotation, type NodeId } from '../../../base/index.ts';
 import { compareBallots, NO_BALLOT, sameEntry } from '../../../consensus/index.ts';
-import { wordClaim, type Claim, type RunVocabulary } from '../../claims/claim.ts';
-import type { DrawnMessage, Phase1, SlotEntry, SlotVote, Vocabulary, Wording } from '../../claims/parts.ts';
+import { rowOf, wordClaim, type Claim, type LoadedClaims, type RunVocabulary } from '../../claims/claim.ts';
+import type { DrawnMessage, Phase1, SlotEntry, SlotVote, Wording } from '../../claims/parts.ts';
 import type { StepContent, StepMessage, Takeover } from '../../view/board/step.ts';
 import { makeLogCell, toBallotViewModel } from '../../view/labels.ts';
 import type { WorldConfig } from '../../sim/config/config.ts';
@@ -13,14 +13,20 @@ import { protocolStepsOf } from '../step-context.ts';
 import { ruleCodeSupport } from '../../../consensus/rule-sandbox.ts';
 import { MAX_SUBSTEPS } from '../../history/step-position.ts';
 
+export function loadedClaimsOf(config: WorldConfig): LoadedClaims {
+  const oneValue: LoadedClaims = config.oneValue ? ONE_VALUE_STEPS.get() : {};
+  const ruleCode: LoadedClaims = config.rules ? ruleCodeSupport().steps : {};
+  return { rows: { ...oneValue.rows, ...ruleCode.rows }, wordings: { ...oneValue.wordings, ...ruleCode.wordings } };
+}
+
 export const vocabularyOf = (config: WorldConfig): RunVocabulary => ({
   ...termsOf(config),
   ...(config.oneValue && { oneValue: true }),
   findRemovedLine: (name) => findRemovedLine((config.oneValue ? ONE_VALUE_STEPS.get() : protocolStepsOf(config)).rules(), name),
-  wordings: { ...(config.oneValue && ONE_VALUE_STEPS.get().wordings), ...(config.rules && ruleCodeSupport().steps.wordings) },
+  ...loadedClaimsOf(config),
 });
 
-export function renderStep(claims: readonly Claim[], t: Vocabulary): StepContent {
+export function renderStep(claims: readonly Claim[], t: RunVocabulary): StepContent {
   const divisions = claims.flatMap((claim) => claim.substeps ?? []);
   if (divisions.length === 0) return renderClaims(claims, t);
   const ownClaims = claims.map(({ substeps: _substeps, ...claim }) => claim as Claim);
@@ -34,7 +40,7 @@ export function renderStep(claims: readonly Claim[], t: Vocabulary): StepContent
   };
 }
 
-function renderClaims(claims: readonly Claim[], t: Vocabulary): StepContent {
+function renderClaims(claims: readonly Claim[], t: RunVocabulary): StepContent {
   const wordings = claims.map((claim) => wordClaim(claim, t));
   const [headline, ...sentences] = wordings.flatMap((w, i) => (claims[i]!.isImplied === true ? [] : w.text));
   const takeover = wordings.find((w) => w.takeover !== undefined)?.takeover;
@@ -44,6 +50,7 @@ function renderClaims(claims: readonly Claim[], t: Vocabulary): StepContent {
   return {
     claims,
     kind: claims[0]!.kind,
+    role: rowOf(claims[0]!, t).role,
     label: wordings.find((_, i) => claims[i]!.isImplied !== true)?.label ?? '',
     headline: headline!,
     headlineWithoutBallots: wordHeadline(claims, { ...t, hidesBallots: true }),
@@ -64,7 +71,7 @@ export function wordHeadlineInOtherVocabulary(claims: readonly Claim[], config: 
   );
 }
 
-function wordHeadline(claims: readonly Claim[], t: Vocabulary): string {
+function wordHeadline(claims: readonly Claim[], t: RunVocabulary): string {
   for (const claim of claims) {
     const [sentence] = claim.isImplied === true ? [] : [wordClaim(claim, t).text].flat();
     if (sentence !== undefined) return sentence;

@@ -1,7 +1,7 @@
 // Explains checkpoints that are lost, delayed or wrong.
 import { groupBy, type NodeId, type Slot } from '../../../base/index.ts';
 import type { CommandId } from '../../../consensus/index.ts';
-import type { Claim, ClaimFields } from '../../claims/claim.ts';
+import type { ClaimFields, CoreClaim } from '../../claims/claim.ts';
 import { diskRowsBetween } from '../../sim/cluster/disk.ts';
 import { nodeStateReaderOf, type AnyWorld, type DiskRow } from '../../sim/index.ts';
 import { claim, commandsOf, deliveredMessages, isWitnessNode, type Claims, type StepContext } from '../step-context.ts';
@@ -30,7 +30,7 @@ export function hasSyncedCheckpoint(c: StepContext, node: NodeId, slot: Slot): b
 }
 
 /** Call when the acting node has saved its checkpoint of the slot. */
-export function claimCheckpoint(c: StepContext, slot: Slot, values: ClaimFields['checkpoint']['values']): Claim {
+export function claimCheckpoint(c: StepContext, slot: Slot, values: ClaimFields['checkpoint']['values']): CoreClaim {
   const { id, node } = c.world.node(c.record.actor);
   const { appliedIndex } = node;
   const isTruncated = node.log.floor >= slot;

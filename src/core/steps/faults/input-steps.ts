@@ -1,7 +1,6 @@
 // Steps for the user's actions. Each says what the action changes, or that it changes nothing.
 import type { Slot } from '../../../base/index.ts';
 import { compareBallots } from '../../../consensus/index.ts';
-import type { ClaimKind } from '../../claims/claim.ts';
 import { membersOf } from '../../claims/parts.ts';
 import {
   nodeStateReaderOf,
@@ -32,6 +31,7 @@ import { withPowerFailureSubsteps } from './recovery-steps.ts';
 import { claimCopiesUnderWay } from '../delays/delay-steps.ts';
 import { isFaultOf, isRepairOf, traitsOf } from '../../sim/input-kinds.ts';
 import { isHandled } from '../../sim/event-facts.ts';
+import { roleTraitsOf } from '../../claims/claim-roles.ts';
 
 /** Returns the input's own step, which precedes those of the node's notes. `before` is the configuration before the input. */
 export function explainInput(c: StepContext, input: SimulationInput, before: WorldConfig): Claims {
@@ -184,28 +184,14 @@ export function claimQueued(c: StepContext): Claims {
   return arrival === null ? [] : [claim(c, 'was-queued', { message: message! }, [arrival, c.record.number])];
 }
 
-/** The steps after which a story depends on one message. */
-const SINGLE_MESSAGE_STEPS: ReadonlySet<ClaimKind> = new Set([
-  'request',
-  'retry',
-  'retry-at-leader',
-  'redirect',
-  'stored-reply',
-  'local-read',
-  'learned',
-  'applied',
-  'catch-up-request',
-  'checkpoint-sent',
-  'transfer',
-]);
-
 /** Makes sure that a step follows if the message that this step sends is lost, unless the step has said so already. */
-export function watchSentMessage({ memory }: Pick<StepContext, 'memory'>, { kind, claims, messages = [] }: StepContent): void {
+export function watchSentMessage({ memory }: Pick<StepContext, 'memory'>, step: StepContent): void {
+  const { kind, claims, messages = [] } = step;
   const sent = messages.filter((m) => m.fate === 'sent');
   const isForetold = claims.some((claim) =>
     claim.kind === 'commit-heard' ? claim.isSenderDown : kind === 'request' && claim.kind === 'unanswered',
   );
-  if (sent.length === 1 && SINGLE_MESSAGE_STEPS.has(kind) && !isForetold) memory.expect({ kind: 'message-loss', messageId: sent[0]!.id });
+  if (sent.length === 1 && roleTraitsOf(step).awaitsMessage && !isForetold) memory.expect({ kind: 'message-loss', messageId: sent[0]!.id });
 }
 
 /** A message that is queued for a paused node is still in the network, so a blocked link loses it when the node resumes. */

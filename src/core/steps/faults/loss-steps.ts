@@ -1,7 +1,7 @@
 // Says what the clients have lost: at a violation, when the last copy of an acknowledged write disappears, and when a result misses one.
 import { USER_CLIENT_ID, type Slot } from '../../../base/index.ts';
 import type { Command } from '../../../consensus/index.ts';
-import type { Claim } from '../../claims/claim.ts';
+import type { CoreClaim } from '../../claims/claim.ts';
 import { nodeStateReaderOf, type Violation } from '../../sim/index.ts';
 import {
   factsOf,
@@ -27,7 +27,7 @@ function listAcknowledgedWrites({ history }: StepContext): CommandRecord[] {
   return writes.sort((a, b) => rank(a) - rank(b));
 }
 
-function claimLost(c: StepContext, writes: readonly CommandRecord[]): Claim {
+function claimLost(c: StepContext, writes: readonly CommandRecord[]): CoreClaim {
   for (const { command } of writes) c.memory.takeMilestone({ kind: 'write-lost', command });
   const copies = new SurvivingCopies(c.world);
   const isReplaced = writes.some(({ command }) => copies.hasRecordOf(command));
@@ -54,7 +54,7 @@ function areAllWritesStored({ world, history }: StepContext, copies: SurvivingCo
 }
 
 /** Returns the claim with which the step of a violation ends. */
-export function claimHarm(c: StepContext, { invariant, slot, nodes }: Violation): Claim {
+export function claimHarm(c: StepContext, { invariant, slot, nodes }: Violation): CoreClaim {
   const { world, record, history } = c;
   const repeated = invariant === 'I8' && slot !== null ? claimSecondExecution(c, slot) : undefined;
   if (repeated !== undefined) return repeated;
@@ -104,7 +104,7 @@ function findExecutedWrites({ history, record }: StepContext, slot: Slot): Comma
 }
 
 /** Call at a violation of I8, which the checks report when the first node applies the slot. */
-function claimSecondExecution(c: StepContext, slot: Slot): Claim | undefined {
+function claimSecondExecution(c: StepContext, slot: Slot): CoreClaim | undefined {
   const { history, record } = c;
   if (!record.notes.some((note) => isApplyNote(note) && note.slot === slot)) return undefined;
   for (const write of findExecutedWrites(c, slot) ?? []) {
@@ -154,7 +154,7 @@ export function explainNewLoss(c: StepContext): Claims {
 }
 
 /** Says that the result of `command` misses the write. The replying node had applied the log up to `appliedIndex`. */
-export function claimMissedWrite(c: StepContext, command: ClientCommand, write: AcknowledgedCommand, appliedIndex: Slot): Claim {
+export function claimMissedWrite(c: StepContext, command: ClientCommand, write: AcknowledgedCommand, appliedIndex: Slot): CoreClaim {
   const events = [write.acknowledgment.event, c.record.number];
   const copies = new SurvivingCopies(c.world);
   const isLost = copies.isLost(write);
@@ -166,5 +166,5 @@ export function claimMissedWrite(c: StepContext, command: ClientCommand, write: 
     : claim(c, 'missed-write', { command, write: write.command, isLost, ...(isReplaced && { isReplaced }) }, events);
 }
 
-export const claimPastViolation = (c: StepContext, { invariant, slot, event }: Violation): Claim =>
+export const claimPastViolation = (c: StepContext, { invariant, slot, event }: Violation): CoreClaim =>
   claim(c, 'went-on', { invariant, slot }, [event]);

@@ -1,6 +1,6 @@
 // Divides the step of a restart or a power failure into the substeps of recovery.
 import type { NodeId } from '../../../base/index.ts';
-import type { Claim } from '../../claims/claim.ts';
+import type { CoreClaim } from '../../claims/claim.ts';
 import type { RecoveryAction } from '../../claims/recovery-claims.ts';
 import type { ReplayCursor } from '../../claims/replay-progress.ts';
 import { nodeStateReaderOf } from '../../sim/index.ts';
@@ -21,7 +21,7 @@ const CURSOR_ACTIONS: Readonly<Record<RecoveryAction, ReplayCursor['action'] | n
 };
 
 /** `done` of the node's stages are complete. If `isActive`, the last of them is the subject of the substep. */
-function claimProgress(c: StepContext, node: NodeId, stages: readonly RecoveryStage[], done: number, isActive: boolean): Claim {
+function claimProgress(c: StepContext, node: NodeId, stages: readonly RecoveryStage[], done: number, isActive: boolean): CoreClaim {
   const stage = stages[done - 1];
   const action = isActive ? CURSOR_ACTIONS[stage!.action] : null;
   return claim(c, 'replay-progress', {
@@ -53,7 +53,7 @@ export function withRestartSubsteps(c: StepContext, node: NodeId, claims: Claims
 }
 
 /** Returns the claim for the same action of one or more nodes. */
-function claimCommonAction(c: StepContext, stages: readonly RecoveryStage[]): Claim {
+function claimCommonAction(c: StepContext, stages: readonly RecoveryStage[]): CoreClaim {
   const { action, fields } = stages[0]!;
   if (stages.length === 1) return claim(c, action, fields);
   const isSafe = hasAlwaysBeenSafe(c) && stages.every((stage) => stage.action !== 'tail-cut' || stage.fields.isHarmless);

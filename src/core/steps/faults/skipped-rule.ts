@@ -1,6 +1,6 @@
 // Finds the moment at which a rule that is switched off would have prevented a violation, by replaying the run with the rule restored.
 import type { EventNumber, Micros } from '../../../base/index.ts';
-import type { Claim } from '../../claims/claim.ts';
+import type { CoreClaim } from '../../claims/claim.ts';
 import type { MessageRef, SlotEntry } from '../../claims/parts.ts';
 import type { Moment } from '../../history/moment.ts';
 import { nodeStateReaderOf, type AnyEventRecord, type AnyWorld, type InputJournalEntry, type NodeEvent } from '../../sim/index.ts';
@@ -21,7 +21,7 @@ interface FailedRun {
 }
 
 interface SkippedRule {
-  readonly claim: Claim;
+  readonly claim: CoreClaim;
   readonly event: EventNumber;
   readonly at: Micros;
 }
@@ -90,7 +90,7 @@ function claimSkippedRule(
   ruleSwitch: AnyRuleSwitch,
   record: AnyEventRecord,
   withRule: AnyEventRecord,
-): Claim {
+): CoreClaim {
   const reader = nodeStateReaderOf(world);
   const refuses = (r: AnyEventRecord): boolean => reader.common(r).notes.some((n) => n.kind === 'rejected');
   const [received = null] = deliveredMessages({ record });

@@ -1,7 +1,7 @@
 // The steps about load, and which other steps it hides. They depend only on a moment's `LoadSummary`.
 import { USER_CLIENT_ID, type EventNumber } from '../../../base/index.ts';
 import { clientOfSession } from '../../../consensus/index.ts';
-import type { Claim, ClaimKind } from '../../claims/claim.ts';
+import { CORE_CLAIMS, type CoreClaim } from '../../claims/claim.ts';
 import { LOAD_STATE_LABELS } from '../../claims/load-claims.ts';
 import type { Moment } from '../../history/moment.ts';
 import { countAppliedInputs, findRunningScript } from '../../history/running-script.ts';
@@ -19,9 +19,6 @@ const DETAIL_EVENTS = 1024;
 /** A reminder mentions the latency if it has risen by this factor since the report. */
 const LATENCY_RISE_FACTOR = 1.25;
 
-/** Under heavy load, these happen all the time, so only a demonstration has steps for them. */
-const ROUTINE_KINDS: ReadonlySet<ClaimKind> = new Set(['resend', 'gap', 'blocked', 'checkpoint', 'checkpoint-round']);
-
 const isDisturbed = ({ load, event }: Moment, journal: readonly InputJournalEntry[]): boolean =>
   event - load.disturbedAt < DETAIL_EVENTS || findRunningScript(journal, event - 1) !== undefined;
 
@@ -31,7 +28,7 @@ const awaitsUser = ({ load, event }: Moment): boolean => event - load.userWaited
 export const areStepsHiddenByLoad = (moment: Moment, journal: readonly InputJournalEntry[]): boolean =>
   moment.load.isHeavy && !isDisturbed(moment, journal) && !awaitsUser(moment);
 
-function isAboutUser(claim: Claim): boolean {
+function isAboutUser(claim: CoreClaim): boolean {
   if ('client' in claim) return claim.client === USER_CLIENT_ID;
   if (claim.kind === 'applied') return claim.replies.some(({ to }) => to === USER_CLIENT_ID);
   if (claim.kind === 'request' || claim.kind === 'retry') return true;
@@ -42,7 +39,8 @@ function isAboutUser(claim: Claim): boolean {
 export function isStepShownUnderLoad([headline]: Claims, moment: Moment, journal: readonly InputJournalEntry[]): boolean {
   const { load, record, event } = moment;
   if (!load.isHeavy || record!.happening.kind === 'input' || headline!.kind === 'violation') return true;
-  if (!ROUTINE_KINDS.has(headline!.kind)) return isDisturbed(moment, journal) || (awaitsUser(moment) && isAboutUser(headline!));
+  if (CORE_CLAIMS[headline!.kind].role !== 'recurring')
+    return isDisturbed(moment, journal) || (awaitsUser(moment) && isAboutUser(headline!));
   const last = journal[countAppliedInputs(journal, event) - 1];
   return findRunningScript(journal, event - 1) !== undefined || (last?.input.kind === 'checkpoint' && event - last.event < DETAIL_EVENTS);
 }
@@ -61,13 +59,13 @@ export function adaptStepToLoad(step: Step, { isHeavy, current }: Pick<Moment['l
 
 function claimChange({ report, setup, event }: LoadChange): Claims {
   const events = [event - 1];
-  const load: Claim = { kind: 'load', report, setup, events };
+  const load: CoreClaim = { kind: 'load', report, setup, events };
   if (report.lagging.length === 0) return [load];
-  const lag: Claim = { kind: 'follower-lag', nodes: report.lagging, events };
+  const lag: CoreClaim = { kind: 'follower-lag', nodes: report.lagging, events };
   return report.state === 'keeping-up' ? [lag, load] : [load, lag];
 }
 
-function claimUnchanged({ report, at, event }: LoadChange, moment: Moment): Claim {
+function claimUnchanged({ report, at, event }: LoadChange, moment: Moment): CoreClaim {
   const { state, limits, medianMicros: before } = report;
   const now = moment.load.bins.at(-1)!.medianMicros;
   // Without an overload, the latency of one bin varies too much to show a trend.
@@ -124,7 +122,7 @@ export function makeLoadReminderStep(moment: Moment, since: Pick<Step, 'event' |
   const claims: Claims =
     change === null || !load.isConfirmed || !isWorthStep(change)
       ? [{ kind: 'time-passes', micros: at - since.at, events: [since.event - 1, event - 1] }]
-      : [claimUnchanged(change, moment), ...claimChange(change).map((claim): Claim => ({ ...claim, isImplied: true }))];
+      : [claimUnchanged(change, moment), ...claimChange(change).map((claim): CoreClaim => ({ ...claim, isImplied: true }))];
   return { ...adaptStepToLoad(makeStep(claims, moment, { event, index: 0, at }), load), foldedInto: event };
 }
 

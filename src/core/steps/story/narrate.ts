@@ -1,6 +1,5 @@
 // Turns the steps of a run into those of the story: gives captions to the steps that make a script's point, and leaves out its details.
 import type { EventNumber } from '../../../base/index.ts';
-import type { ClaimKind } from '../../claims/claim.ts';
 import { countAppliedInputs, findScriptAt } from '../../history/running-script.ts';
 import { vocabularyOf } from '../display/render-step.ts';
 import type { ScriptMark } from '../../sim/script-mark.ts';
@@ -15,27 +14,10 @@ import { compareWithSlowDisks, type WriteComparison } from './slow-write.ts';
 import { listUnfinishedChapters } from './progress.ts';
 import { INTRO_INPUT_KINDS } from '../../sim/story-id.ts';
 import { isSettingInput } from '../../sim/input-kinds.ts';
+import { roleTraitsOf } from '../../claims/claim-roles.ts';
 
-/** These steps change the cluster too much to be left out. */
-const ESSENTIAL_KINDS: ReadonlySet<ClaimKind> = new Set([
-  'input',
-  'crash',
-  'restart',
-  'elected',
-  'step-down',
-  'split-vote',
-  'election-failed',
-  'violation',
-  'write-lost',
-  'loss-unknown',
-  'rule-skipped',
-  'summary',
-  'load',
-  'follower-lag',
-]);
-
-/** These steps are left out even after the user has interfered. */
-const MINOR_KINDS: ReadonlySet<ClaimKind> = new Set(['applied', 'stored-reply']);
+const isEssential = (step: Step): boolean => roleTraitsOf(step).importance === 'essential';
+const isMinor = (step: Step): boolean => roleTraitsOf(step).importance === 'minor';
 
 const changesRules = (input: SimulationInput): boolean =>
   input.kind === 'break-rule' ||
@@ -90,7 +72,7 @@ class Narrator {
     const inputs = this.journal.slice(0, countAppliedInputs(this.journal, step.event));
     if (inputs.some(({ input }, i) => input.kind !== INTRO_INPUT_KINDS[i])) return step;
     const captioned = this.addCaption(step, protocolStepsOf(this.config).captions?.intro ?? [], { node: 0, slot: 0, stageEnds: [0] });
-    return captioned ?? (ESSENTIAL_KINDS.has(step.kind) || inputs.at(-1)?.event === step.event - 1 ? step : null);
+    return captioned ?? (isEssential(step) || inputs.at(-1)?.event === step.event - 1 ? step : null);
   }
 
   narrateStep(step: Step, previous: Step | undefined): Step | null {
@@ -129,7 +111,7 @@ class Narrator {
       leavesStorySettings(journal.slice(0, countAppliedInputs(journal, step.event)));
     // A command that is in the log twice would look as if it had run twice.
     const explainsDuplicate = step.claims.some(({ kind }) => kind === 'proposed-again' || kind === 'duplicate-skipped');
-    if (isDisturbed) return explainsDuplicate || !MINOR_KINDS.has(step.kind) ? attributeCommand(step, inputs) : null;
+    if (isDisturbed) return explainsDuplicate || !isMinor(step) ? attributeCommand(step, inputs) : null;
     const isSetup = step.event <= mark.stageEnds[0]! && step.kind !== 'start' && step.kind !== 'summary';
     const captions = mark.name === 'partition' ? [] : (protocolStepsOf(this.config).captions?.[mark.name] ?? []);
     const endsStory = step.kind === 'summary' && listUnfinishedChapters(journal, step.event).length === 0;
@@ -137,7 +119,7 @@ class Narrator {
       ...this.describeCommand(inputs, mark),
       endsStory,
     });
-    return captioned ?? (ESSENTIAL_KINDS.has(step.kind) || explainsDuplicate || this.followsOpenCommand(step, mark) ? step : null);
+    return captioned ?? (isEssential(step) || explainsDuplicate || this.followsOpenCommand(step, mark) ? step : null);
   }
 
   /**
@@ -146,7 +128,7 @@ class Narrator {
    */
   private followsOpenCommand(step: Step, { start }: ScriptMark): boolean {
     const { steps } = this;
-    if (MINOR_KINDS.has(step.kind) || steps.some(({ event, index }) => event === step.event && index > step.index)) return false;
+    if (isMinor(step) || steps.some(({ event, index }) => event === step.event && index > step.index)) return false;
     const replies = steps.flatMap(({ event, claims }) => (event < step.event ? claims.filter((claim) => claim.kind === 'answered') : []));
     return steps
       .flatMap(({ event, claims: [claim] }) => (event <= start && claim!.kind === 'request' ? claim!.commands : []))

@@ -1,7 +1,6 @@
 // Adds a chapter's introduction and conclusion to the steps of a run, and derives the story's progress from them.
 import type { EventNumber } from '../../../base/index.ts';
-import type { ClaimKind } from '../../claims/claim.ts';
-import type { Vocabulary } from '../../claims/parts.ts';
+import { rowOf, type RunVocabulary } from '../../claims/claim.ts';
 import type { Moment } from '../../history/moment.ts';
 import type { WorldConfig } from '../../sim/types.ts';
 import { compareStepPositions, type Step, type StepPosition } from '../../view/board/step.ts';
@@ -10,6 +9,7 @@ import { renderStep, vocabularyOf } from '../display/render-step.ts';
 import { BLOCK_EVENTS } from '../step-detector.ts';
 import type { StepIndex, StepSource } from '../step-index.ts';
 import { ONE_VALUE_CHAPTERS, type OneValueChapter } from './one-value-chapters.ts';
+import { roleTraitsOf } from '../../claims/claim-roles.ts';
 
 const START: StepPosition = { event: 0, index: 0 };
 
@@ -34,21 +34,11 @@ const isAside = ({ kind, index, claims: [claim] }: Step): boolean =>
 /** The most that a phone shows below a headline. */
 const CAPTION_LIMITS = { sentences: 2, characters: 130 } as const;
 
-/** What these claims say is also on the board, or in another step of the story. */
-const OMISSIBLE_KINDS: ReadonlySet<ClaimKind> = new Set([
-  'idea',
-  'broadcast',
-  'reply-sync',
-  'vote-count',
-  'value-outcome',
-  'decisions-known',
-]);
-
-/** Leaves out such claims, the last one first, until the caption is short enough. */
-function shorten(step: Step, vocabulary: Vocabulary): Step {
+/** Leaves out minor claims, the last one first, until the caption is short enough. */
+function shorten(step: Step, vocabulary: RunVocabulary): Step {
   const { claims, sentences } = step;
   const isShort = sentences.length <= CAPTION_LIMITS.sentences && sentences.join(' ').length <= CAPTION_LIMITS.characters;
-  const last = claims.findLastIndex(({ kind, isImplied }) => OMISSIBLE_KINDS.has(kind) && isImplied !== true);
+  const last = claims.findLastIndex((claim) => claim.isImplied !== true && roleTraitsOf(rowOf(claim, vocabulary)).importance === 'minor');
   if (isShort || last <= 0) return step;
   return shorten({ ...step, ...renderStep(claims.with(last, { ...claims[last]!, isImplied: true }), vocabulary) }, vocabulary);
 }

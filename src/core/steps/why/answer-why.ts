@@ -3,10 +3,9 @@ import type { ClientId, EventNumber, NodeId, Slot } from '../../../base/index.ts
 import type { CommandId } from '../../../consensus/index.ts';
 import { wordClaim, type Claim } from '../../claims/claim.ts';
 import type { MissingReply } from '../../claims/parts.ts';
-import { STATE_WORDINGS } from '../../claims/state-claims.ts';
 import type { Step, StepPosition } from '../../view/board/step.ts';
-import { renderStep, vocabularyOf } from '../display/render-step.ts';
-import { findCut, findNodeStopCause, type Cause, type Findings, type Inquiry } from './inquiry.ts';
+import { renderStep } from '../display/render-step.ts';
+import { answerVocabularyOf, findCut, findNodeStopCause, type Cause, type Findings, type Inquiry } from './inquiry.ts';
 import { explainClient } from './why-client.ts';
 import { explainNode } from './why-node.ts';
 import { explainSlot } from './why-slot.ts';
@@ -29,8 +28,7 @@ export interface WhyAnswer extends Pick<Findings, 'commands'> {
 /** The node in question must exist. */
 export function answerWhy(inquiry: Inquiry, question: WhyQuestion): WhyAnswer {
   const { world, event, at } = inquiry.moment;
-  const vocabulary = vocabularyOf(world.config);
-  const t = { ...vocabulary, wordings: { ...STATE_WORDINGS, ...vocabulary.wordings } };
+  const t = answerVocabularyOf(world.config);
   const findings = investigate(inquiry, question);
   const { claims, causes, commands } = world.config.rules ? ruleCodeSupport().steps.reviseFindings(inquiry, question, findings) : findings;
   const all = [...causes, findObstacle(inquiry, claims)].filter((cause) => cause !== undefined);

@@ -1,16 +1,18 @@
 // The past that an answer to "Why?" can draw on: a replay of the recent events, and the steps. Both are bounded, so an answer takes the
 // same time anywhere in a run.
 import type { EventNumber, Micros, NodeId } from '../../../base/index.ts';
-import { protocolStepsOf, type Claims, type StepContext } from '../step-context.ts';
-import type { Claim } from '../../claims/claim.ts';
+import { protocolStepsOf, type StepContext } from '../step-context.ts';
+import type { Claim, RunVocabulary } from '../../claims/claim.ts';
 import type { ClientCommand } from '../../claims/parts.ts';
 import type { Moment } from '../../history/moment.ts';
-import { nodeStateReaderOf, type AnyEventRecord, type AnyWorld, type NodeEvent } from '../../sim/index.ts';
+import { nodeStateReaderOf, type AnyEventRecord, type AnyWorld, type NodeEvent, type WorldConfig } from '../../sim/index.ts';
 import type { Step } from '../../view/board/step.ts';
 import type { StepDetail, StepIndex, StepSource } from '../step-index.ts';
 import { StepMemory } from '../step-memory.ts';
 import { CommandHistory } from '../commands/command-history.ts';
 import { isFaultOf } from '../../sim/input-kinds.ts';
+import { STATE_CLAIMS } from '../../claims/state-claims.ts';
+import { vocabularyOf } from '../display/render-step.ts';
 
 /** Bounds the replay behind an answer, so that it takes the same time in a run of any length. */
 const LOOK_BACK_EVENTS = 4096;
@@ -24,11 +26,19 @@ export interface Inquiry {
   readonly steps: StepIndex;
 }
 
+/** An answer loads the rows of `StateClaims`, and can quote any step. */
+export type AnswerClaims = readonly Claim[];
+
+export function answerVocabularyOf(config: WorldConfig): RunVocabulary {
+  const vocabulary = vocabularyOf(config);
+  return { ...vocabulary, rows: { ...vocabulary.rows, ...STATE_CLAIMS } };
+}
+
 /** Claims about the state after `event` events. */
 export interface Cause {
   readonly event: EventNumber;
   readonly at: Micros;
-  readonly claims: Claims;
+  readonly claims: AnswerClaims;
 }
 
 export interface RecentCommand extends ClientCommand {
@@ -40,14 +50,14 @@ export interface RecentCommand extends ClientCommand {
 
 /** The first claim says what the state is. */
 export interface Findings {
-  readonly claims: Claims;
+  readonly claims: AnswerClaims;
   readonly causes: readonly (Cause | undefined)[];
   /** The commands of a client that can be asked about, oldest first. */
   readonly commands?: readonly (RecentCommand & { readonly isAsked: boolean })[];
 }
 
 /** Returns the possible causes in one event. `events` are those of the acting node. */
-type Watcher = (c: StepContext, events: readonly NodeEvent[]) => readonly Claims[];
+type Watcher = (c: StepContext, events: readonly NodeEvent[]) => readonly AnswerClaims[];
 
 /** An answer is about a state, and not about what the last event did. */
 const NO_EFFECTS = { actor: 0, notes: [], worldNotes: [], sent: [], written: [] } as const;

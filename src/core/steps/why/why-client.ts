@@ -5,8 +5,8 @@ import { isReplyStillExpected, type ClientCommand } from '../../claims/parts.ts'
 import type { NodeEvent } from '../../sim/types.ts';
 import { claimRetry, claimQueuedCommand, explainUnanswered, findPendingCommand } from '../consensus/client-steps.ts';
 import { claimOutranked, runningLeaders } from '../delays/connectivity.ts';
-import { claim, toMessageRef, isSameCommand, type Claims, type StepContext } from '../step-context.ts';
-import { replay, type Findings, type Inquiry, type RecentCommand } from './inquiry.ts';
+import { claim, toMessageRef, isSameCommand, type StepContext } from '../step-context.ts';
+import { replay, type AnswerClaims, type Findings, type Inquiry, type RecentCommand } from './inquiry.ts';
 import { claimWait, explainLeadership } from './why-node.ts';
 import { claimProposal } from './why-slot.ts';
 import { claimIfLost } from '../faults/loss-steps.ts';
@@ -71,9 +71,9 @@ function explainCommand(inquiry: Inquiry, { since, micros, ...command }: RecentC
   };
 }
 
-function watchCommand(c: StepContext, events: readonly NodeEvent[], command: ClientCommand): Claims[] {
+function watchCommand(c: StepContext, events: readonly NodeEvent[], command: ClientCommand): AnswerClaims[] {
   const { actor: node, sent, worldNotes, happening, number } = c.record;
-  const found: Claims[] = [];
+  const found: AnswerClaims[] = [];
   const response = sent.find(
     ({ message: m, to, sentBy }) => to === command.client && sentBy === number && 'session' in m && isSameCommand(m, command),
   );

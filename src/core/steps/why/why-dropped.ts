@@ -6,7 +6,8 @@ import type { DropReason } from '../../claims/state-claims.ts';
 import { nodeStateReaderOf, type NodeEvent } from '../../sim/index.ts';
 import { runningLeaders } from '../delays/connectivity.ts';
 import { claimOverwritten, latestPerEntry, listVotesOf } from '../faults/overwritten-votes.ts';
-import { ballotOf, claim, mayBeForgotten, type Claims, type StepContext } from '../step-context.ts';
+import { ballotOf, claim, mayBeForgotten, type StepContext } from '../step-context.ts';
+import type { AnswerClaims } from './inquiry.ts';
 
 /** A leader's decision about a slot: its proposal in Multi-Paxos, or its election in Raft. */
 export interface SlotDecision {
@@ -61,7 +62,7 @@ function findReason({ entry, promises }: SlotDecision, old: SlotVote): DropReaso
   return by && { why: 'outvoted', by };
 }
 
-function claimDrop(c: StepContext, decisions: readonly SlotDecision[], old: SlotVote): Claims {
+function claimDrop(c: StepContext, decisions: readonly SlotDecision[], old: SlotVote): AnswerClaims {
   const decision = findDrop(c, decisions, old);
   const reason = decision && findReason(decision, old);
   if (decision === undefined || reason === undefined) return [];
@@ -69,7 +70,7 @@ function claimDrop(c: StepContext, decisions: readonly SlotDecision[], old: Slot
 }
 
 /** Explains the last value that the node has had in vain, or for a `node` of null those of all nodes. */
-export function explainDroppedValues(c: StepContext, decisions: readonly SlotDecision[], slot: Slot, node: NodeId | null): Claims {
+export function explainDroppedValues(c: StepContext, decisions: readonly SlotDecision[], slot: Slot, node: NodeId | null): AnswerClaims {
   if (c.world.config.rules !== undefined) return [];
   if (node === null) {
     const votes = latestPerEntry(c.world.nodes.flatMap(({ id }) => listVotesOf(c, id, slot)));

@@ -13,13 +13,13 @@ import {
   tallyReachableMembers,
   runningLeaders,
 } from '../delays/connectivity.ts';
-import { claim, deliveredMessages, ballotOf, type Claims, type StepContext } from '../step-context.ts';
+import { claim, deliveredMessages, ballotOf, type StepContext } from '../step-context.ts';
 import { explainWait, tallyOpenRound } from '../delays/waits.ts';
-import { findNodeStopCause, lastCauseIn, recentSteps, replay, type Findings, type Inquiry } from './inquiry.ts';
+import { findNodeStopCause, lastCauseIn, recentSteps, replay, type AnswerClaims, type Findings, type Inquiry } from './inquiry.ts';
 import { nodeStateReaderOf } from '../../sim/index.ts';
 
 /** Says what the node is waiting for. A wait for replies comes with the reason for each missing one. */
-export function claimWait(c: StepContext, node: NodeId): Claims {
+export function claimWait(c: StepContext, node: NodeId): AnswerClaims {
   const n = c.world.node(node);
   const wait = findWait(c.world, n);
   if (wait === null) return [];
@@ -28,13 +28,13 @@ export function claimWait(c: StepContext, node: NodeId): Claims {
   return tally === null || isQuorum(tally) ? [claim(c, 'waiting', { node, wait })] : explainWait(c, round, tally);
 }
 
-export const claimUnreached = (c: StepContext, node: NodeId, leader: NodeId | undefined): Claims =>
+export const claimUnreached = (c: StepContext, node: NodeId, leader: NodeId | undefined): AnswerClaims =>
   leader !== undefined && c.world.node(leader).node.role === 'leader' && !canExchangeMessages(c.world, leader, node)
     ? [claim(c, 'waiting', { node, wait: { reason: 'unreached', nodes: [leader] } })]
     : [];
 
 /** Says what keeps the cluster from proposing, if anything does. */
-export function explainLeadership(c: StepContext): Claims {
+export function explainLeadership(c: StepContext): AnswerClaims {
   const [leader] = runningLeaders(c.world);
   if (leader === undefined) return [claim(c, 'leaderless', {}), ...(findNodeWithQuorum(c) === null ? explainConnectivity(c) : [])];
   const wait = findWait(c.world, c.world.node(leader));

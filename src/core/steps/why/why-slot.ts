@@ -14,19 +14,10 @@ import {
 import { frameBuilderOf } from '../../view/protocol-view.ts';
 import { runningLeaders } from '../delays/connectivity.ts';
 import { explainUnknownChoices, sentRequests } from '../consensus/proposal-steps.ts';
-import {
-  claim,
-  deliveredMessages,
-  toMessageRef,
-  ballotOf,
-  isWitnessNode,
-  mayBeForgotten,
-  type Claims,
-  type StepContext,
-} from '../step-context.ts';
+import { claim, deliveredMessages, toMessageRef, ballotOf, isWitnessNode, mayBeForgotten, type StepContext } from '../step-context.ts';
 import { claimCheckpoint, hasSyncedCheckpoint } from '../faults/checkpoint-steps.ts';
 import { explainWait, findReplies, tallyOpenRound } from '../delays/waits.ts';
-import { findNodeStopCause, lastCauseIn, replay, type Cause, type Findings, type Inquiry } from './inquiry.ts';
+import { findNodeStopCause, lastCauseIn, replay, type AnswerClaims, type Cause, type Findings, type Inquiry } from './inquiry.ts';
 import { explainDroppedValues, findSlotDecisions, type SlotDecision } from './why-dropped.ts';
 import { claimUnreached, claimWait, explainLeadership } from './why-node.ts';
 import { claimErased, isKnownAsNotChosen } from '../faults/erasure-steps.ts';
@@ -37,7 +28,7 @@ import { claimPassedOver } from '../faults/divergence.ts';
 export function explainSlot(inquiry: Inquiry, slot: Slot, node: NodeId | null): Findings {
   const chosen = inquiry.moment.checks.chosen(slot);
   const decisions: SlotDecision[] = [];
-  const watch = (past: StepContext, events: readonly NodeEvent[]): Claims[] => {
+  const watch = (past: StepContext, events: readonly NodeEvent[]): AnswerClaims[] => {
     decisions.push(...findSlotDecisions(past, events, slot));
     return watchSlot(past, events, slot, node);
   };
@@ -120,7 +111,7 @@ function claimCell(c: StepContext, node: NodeId, slot: Slot): Claim {
   });
 }
 
-function claimOutcome(c: StepContext, cells: Claims, slot: Slot): Claim {
+function claimOutcome(c: StepContext, cells: AnswerClaims, slot: Slot): Claim {
   const entry = c.checks.chosen(slot)?.entry ?? null;
   const knows = (cell: Claim, commitIndex: Slot): boolean =>
     cell.kind === 'known' ? cell.isChosen : commitIndex >= slot || (cell.kind === 'no-entry' && cell.isTruncated);
@@ -129,7 +120,7 @@ function claimOutcome(c: StepContext, cells: Claims, slot: Slot): Claim {
 }
 
 /** Joins the cells that have the same vote. */
-function groupVotes(cells: Claims): Claims {
+function groupVotes(cells: AnswerClaims): AnswerClaims {
   const groups = new Map<string, Claim<'stored'>>();
   for (const cell of cells) {
     if (cell.kind !== 'stored') continue;
@@ -140,7 +131,7 @@ function groupVotes(cells: Claims): Claims {
 }
 
 /** Joins the cells that treat the same entry as chosen, although another was chosen first. */
-function groupConflicts(cells: Claims): Claims {
+function groupConflicts(cells: AnswerClaims): AnswerClaims {
   const wrong = cells.filter((cell) => cell.kind === 'known').filter((cell) => !cell.isChosen);
   return wrong.flatMap((cell) => {
     const { slot, entry, events } = cell;
@@ -150,7 +141,7 @@ function groupConflicts(cells: Claims): Claims {
 }
 
 /** Says what keeps the slot from being chosen, or the leader from learning that it is. */
-function explainOpenSlot(c: StepContext, cells: Claims, slot: Slot): Claims {
+function explainOpenSlot(c: StepContext, cells: AnswerClaims, slot: Slot): AnswerClaims {
   const isChosen = c.checks.chosen(slot) !== undefined;
   const isUnused = cells.every((cell) => cell.kind === 'no-entry' && !cell.isTruncated);
   const unused = isUnused ? [claim(c, 'unused', { slot })] : [];
@@ -171,7 +162,7 @@ function explainOpenSlot(c: StepContext, cells: Claims, slot: Slot): Claims {
 }
 
 /** Says why a running node does not know a chosen entry, as far as that is established. */
-function explainUnawareness(c: StepContext, node: NodeId, slot: Slot, hasVote: boolean): Claims {
+function explainUnawareness(c: StepContext, node: NodeId, slot: Slot, hasVote: boolean): AnswerClaims {
   const [leader] = runningLeaders(c.world);
   if (c.world.node(node).node.role === 'leader') return tallyOpenRound(c, roundAt(c, node, slot)) === null ? claimWait(c, node) : [];
   const unreached = claimUnreached(c, node, leader);
@@ -204,9 +195,9 @@ function carriesSlot({ protocol }: StepContext, flight: AnyInFlightMessage, slot
   return round !== null && protocol.messageRoleIn({ ...round, slot }, flight.message) === 'request';
 }
 
-function watchSlot(c: StepContext, events: readonly NodeEvent[], slot: Slot, node: NodeId | null): Claims[] {
+function watchSlot(c: StepContext, events: readonly NodeEvent[], slot: Slot, node: NodeId | null): AnswerClaims[] {
   const { actor, happening, worldNotes, number, written } = c.record;
-  const found: Claims[] = c.checks.chosen(slot)?.event === number ? [explainChoice(c, slot)] : [];
+  const found: AnswerClaims[] = c.checks.chosen(slot)?.event === number ? [explainChoice(c, slot)] : [];
   if (happening.kind === 'lose' && carriesSlot(c, happening.flight, slot, node))
     found.push([claim(c, 'message-lost', { message: toMessageRef(happening.flight), why: happening.why })]);
   for (const n of worldNotes)
@@ -234,13 +225,13 @@ function watchSlot(c: StepContext, events: readonly NodeEvent[], slot: Slot, nod
   return found;
 }
 
-export function claimProposal(c: StepContext, { slot, ballot, entry, why }: Extract<NodeEvent, { kind: 'propose' }>): Claims {
+export function claimProposal(c: StepContext, { slot, ballot, entry, why }: Extract<NodeEvent, { kind: 'propose' }>): AnswerClaims {
   const messages = sentRequests(c, ballot, [slot]);
   return [claim(c, 'propose', { leader: c.record.actor, ballot, entries: [{ slot, entry }], isRecovery: why !== 'new', messages })];
 }
 
 /** Names the quorum that has just made the slot chosen. In Raft, that can be the quorum for a later entry. */
-function explainChoice(c: StepContext, slot: Slot): Claims {
+function explainChoice(c: StepContext, slot: Slot): AnswerClaims {
   // With this switch, the nodes count a quorum that is none.
   if (c.world.config.switches.includes('small-quorum')) return [];
   // A new Raft configuration can lower the quorum, which no single vote explains.
@@ -253,7 +244,7 @@ function explainChoice(c: StepContext, slot: Slot): Claims {
   return quorum.length === 0 || decisive === slot ? quorum : [...quorum, claim(c, 'committed-with', { slot, later })];
 }
 
-function explainLearning(c: StepContext, { slot, entry, how }: Extract<NodeEvent, { kind: 'chosen' }>): Claims {
+function explainLearning(c: StepContext, { slot, entry, how }: Extract<NodeEvent, { kind: 'chosen' }>): AnswerClaims {
   if (how !== 'quorum') return deliveredMessages(c).map((message) => claim(c, 'told', { slot, message }));
   const leader = c.record.actor;
   const chosen = c.checks.chosen(slot);

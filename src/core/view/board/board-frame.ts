@@ -9,7 +9,7 @@ import type { DiskRecords } from '../records/model.ts';
 import type { StoryFrame } from './story-frame.ts';
 import type { DiagramHistory } from '../row-diagram/model.ts';
 
-export type StepMarker = Pick<Step, keyof StepPosition | 'at' | 'kind' | 'label' | 'headline' | 'episode' | 'foldedInto'> & {
+export type StepMarker = Pick<Step, keyof StepPosition | 'at' | 'kind' | 'role' | 'label' | 'headline' | 'episode' | 'foldedInto'> & {
   /** The command that the step is about, such as `x=1`, if there is exactly one. It tells apart steps with the same label. */
   readonly command?: string;
   /** Set if the step only changes a setting. */

@@ -1,7 +1,16 @@
 import { expect, it } from 'vitest';
 import { attachStops, sequenceAround, sequenceUpToQuestion, type SequenceItem } from './sequence.ts';
 
-const marker = (event: number, index = 0) => ({ event, index, at: 0, kind: 'start' as const, label: '', headline: '', episode: '' });
+const marker = (event: number, index = 0) => ({
+  event,
+  index,
+  at: 0,
+  kind: 'start' as const,
+  role: 'overview' as const,
+  label: '',
+  headline: '',
+  episode: '',
+});
 const names = (items: readonly (SequenceItem | null)[]): string[] =>
   items.map((item) => (item === null ? 'none' : `${item.step === null ? '' : `${item.event}.${item.index}`}${item.stop?.title ?? ''}`));
 

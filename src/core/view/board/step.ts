@@ -8,6 +8,7 @@ import type { Entry, Operation } from '../../../consensus/index.ts';
 import type { ReplayProgress } from '../../claims/replay-progress.ts';
 import type { StepCall } from '../../claims/rule-code-claims.ts';
 import { isSamePosition, type PositionInEvent, type StepPosition } from '../../history/step-position.ts';
+import { roleTraitsOf, type ClaimRole } from '../../claims/claim-roles.ts';
 
 export {
   compareStepPositions,
@@ -48,6 +49,8 @@ export interface StepContent {
   readonly claims: readonly Claim[];
   /** The kind of the first claim, which is the headline unless it is implied. */
   readonly kind: ClaimKind;
+  /** The role of that claim. The page does not load the rows of the claims, so it takes a step's traits from here. */
+  readonly role: ClaimRole;
   /** One to three words, for the step's marker. */
   readonly label: string;
   readonly headline: string;
@@ -123,33 +126,19 @@ export function listWithSubsteps(whole: Step): readonly Step[] {
   return listsWithSubsteps.get(whole)!;
 }
 
-const OVERVIEW_KINDS: readonly ClaimKind[] = [
-  'start',
-  'load',
-  'follower-lag',
-  'load-unchanged',
-  'time-passes',
-  'input',
-  'crash',
-  'restart',
-];
-
 /** Whether the step only summarizes a stretch of the run. */
-export const isRoutineStep = ({ kind }: Pick<StepContent, 'kind'>): boolean =>
-  kind === 'routine' || kind === 'time-passes' || kind === 'load-unchanged';
+export const isRoutineStep = ({ role }: Pick<StepContent, 'role'>): boolean => role === 'routine';
 
 /** Whether the step is about the cluster as a whole, so that the board stays zoomed out for it under load. */
-export const isOverviewStep = ({ kind }: Pick<StepContent, 'kind'>): boolean => OVERVIEW_KINDS.includes(kind);
+export const isOverviewStep = (step: Pick<StepContent, 'role'>): boolean => roleTraitsOf(step).isOverview;
 
 /** Returns the step as a board with the load chart shows it. */
 export const wordBesideChart = <T extends Step | null>(step: T): T =>
   step?.sentencesBesideChart === undefined ? step : { ...step, sentences: step.sentencesBesideChart };
 
-const WRITE_KINDS: readonly Step['kind'][] = ['request', 'propose', 'vote', 'acknowledgment-sent', 'learned'];
-
 /** Whether Next and Back stop at the step. Of the folded steps, they stop only at the parts of a write. */
-export const isSteppedStep = ({ kind, foldedInto }: Pick<Step, 'kind' | 'foldedInto'>): boolean =>
-  foldedInto === undefined || WRITE_KINDS.includes(kind);
+export const isSteppedStep = (step: Pick<Step, 'role' | 'foldedInto'>): boolean =>
+  step.foldedInto === undefined || roleTraitsOf(step).isWriteStage;
 
 /** Returns the log entries that a claim is about. */
 export function slotEntriesOf(claim: Claim): readonly { readonly entry: Entry }[] {

@@ -62,13 +62,8 @@ function withoutDecisions({ frame, step }: BoardScene): Pick<BoardScene, 'step' 
   };
 }
 
-/** In Paxos for one value, a proposer selects its value as soon as it has a quorum of promises. */
-const ELECTION_KINDS: readonly Step['kind'][] = ['elected', 'value-selected'];
-
 /** Returns the frame's step if its event elects a leader. */
 function findElectionStep({ event, board }: Frame): Step | null {
   if (board?.recentStep?.event !== event) return null;
-  return [...board.earlier, board.recentStep].some((step) => step.event === event && ELECTION_KINDS.includes(step.kind))
-    ? board.recentStep
-    : null;
+  return [...board.earlier, board.recentStep].some((step) => step.event === event && step.role === 'election') ? board.recentStep : null;
 }

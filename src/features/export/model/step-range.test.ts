@@ -3,7 +3,16 @@ import { findDefaultRange, listRangeBounds, type RangeKind, type RangeSource } f
 
 /** A run with a step at every tenth event, played five events further. */
 function makeSource(count: number, shownEvent: number | null): RangeSource {
-  const step = { index: 0, at: 0, kind: 'request', label: '', episode: '', headline: 'A step', caption: 'A step' } as const;
+  const step = {
+    index: 0,
+    at: 0,
+    kind: 'request',
+    role: 'request',
+    label: '',
+    episode: '',
+    headline: 'A step',
+    caption: 'A step',
+  } as const;
   const steps = Array.from({ length: count }, (_, i) => ({ ...step, event: 10 * i }));
   const extent = {
     branch: 1,

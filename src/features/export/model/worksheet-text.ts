@@ -1,23 +1,9 @@
 // Writes the text that a worksheet prints before a lecture's first question, from the teacher's captions and those of faults and
 // elections. This happens during the export, because a lesson file does not record a caption's author or its kind of step.
 import { endSentence, notate } from '../../../base/index.ts';
-import type { ClaimKind } from '../../../core/claims/claim.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import { composeSlide, hasGeneratedCaption, type CaptionSource } from '../../../core/view/board/draw-slide.ts';
-
-/** The faults, the repairs and the elections. The figure shows what the other steps have done. */
-const SITUATION_KINDS: ReadonlySet<ClaimKind | undefined> = new Set<ClaimKind>([
-  'input',
-  'crash',
-  'restart',
-  'dropped',
-  'message-lost',
-  'messages-lost',
-  'delivery-changed',
-  'deliveries-changed',
-  'elected',
-  'attempt',
-]);
+import { roleTraitsOf } from '../../../core/claims/claim-roles.ts';
 
 const NO_CAPTIONS_TEXT = 'The figure shows the current state.';
 
@@ -36,6 +22,6 @@ export function writeWorksheetText(stops: readonly BookmarkWithFrame[]): string 
 function selectCaption({ bookmark, frame }: BookmarkWithFrame): string[] {
   const step = frame.board?.step ?? null;
   const slide = composeSlide(step, bookmark, false);
-  const isSituation = bookmark.question === undefined && SITUATION_KINDS.has(step?.kind);
+  const isSituation = bookmark.question === undefined && step !== null && roleTraitsOf(step).setsSituation;
   return isSituation || !hasGeneratedCaption(slide, frame) ? [notate(slide.sentence)] : [];
 }

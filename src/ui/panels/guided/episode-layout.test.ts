@@ -5,7 +5,7 @@ import { fitEpisodes, foldFinishedStory, groupByEpisode, sharesOneTitle, withCha
 
 const STEPS = Array.from({ length: 30 }, (_, event) => {
   const episode = event < 4 ? 'Election' : event < 22 ? 'Failover' : 'Recovery';
-  return { event, index: 0, at: event, kind: 'start' as const, label: '', headline: '', episode };
+  return { event, index: 0, at: event, kind: 'start' as const, role: 'overview' as const, label: '', headline: '', episode };
 });
 const ITEMS = attachStops(STEPS, [{ event: 25, title: 'Why?' }]);
 

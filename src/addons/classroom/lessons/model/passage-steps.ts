@@ -2,6 +2,7 @@
 import type { ClaimKind } from '../../../../core/claims/claim.ts';
 import type { StepMarker } from '../../../../core/view/board/board-frame.ts';
 import { isRoutineStep } from '../../../../core/view/board/step.ts';
+import { roleTraitsOf } from '../../../../core/claims/claim-roles.ts';
 
 /** The steps of an ordinary command or election, the most telling first. They only fill the room that the other steps leave. */
 const ORDINARY_KINDS: readonly ClaimKind[] = [
@@ -38,8 +39,7 @@ const USUAL_STEPS = 3;
 const MAX_STEPS = 4;
 
 /** A fault or a repair is the cause of the steps after it, so it is never left out and does not count toward the limit. */
-const isFaultStep = ({ kind, changesSetting }: StepMarker): boolean =>
-  kind === 'crash' || kind === 'restart' || kind === 'dropped' || (kind === 'input' && changesSetting !== true);
+const isFaultStep = (step: StepMarker): boolean => roleTraitsOf(step).isFault && step.changesSetting !== true;
 
 /** Returns the first step of each kind of fault and of each of the most telling other kinds, in the order of the run. */
 export function choosePassageSteps(all: readonly StepMarker[], isForBeginners: boolean): StepMarker[] {

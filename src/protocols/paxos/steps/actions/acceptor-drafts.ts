@@ -2,9 +2,9 @@
 import { sameBallot, sameEntry } from '../../../../consensus/index.ts';
 import type { ClaimFields } from '../../../../core/claims/claim.ts';
 import type { RequestAnswer } from '../../../../core/claims/rule-code-claims.ts';
-import { claim, deliveredMessages, toMessageRef, type Claims } from '../../../../core/steps/step-context.ts';
+import { claim, deliveredMessages, toMessageRef } from '../../../../core/steps/step-context.ts';
 import type { Message } from '../../algorithm/messages.ts';
-import { groupOfMessage, type Draft } from './draft.ts';
+import { groupOfMessage, type Draft, type ModeClaims } from './draft.ts';
 import { notesOf, roundKey, toSlotEntry, type EventContext } from './event-context.ts';
 import { claimProgressOf, toOptionalVote, toVote } from './state-claims.ts';
 import { isHandled } from '../../../../core/sim/event-facts.ts';
@@ -19,14 +19,14 @@ function findReply({ record, world }: EventContext): Extract<Message, { type: Re
     .find((message) => message.type === 'Promise' || message.type === 'Accepted' || message.type === 'Reject');
 }
 
-export function claimVote(c: EventContext): Claims {
+export function claimVote(c: EventContext): ModeClaims {
   const vote = c.record.written.map(({ record }) => record).find((record) => record.type === 'vote');
   const messages = deliveredMessages(c).filter(({ type }) => type === 'Accept');
   return vote === undefined ? [] : [claim(c, 'votes-cast', { ...toVote(vote), nodes: [c.record.actor], messages })];
 }
 
 /** Restates one answer with its built-in reason. A repeated promise or vote has no claim. */
-function claimBuiltInAnswer(c: EventContext, { ballot, proposal, answers }: AnsweredRequest): Claims {
+function claimBuiltInAnswer(c: EventContext, { ballot, proposal, answers }: AnsweredRequest): ModeClaims {
   const { message, reply, promised, reported } = answers[0]!;
   if (reply === 'Reject')
     return [claim(c, 'requests-rejected', { ballot, entry: proposal?.entry ?? null, rejections: [{ message, promised }] })];

@@ -3,7 +3,7 @@
 import type { NodeId } from '../../../../base/index.ts';
 import { nodesWithRole } from '../../../../consensus/index.ts';
 import { RuleCodeError } from '../../../../consensus/rule-code.ts';
-import type { Claim } from '../../../../core/claims/claim.ts';
+import type { ModeClaim } from '../../../../core/claims/claim.ts';
 import type { Vocabulary } from '../../../../core/claims/parts.ts';
 import type { Moment } from '../../../../core/history/moment.ts';
 import { nodeStateReaderOf } from '../../../../core/sim/protocol/reader.ts';
@@ -11,13 +11,13 @@ import type { AnyEventRecord, InputJournalEntry } from '../../../../core/sim/typ
 import { CommandHistory } from '../../../../core/steps/commands/command-history.ts';
 import type { Detector } from '../../../../core/steps/detector.ts';
 import { explainStart } from '../../../../core/steps/run-steps.ts';
-import { claim, protocolStepsOf, type Claims } from '../../../../core/steps/step-context.ts';
+import { claim, protocolStepsOf } from '../../../../core/steps/step-context.ts';
 import { StepMemory } from '../../../../core/steps/step-memory.ts';
 import type { Step } from '../../../../core/view/board/step.ts';
 import type { Candidacy } from '../../algorithm/node.ts';
 import { asPaxosWorld } from '../../simulation/paxos-world.ts';
 import { PAXOS_STEPS } from '../paxos-steps.ts';
-import type { Draft } from './draft.ts';
+import type { Draft, ModeClaims } from './draft.ts';
 import type { EventContext } from './event-context.ts';
 import { draftEvent, draftHarm } from './event-drafts.ts';
 import { addRemarks, type ExplainedSyncs } from './remarks.ts';
@@ -31,12 +31,12 @@ const MAX_EVENTS_BEFORE_END = 256;
 
 /** What a run with rule code adds to the drafts. Its implementation loads with the sandbox. */
 export interface CodeExplainer {
-  claimCode(): Claim;
+  claimCode(): ModeClaim;
   /** Call once for each event, before `reviseDrafts`. Returns whether the event makes progress. */
   trackProgress(c: EventContext): boolean;
   /** Adds the calls of the code and the clients' steps, and leaves out those of a livelock. */
   reviseDrafts(c: EventContext, actions: readonly Draft[], harm: Draft): Draft[];
-  claimEnd(c: EventContext, steps: readonly Step[]): Claims;
+  claimEnd(c: EventContext, steps: readonly Step[]): ModeClaims;
 }
 
 export class ActionDetector implements Detector {
@@ -81,7 +81,8 @@ export class ActionDetector implements Detector {
     this.recordCandidacies();
     if (event > 0) return;
     const setup = [...(code === null ? [] : [code.claimCode()]), ...claimRoles(this.baseContext)];
-    this.list.add({ claims: explainStart(world, protocolStepsOf(world.config)).toSpliced(1, 0, ...setup) }, false);
+    const start: ModeClaims = explainStart(world, protocolStepsOf(world.config));
+    this.list.add({ claims: start.toSpliced(1, 0, ...setup) }, false);
   }
 
   observe(anyRecord: AnyEventRecord): void {
@@ -163,7 +164,7 @@ export class ActionDetector implements Detector {
   }
 }
 
-function claimRoles(run: RunState): Claims {
+function claimRoles(run: RunState): ModeClaims {
   const { config } = run.world;
   if (!config.oneValue) return [];
   const roles = claimAtLatestEvent(run, 'roles', {
@@ -181,7 +182,7 @@ function awaitsDelivery({ world, journal, hasCode }: EventContext): boolean {
   return journal.map(({ input }) => input).findLast((input) => input.kind === 'propose')?.to === undefined;
 }
 
-function claimBuiltInEnd(c: EventContext): Claims {
+function claimBuiltInEnd(c: EventContext): ModeClaims {
   const { violation } = c;
   const wentOn =
     violation === null ? [] : [claim(c, 'went-on', { invariant: violation.invariant, slot: violation.slot }, [violation.event])];

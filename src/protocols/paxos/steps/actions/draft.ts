@@ -1,21 +1,22 @@
 // A draft is the step that one action would have alone. Consecutive drafts of one group are merged into one step.
 import { formatBallot, valueOfEntry, type Vote } from '../../../../consensus/index.ts';
 import type { RuleFunctionName } from '../../../../consensus/rule-code.ts';
-import type { Claim, ClaimKind } from '../../../../core/claims/claim.ts';
+import type { ClaimKind, ModeClaim } from '../../../../core/claims/claim.ts';
 import type { IdeaName } from '../../../../core/claims/ideas.ts';
 import type { Flight } from '../../../../core/sim/types.ts';
-import type { Claims } from '../../../../core/steps/step-context.ts';
 import type { PaxosDecision } from '../../algorithm/effects.ts';
 import type { MultiPaxos } from '../../simulation/multi-paxos.ts';
 import { actionsOf, isAnswer } from './action.ts';
 
+export type ModeClaims = readonly ModeClaim[];
+
 export interface Draft {
   /** What happens, starting with the headline. A merged step keeps these claims. A draft without any gets no step. */
-  readonly claims: Claims;
+  readonly claims: ModeClaims;
   /** The resulting state. A merged step has only that of its last draft. */
-  readonly state?: Claims;
+  readonly state?: ModeClaims;
   /** The general explanations, which `addRemarks` supplies. */
-  readonly remarks?: Claims;
+  readonly remarks?: ModeClaims;
   readonly group?: string;
   /** Next passes over a detail once another step follows it. A detail does not split a group. */
   readonly isDetail?: boolean;
@@ -41,7 +42,7 @@ export function groupOfMessage({ message, from, to }: Flight<MultiPaxos>): strin
 }
 
 /** Returns one claim for the actions of both, or null if they cannot share a sentence. They belong to one group. */
-function mergePair(a: Claim, b: Claim): Claim | null {
+function mergePair(a: ModeClaim, b: ModeClaim): ModeClaim | null {
   const events = [...a.events, ...b.events];
   if (a.kind === 'promises-made' && b.kind === a.kind)
     return { ...b, events, reports: [...a.reports, ...b.reports], messages: [...a.messages, ...b.messages] };
@@ -59,7 +60,7 @@ function mergePair(a: Claim, b: Claim): Claim | null {
   return a.kind === 'rule-broken-again' && b.kind === a.kind ? a : null;
 }
 
-function mergeClaims(earlier: Claims, later: Claims): Claims {
+function mergeClaims(earlier: ModeClaims, later: ModeClaims): ModeClaims {
   const claims = [...earlier];
   for (const claim of later) {
     const i = claims.findIndex(({ kind }) => kind === claim.kind);
@@ -83,7 +84,7 @@ const SENTENCE_ORDER: readonly ClaimKind[] = [
 
 /** If the later event `isManual`, its action becomes the headline, so that the caption answers the user's click. */
 export function mergeDrafts(earlier: Draft, later: Draft, isManual: boolean): Draft {
-  const rankOf = ({ kind }: Claim): number => (isManual && kind === later.claims[0]!.kind ? -1 : SENTENCE_ORDER.indexOf(kind));
+  const rankOf = ({ kind }: ModeClaim): number => (isManual && kind === later.claims[0]!.kind ? -1 : SENTENCE_ORDER.indexOf(kind));
   return {
     ...later,
     claims: mergeClaims(earlier.claims, later.claims).toSorted((a, b) => rankOf(a) - rankOf(b)),
@@ -94,7 +95,7 @@ export function mergeDrafts(earlier: Draft, later: Draft, isManual: boolean): Dr
 const SYNC_IDEAS: readonly IdeaName[] = ['fsync', 'no-fsync', 'unsynced'];
 
 /** Lists the claims in the order of their sentences. The remarks about a reply's fsync directly follow the acceptors' answers. */
-export function listClaims({ claims, state = [], remarks = [] }: Draft): Claims {
+export function listClaims({ claims, state = [], remarks = [] }: Draft): ModeClaims {
   const aboutSync = remarks.filter((x) => x.kind === 'reply-sync' || (x.kind === 'idea' && SYNC_IDEAS.includes(x.name)));
   const afterAnswers = claims.findLastIndex((x) => actionsOf(x).some(isAnswer)) + 1;
   return [...claims.toSpliced(afterAnswers, 0, ...aboutSync), ...state, ...remarks.filter((x) => !aboutSync.includes(x))];

@@ -36,7 +36,6 @@ import {
   type LossReason,
   type MessageRef,
   type Vocabulary,
-  type Wordings,
 } from '../../../../core/claims/parts.ts';
 import { nameEntry } from '../../../../core/claims/entry-names.ts';
 import { formatNodeNames } from '../../../../core/narration/narration-helpers.ts';
@@ -49,6 +48,7 @@ import {
   wordBallotStart,
   wordReplySync,
 } from './action-wordings.ts';
+import { lasting, temporary, type ClaimRows } from '../../../../core/claims/claim-row.ts';
 
 const nodesOf = (items: readonly { readonly node: NodeId }[]): NodeId[] => [...new Set(items.map(({ node }) => node))];
 
@@ -133,10 +133,10 @@ function describeUnusedMessage({ message, reason }: OneValueEventClaims['message
   return [ignores, type === 'Decided' ? 'It already has a decision.' : 'It counts each acceptor only once.'];
 }
 
-export const EVENT_WORDINGS: Wordings<OneValueEventClaims> = {
-  attempt: wordBallotStart,
-  'reply-sync': wordReplySync,
-  broadcast({ ballot, entry, messages }, t) {
+export const ONE_VALUE_EVENT_CLAIMS = {
+  attempt: lasting('major', 'built-in', wordBallotStart),
+  'reply-sync': temporary('detail', 'built-in', ({ writers }, now) => writers.map(({ node }) => now.syncedRecords(node)), wordReplySync),
+  broadcast: lasting('detail', 'built-in', ({ ballot, entry, messages }, t) => {
     const { type, from } = messages[0]!;
     const content = entry === null ? nameBallot(ballot, t) : type === 'Accept' ? nameVote({ ballot, entry }, t) : nameEntry(entry);
     return {
@@ -145,8 +145,8 @@ export const EVENT_WORDINGS: Wordings<OneValueEventClaims> = {
       nodes: [from],
       messages: draw(messages, 'sent'),
     };
-  },
-  'promises-made': ({ ballot, reports, messages }, t) => ({
+  }),
+  'promises-made': lasting('event', 'built-in', ({ ballot, reports, messages }, t) => ({
     label: 'Promise',
     text: [
       `${nodesAndVerb(nodesOf(reports), 'promises', 'promise')} to reject anything below ${t.hidesBallots ? `the attempt of ${nodeName(ballot.node)}` : nameBallot(ballot, t)}.`,
@@ -154,8 +154,8 @@ export const EVENT_WORDINGS: Wordings<OneValueEventClaims> = {
     ],
     nodes: nodesOf(reports),
     messages: draw(messages, 'arrived'),
-  }),
-  'requests-rejected'({ ballot, entry, rejections }, t) {
+  })),
+  'requests-rejected': lasting('event', 'built-in', ({ ballot, entry, rejections }, t) => {
     const request = entry === null ? `the Prepare for ${nameBallot(ballot, t)}` : nameVote({ ballot, entry }, t);
     const text = [...groupBy(rejections, ({ promised }) => formatBallot(promised)).values()].map((group) => {
       const nodes = receiversOf(messagesOf(group));
@@ -164,21 +164,21 @@ export const EVENT_WORDINGS: Wordings<OneValueEventClaims> = {
     });
     const messages = messagesOf(rejections);
     return { label: 'Reject', text, nodes: receiversOf(messages), messages: draw(messages, 'arrived') };
-  },
-  'value-selected': (claim, t) => ({
+  }),
+  'value-selected': lasting('election', 'built-in', (claim, t) => ({
     label: sameEntry(claim.entry, claim.wanted) ? 'Own value' : 'Adopt',
     text: describeSelection(claim, t),
     nodes: [claim.node],
     captions: captionEachNode(nodesOf(claim.reports), 'promise counted'),
-  }),
-  'votes-cast': ({ nodes, messages, ...vote }, t) => ({
+  })),
+  'votes-cast': lasting('event', 'built-in', ({ nodes, messages, ...vote }, t) => ({
     label: byVocabulary('Vote', 'Accepted'),
     text: describeVotes(nodes, nameVote(vote, t)),
     nodes,
     slots: [ONE_VALUE_SLOT],
     messages: draw(messages, 'arrived'),
-  }),
-  'value-chosen'({ ballot, entry, voters, acceptors }, t) {
+  })),
+  'value-chosen': lasting('event', 'built-in', ({ ballot, entry, voters, acceptors }, t) => {
     const quorum =
       acceptors === 1
         ? 'the only acceptor'
@@ -192,8 +192,8 @@ export const EVENT_WORDINGS: Wordings<OneValueEventClaims> = {
       nodes: voters,
       slots: [ONE_VALUE_SLOT],
     };
-  },
-  'decision-learned'({ ballot, entry, source, learners, isChosen, messages }, t) {
+  }),
+  'decision-learned': lasting('event', 'built-in', ({ ballot, entry, source, learners, isChosen, messages }, t) => {
     const nodes = nodesOf(learners);
     const subject = isChosen ? nodesAndVerb(nodes, 'learns', 'learn') : nodesAndVerb(nodes, 'concludes', 'conclude');
     const evidence = source === 'Decided' ? 'Decided' : `Accepted for ${nameBallot(ballot, t)}`;
@@ -208,14 +208,14 @@ export const EVENT_WORDINGS: Wordings<OneValueEventClaims> = {
       nodes,
       messages: draw(messages, 'arrived'),
     };
-  },
-  'attempt-ended': (claim, t) => ({
+  }),
+  'attempt-ended': lasting('event', 'built-in', (claim, t) => ({
     label: claim.preemption === null ? 'Timeout' : claim.retry?.isBackoff === true ? 'Backoff' : 'Preempted',
     text: [describeAttemptEnd(claim, t), ...(claim.retry === null ? [] : [describeRetry(claim.retry)])],
     nodes: [claim.node],
     messages: draw(claim.preemption === null ? [] : [claim.preemption.message], 'arrived'),
-  }),
-  'reply-counted'({ message, ballot, count, needed }, t) {
+  })),
+  'reply-counted': lasting('event', 'built-in', ({ message, ballot, count, needed }, t) => {
     const mistake = sameBallot(ballot, message.ballot!)
       ? ''
       : `, although it answers ${t.hidesBallots ? 'another attempt' : nameBallot(message.ballot!, t)}`;
@@ -229,25 +229,25 @@ export const EVENT_WORDINGS: Wordings<OneValueEventClaims> = {
       nodes: [message.to],
       messages: draw(message.from === message.to ? [] : [message], 'arrived'),
     };
-  },
-  'message-unused': (claim, t) => ({
+  }),
+  'message-unused': lasting('event', 'built-in', (claim, t) => ({
     label: claim.message.type,
     text: describeUnusedMessage(claim, t),
     nodes: [claim.message.to],
     messages: draw([claim.message], 'arrived'),
-  }),
-  'deliveries-changed'({ action, micros, messages }) {
+  })),
+  'deliveries-changed': lasting('message-fault', 'built-in', ({ action, micros, messages }) => {
     const effect = { delay: `delayed by ${formatExactDuration(micros)}`, hold: 'held for delivery by hand', duplicate: 'duplicated' }[
       action
     ];
     const text = sentenceCase(`${nameMessages(messages)} ${agree(messages, 'is', 'are')} ${effect}.`);
     return { label: capitalize(action), text, messages: draw(messages, 'sent') };
-  },
-  'messages-lost': ({ losses }) => ({
+  }),
+  'messages-lost': lasting('message-fault', 'built-in', ({ losses }) => ({
     label: 'Lost',
     text: [...groupBy(losses, ({ why }) => LOSS_CAUSES[why])].map(([cause, group]) =>
       sentenceCase(`${nameMessages(messagesOf(group))} ${agree(group, 'is', 'are')} lost${cause}.`),
     ),
     messages: draw(messagesOf(losses), 'lost'),
-  }),
-};
+  })),
+} satisfies ClaimRows<OneValueEventClaims>;

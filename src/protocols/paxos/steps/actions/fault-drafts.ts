@@ -1,14 +1,14 @@
 // The drafts for inputs and disk faults. `core/steps` states what happens, as in any run, and this file adds the resulting state.
 import type { NodeId } from '../../../../base/index.ts';
 import { oneValueRoleOf } from '../../../../consensus/index.ts';
-import type { Claim } from '../../../../core/claims/claim.ts';
+import type { ModeClaim } from '../../../../core/claims/claim.ts';
 import type { SlotVote } from '../../../../core/claims/parts.ts';
 import type { SimulationInput } from '../../../../core/sim/types.ts';
 import { explainCrash, explainFailedSync } from '../../../../core/steps/faults/disk-steps.ts';
 import { explainInput } from '../../../../core/steps/faults/input-steps.ts';
 import { listJoinedLoadInputs } from '../../../../core/steps/load/load-input-steps.ts';
 import { claim, type Claims } from '../../../../core/steps/step-context.ts';
-import type { Draft } from './draft.ts';
+import type { Draft, ModeClaims } from './draft.ts';
 import { isDiskFull, type EventContext } from './event-context.ts';
 import { draftDeliveryChange, draftLoss } from './message-drafts.ts';
 import { draftNeutral } from './neutral-claims.ts';
@@ -17,11 +17,11 @@ import { isFaultOrRepairOf } from '../../../../core/sim/input-kinds.ts';
 
 const MAX_NAMED_PROPOSERS = 2;
 
-const claimAcceptorsUp = (c: EventContext, node: NodeId): Claims =>
+const claimAcceptorsUp = (c: EventContext, node: NodeId): ModeClaims =>
   node > c.world.config.nodes ? [] : [claim(c, 'acceptors-available', findAvailableAcceptors(c, null))];
 
 /** Says how many acceptors the proposers reach, starting with the proposer that reaches the fewest. */
-function claimProposersReach(c: EventContext): Claims {
+function claimProposersReach(c: EventContext): ModeClaims {
   const { nodes, config } = c.world;
   return nodes
     .filter(({ id, status, node }) => status === 'up' && (node.oneValue!.wanted !== null || oneValueRoleOf(config, id) === 'proposer'))
@@ -31,7 +31,7 @@ function claimProposersReach(c: EventContext): Claims {
     .map((available) => claim(c, 'acceptors-available', available));
 }
 
-function claimRestoredState(c: EventContext, node: NodeId): Claims {
+function claimRestoredState(c: EventContext, node: NodeId): ModeClaims {
   if (node > c.world.config.nodes) return [];
   if (!c.hasCode) return [claim(c, 'acceptor-state', readAcceptor(c.world.node(node)))];
   const { promised, log } = c.world.node(node).node;
@@ -43,7 +43,7 @@ function claimRestoredState(c: EventContext, node: NodeId): Claims {
   return [claim(c, 'acceptor-memory', { node, promised, votes })];
 }
 
-function claimResultingState(c: EventContext, fault: Claim): Claims {
+function claimResultingState(c: EventContext, fault: ModeClaim): ModeClaims {
   if (fault.kind === 'restart') return fault.isDamaged ? [] : claimRestoredState(c, fault.node);
   // The other claims count the built-in quorums.
   if (c.hasCode) return [];
@@ -56,7 +56,7 @@ function claimResultingState(c: EventContext, fault: Claim): Claims {
 }
 
 /** A run for one value has proposers instead of a leader. */
-function adaptToOneValue({ journal, record }: EventContext, fault: Claim): Claim {
+function adaptToOneValue({ journal, record }: EventContext, fault: ModeClaim): ModeClaim {
   if (fault.kind === 'crash') return { ...fault, wasLeader: false };
   if (fault.kind !== 'restart') return fault;
   const wasProposer = journal.some(({ event, input }) => event < record.number && input.kind === 'propose' && input.node === fault.node);

@@ -5,11 +5,11 @@ import type { SlotEntry } from '../../../../core/claims/parts.ts';
 import { diskRowsBetween } from '../../../../core/sim/cluster/disk.ts';
 import { configuredQuorumSize } from '../../../../core/sim/config/quorums.ts';
 import type { Flight } from '../../../../core/sim/types.ts';
-import { claim, commandsOf, deliveredMessages, mayBeForgotten, sentMessages, type Claims } from '../../../../core/steps/step-context.ts';
+import { claim, commandsOf, deliveredMessages, mayBeForgotten, sentMessages } from '../../../../core/steps/step-context.ts';
 import type { PaxosDecisionOfKind } from '../../algorithm/effects.ts';
 import type { ChosenEntry } from '../../checks/choice-tracker.ts';
 import type { MultiPaxos } from '../../simulation/multi-paxos.ts';
-import { groupOfMessage, groupOfVote, type Draft } from './draft.ts';
+import { groupOfMessage, groupOfVote, type Draft, type ModeClaims } from './draft.ts';
 import { actorOf, hasUserCommand, notesOf, roundKey, toSlotEntry, type EventContext } from './event-context.ts';
 import { claimBroadcasts } from './proposer-drafts.ts';
 import {
@@ -48,13 +48,13 @@ export function draftChoices(c: EventContext): Draft[] {
   });
 }
 
-function claimIfNotChosen(c: EventContext, { slot, entry }: SlotEntry): Claims {
+function claimIfNotChosen(c: EventContext, { slot, entry }: SlotEntry): ModeClaims {
   const first = c.checks.chosen(slot)?.entry ?? null;
   const mayBeRight = first === null ? mayBeForgotten(c, slot) : sameEntry(first, entry);
   return mayBeRight ? [] : [claim(c, 'not-first-chosen', { slot, entry, first })];
 }
 
-function claimApplication(c: EventContext, learned: readonly SlotEntry[]): Claims {
+function claimApplication(c: EventContext, learned: readonly SlotEntry[]): ModeClaims {
   if (c.world.config.oneValue) return [];
   const node = c.record.actor;
   const applied = notesOf(c, 'apply');

@@ -1,24 +1,17 @@
 // The drafts for what a proposer does in one event.
 import { groupBy } from '../../../../base/index.ts';
 import { compareBallots, ONE_VALUE_SLOT, sameBallot, sameEntry } from '../../../../consensus/index.ts';
-import type { Claim } from '../../../../core/claims/claim.ts';
+import type { ModeClaim } from '../../../../core/claims/claim.ts';
 import type { VoteReport } from '../../../../core/claims/one-value-claims.ts';
-import {
-  claim,
-  deliveredMessages,
-  oneFlightPerLink,
-  sentMessages,
-  toMessageRef,
-  type Claims,
-} from '../../../../core/steps/step-context.ts';
+import { claim, deliveredMessages, oneFlightPerLink, sentMessages, toMessageRef } from '../../../../core/steps/step-context.ts';
 import type { PaxosDecisionOfKind } from '../../algorithm/effects.ts';
 import { claimVote } from './acceptor-drafts.ts';
-import { groupOfMessage, groupOfVote, type Draft } from './draft.ts';
+import { groupOfMessage, groupOfVote, type Draft, type ModeClaims } from './draft.ts';
 import { actorOf, hasUserCommand, notesOf, roundKey, toSlotEntry, type EventContext } from './event-context.ts';
 import { claimProgress, claimUnreachableQuorum, toOptionalVote, toVote } from './state-claims.ts';
 
 /** One sync can release the Prepare messages of several ballots, each of which gets a claim. */
-export function claimBroadcasts(c: EventContext, type: 'Prepare' | 'Accept' | 'Decided'): Claims {
+export function claimBroadcasts(c: EventContext, type: 'Prepare' | 'Accept' | 'Decided'): ModeClaims {
   const flights = c.record.sent.filter(({ message, sentBy }) => message.type === type && sentBy === c.record.number);
   return [...groupBy(flights, groupOfMessage).values()].map((group) => {
     const { message } = group[0]!;
@@ -62,7 +55,7 @@ export function draftPhase1End(c: EventContext): Draft[] {
 }
 
 /** Gives the built-in reason for a proposal: the votes that the promises have reported. */
-function claimSelection(c: EventContext, note: PaxosDecisionOfKind<'propose'>): Claim {
+function claimSelection(c: EventContext, note: PaxosDecisionOfKind<'propose'>): ModeClaim {
   const { id, oneValue } = actorOf(c);
   const candidacy = c.candidacies.get(id);
   const promises = candidacy && sameBallot(candidacy.ballot, note.ballot) ? [...candidacy.promises] : [];

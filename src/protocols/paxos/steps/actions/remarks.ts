@@ -1,12 +1,12 @@
 // Adds general explanations to a draft: the ideas of `core/claims/ideas.ts`, and a reply's wait for fsync.
 import { sameEntry } from '../../../../consensus/index.ts';
-import type { Claim } from '../../../../core/claims/claim.ts';
+import type { ModeClaim } from '../../../../core/claims/claim.ts';
 import { isUnsafeConfig, repliesBeforeSync } from '../../../../core/sim/index.ts';
 import type { SimulationInput } from '../../../../core/sim/types.ts';
 import { runningLeaders } from '../../../../core/steps/delays/connectivity.ts';
-import { claim, deliveredMessages, claimIdeaOnce, type Claims } from '../../../../core/steps/step-context.ts';
+import { claim, deliveredMessages, claimIdeaOnce } from '../../../../core/steps/step-context.ts';
 import { actionsOf, type Action } from './action.ts';
-import type { Draft } from './draft.ts';
+import type { Draft, ModeClaims } from './draft.ts';
 import { actorOf, type EventContext } from './event-context.ts';
 import { traitsOf } from '../../../../core/sim/input-kinds.ts';
 
@@ -25,7 +25,7 @@ function keepsRules(c: EventContext): boolean {
 }
 
 /** An input can ask for a round below one that the node has seen, and a restart can make it forget one. */
-function explainBallot(c: EventContext): Claims {
+function explainBallot(c: EventContext): ModeClaims {
   if (!c.memory.takeIdea('ballot')) return [];
   const mayBeLower = hasHadInput(c, (input) =>
     input.kind === 'propose' ? input.round !== undefined : traitsOf(input).restartsNodes === true,
@@ -34,7 +34,7 @@ function explainBallot(c: EventContext): Claims {
 }
 
 /** Random timeouts do not explain a node that campaigns again, or against a running leader. */
-function explainTimeout(c: EventContext): Claims {
+function explainTimeout(c: EventContext): ModeClaims {
   const { world, record, memory, protocol } = c;
   const isTimeout =
     record.happening.kind === 'timer' && record.happening.timer === 'election' && memory.roleBefore(record.actor) === undefined;
@@ -45,7 +45,7 @@ function explainTimeout(c: EventContext): Claims {
   );
 }
 
-function explainSync(c: EventContext, reply: 'Promise' | 'Accepted', group: Draft['group'], explained: ExplainedSyncs): Claims {
+function explainSync(c: EventContext, reply: 'Promise' | 'Accepted', group: Draft['group'], explained: ExplainedSyncs): ModeClaims {
   const { actor: node, written, sent, at } = c.record;
   const { config } = c.world;
   const row = written.findLast(({ record }) => record.type === (reply === 'Promise' ? 'promise' : 'vote'));
@@ -67,7 +67,7 @@ function explainSync(c: EventContext, reply: 'Promise' | 'Accepted', group: Draf
   ];
 }
 
-function explainAction(c: EventContext, { type }: Action, { group }: Draft, syncs: ExplainedSyncs): Claims {
+function explainAction(c: EventContext, { type }: Action, { group }: Draft, syncs: ExplainedSyncs): ModeClaims {
   switch (type) {
     case 'start':
       return [...explainBallot(c), ...explainTimeout(c)];
@@ -83,7 +83,7 @@ function explainAction(c: EventContext, { type }: Action, { group }: Draft, sync
 }
 
 /** Returns the ideas that depend on more than the type of an action. */
-function explainClaim(c: EventContext, stated: Claim): Claims {
+function explainClaim(c: EventContext, stated: ModeClaim): ModeClaims {
   const { world } = c;
   switch (stated.kind) {
     case 'broadcast':

@@ -2,16 +2,16 @@
 import { formatWordList, nodeName, phrase, pluralize } from '../../../../base/index.ts';
 import type { ClaimWordingOverrides } from '../../../../core/claims/claim.ts';
 import {
-  DISK_WORDINGS,
+  DISK_CLAIMS,
   describeKeptRecords,
   listMissingEntries,
   type LostRecords,
   type RecordSummary,
 } from '../../../../core/claims/disk-claims.ts';
-import { FAULT_WORDINGS } from '../../../../core/claims/fault-claims.ts';
+import { FAULT_CLAIMS } from '../../../../core/claims/fault-claims.ts';
 import { nameBallot, nodesAndVerb, inBallot, type Vocabulary } from '../../../../core/claims/parts.ts';
 import { nameEntry } from '../../../../core/claims/entry-names.ts';
-import { RUN_WORDINGS } from '../../../../core/claims/run-claims.ts';
+import { RUN_CLAIMS } from '../../../../core/claims/run-claims.ts';
 import { formatNodeNames } from '../../../../core/narration/narration-helpers.ts';
 
 function nameRecords(records: RecordSummary, t: Vocabulary): string {
@@ -47,16 +47,16 @@ export const SHARED_CLAIM_WORDINGS: ClaimWordingOverrides = {
   }),
   // The outcome is the headline.
   summary: () => ({ label: 'Summary', text: [] }),
-  'went-on': (claim, t) => RUN_WORDINGS['went-on']({ ...claim, slot: null }, t),
+  'went-on': (claim, t) => RUN_CLAIMS['went-on'].word({ ...claim, slot: null }, t),
   input(claim, t) {
     const { input } = claim;
-    const wording = FAULT_WORDINGS.input(claim, t);
+    const wording = FAULT_CLAIMS.input.word(claim, t);
     return input.kind === 'damage'
       ? { ...wording, text: `Record ${input.lsn} on the disk of ${nodeName(input.node)} is corrupted.` }
       : wording;
   },
   crash(claim, t) {
-    const wording = DISK_WORDINGS.crash({ ...claim, lostRecords: 0 }, t);
+    const wording = DISK_CLAIMS.crash.word({ ...claim, lostRecords: 0 }, t);
     return { ...wording, text: [wording.text, describeLoss('It', claim.lost, t)].flat() };
   },
   'records-lost': ({ nodes, lost }, t) => ({
@@ -67,7 +67,7 @@ export const SHARED_CLAIM_WORDINGS: ClaimWordingOverrides = {
     nodes,
   }),
   'sync-retried': (claim, t) => ({
-    ...DISK_WORDINGS['sync-retried'](claim, t),
+    ...DISK_CLAIMS['sync-retried'].word(claim, t),
     text: [
       `The fsync of ${nodeName(claim.node)} returns an error, and ${nodeName(claim.node)} tries again.`,
       `The second fsync reports success, but ${nameRecords(claim.records, t)} never reached the disk.`,

@@ -13,16 +13,16 @@ import {
   type Entry,
   type Vote,
 } from '../../../../consensus/index.ts';
-import type { Claim, ClaimFields, ClaimKind } from '../../../../core/claims/claim.ts';
+import type { Claim, ClaimFields, ClaimKind, ModeClaim } from '../../../../core/claims/claim.ts';
 import { intactRecords, newestRecords } from '../../../../core/sim/cluster/disk.ts';
 import { configuredQuorumSize } from '../../../../core/sim/config/quorums.ts';
 import type { InputJournalEntry, InvariantChecks, SimNode, World, SimulationInput } from '../../../../core/sim/types.ts';
-import type { Claims } from '../../../../core/steps/step-context.ts';
 import { requiredVotes } from '../../algorithm/configuration.ts';
 import type { Message } from '../../algorithm/messages.ts';
 import type { PaxosNode } from '../../algorithm/node.ts';
 import type { MultiPaxos } from '../../simulation/multi-paxos.ts';
 import { erasesRecords } from '../../../../core/sim/input-kinds.ts';
+import type { ModeClaims } from './draft.ts';
 
 export interface RunState {
   readonly world: World<MultiPaxos>;
@@ -31,8 +31,8 @@ export interface RunState {
 }
 
 /** Makes a claim that the latest event supports. */
-export const claimAtLatestEvent = <K extends ClaimKind>({ world }: RunState, kind: K, fields: ClaimFields[K]): Claim =>
-  ({ kind, ...fields, events: world.events === 0 ? [] : [world.events - 1] }) as unknown as Claim;
+export const claimAtLatestEvent = <K extends ClaimKind>({ world }: RunState, kind: K, fields: ClaimFields[K]): Claim<K> =>
+  ({ kind, ...fields, events: world.events === 0 ? [] : [world.events - 1] }) as unknown as Claim<K>;
 
 /** Copies the vote out of a record or message that has further fields. */
 export const toVote = ({ ballot, entry }: Vote): Vote => ({ ballot, entry });
@@ -56,7 +56,7 @@ export function isChosenValue(run: RunState, entry: Entry): boolean {
 export const countedVotersOf = ({ settings, oneValue }: PaxosNode, ballot: Ballot): NodeId[] =>
   settings.members.filter((id) => ((oneValue!.votesSeen.get(formatBallot(ballot)) ?? 0) & nodeBit(id)) !== 0);
 
-export const claimOutcome = (run: RunState): Claim => claimAtLatestEvent(run, 'value-outcome', { chosen: chosenVoteOf(run) });
+export const claimOutcome = (run: RunState): ModeClaim => claimAtLatestEvent(run, 'value-outcome', { chosen: chosenVoteOf(run) });
 
 /** Finds the values other than the first chosen one for which a quorum of disks has synced votes in one ballot. */
 export function findConflictingChoices(run: RunState): ClaimFields['conflicting-choice'][] {
@@ -73,7 +73,7 @@ export function findConflictingChoices(run: RunState): ClaimFields['conflicting-
 }
 
 /** Like `claimOutcome`, but reads the whole disks, to report a second chosen value. */
-export function claimFinalOutcome(run: RunState): Claim {
+export function claimFinalOutcome(run: RunState): ModeClaim {
   const [conflict] = findConflictingChoices(run);
   return conflict === undefined ? claimOutcome(run) : claimAtLatestEvent(run, 'conflicting-choice', conflict);
 }
@@ -95,7 +95,7 @@ function hasWrittenVote({ disk, node }: SimNode<MultiPaxos>, { ballot, entry }: 
 const mayEraseVotes = (input: SimulationInput): boolean => erasesRecords(input) || input.kind === 'fail-sync';
 
 /** Says how far the proposal is from being chosen, or what is chosen. */
-export function claimProgress(run: RunState, vote: Vote): Claim {
+export function claimProgress(run: RunState, vote: Vote): ModeClaim {
   const { world, journal } = run;
   const mayLackVotes = journal.some(({ event, input }) => event < world.events && mayEraseVotes(input));
   if (chosenVoteOf(run) !== null || mayLackVotes) return claimOutcome(run);
@@ -103,7 +103,7 @@ export function claimProgress(run: RunState, vote: Vote): Claim {
   return claimAtLatestEvent(run, 'vote-count', { ...toVote(vote), nodes, needed: configuredQuorumSize(world.config, 'phase2') });
 }
 
-export const claimProgressOf = (run: RunState, message: Message): Claims =>
+export const claimProgressOf = (run: RunState, message: Message): ModeClaims =>
   message.type === 'Accept' ? [claimProgress(run, message)] : [];
 
 export function listDecisions(run: RunState): ClaimFields['decisions-known']['decisions'] {
@@ -118,12 +118,12 @@ export function listDecisions(run: RunState): ClaimFields['decisions-known']['de
 }
 
 /** Says who knows the decision, unless there is nothing to know. */
-export function claimDecisions(run: RunState): Claims {
+export function claimDecisions(run: RunState): ModeClaims {
   const decisions = listDecisions(run);
   return decisions.length === 0 && chosenVoteOf(run) === null ? [] : [claimAtLatestEvent(run, 'decisions-known', { decisions })];
 }
 
-export function claimHeldMessages(run: RunState): Claims {
+export function claimHeldMessages(run: RunState): ModeClaims {
   const count = run.world.agenda.held().length;
   return count === 0 ? [] : [claimAtLatestEvent(run, 'messages-held', { count })];
 }
@@ -139,7 +139,7 @@ export function findAvailableAcceptors(run: RunState, node: NodeId | null): Clai
 }
 
 /** Says so if the node cannot reach a quorum. */
-export function claimUnreachableQuorum(run: RunState, node: NodeId): Claims {
+export function claimUnreachableQuorum(run: RunState, node: NodeId): ModeClaims {
   const available = findAvailableAcceptors(run, node);
   return available.nodes.length < available.needed ? [claimAtLatestEvent(run, 'acceptors-available', available)] : [];
 }
@@ -154,7 +154,7 @@ export function readAcceptor(acceptor: SimNode<MultiPaxos>): ClaimFields['accept
   return { node: id, promised: promised.round === 0 ? null : promised, vote: toOptionalVote(vote), isFromDisk };
 }
 
-export function claimProposerState(run: RunState, node: PaxosNode): Claims {
+export function claimProposerState(run: RunState, node: PaxosNode): ModeClaims {
   const { wanted } = node.oneValue!;
   if (wanted === null) return [];
   const { ballot, candidacy, leadership } = node;

@@ -2,10 +2,11 @@
 import { byVocabulary, nodeName, phrase, pluralize, type NodeId } from '../../../../base/index.ts';
 import { nameWantedValue, ONE_VALUE_SLOT } from '../../../../consensus/index.ts';
 import type { OneValueStateClaims } from '../../../../core/claims/one-value-claims.ts';
-import { agree, inBallot, joinClauses, nameBallot, nodesAndVerb, type Wordings } from '../../../../core/claims/parts.ts';
+import { agree, inBallot, joinClauses, nameBallot, nodesAndVerb } from '../../../../core/claims/parts.ts';
 import { nameEntry } from '../../../../core/claims/entry-names.ts';
 import { formatNodeNames } from '../../../../core/narration/narration-helpers.ts';
 import { nameVote } from './action-wordings.ts';
+import { lasting, temporary, type ClaimRows } from '../../../../core/claims/claim-row.ts';
 
 const STATUS_CLAUSES = {
   up: '',
@@ -17,45 +18,65 @@ const STATUS_CLAUSES = {
 const describeRole = (nodes: readonly NodeId[], role: string): string[] =>
   nodes.length === 0 ? [] : [nodesAndVerb(nodes, `is the ${role}`, `are the ${role}s`)];
 
-export const STATE_WORDINGS: Wordings<OneValueStateClaims> = {
-  roles({ acceptors, proposers, learners }) {
+export const ONE_VALUE_STATE_CLAIMS = {
+  roles: lasting('reason', 'built-in', ({ acceptors, proposers, learners }) => {
     const ownProposals = proposers.length === 0 ? ['an acceptor can also propose'] : [];
     const clauses = [...describeRole(proposers, 'proposer'), ...describeRole(acceptors, 'acceptor'), ...describeRole(learners, 'learner')];
     return { text: `${joinClauses([...clauses, ...ownProposals])}.` };
-  },
-  'value-outcome': ({ chosen }, t) => ({
-    text:
-      chosen === null
-        ? 'Nothing is chosen yet.'
-        : `${nameEntry(chosen.entry)} was chosen${t.hidesBallots ? '' : ` ${inBallot(chosen.ballot, t)}`}.`,
   }),
-  'conflicting-choice': ({ first, voters, ...vote }, t) => ({
+  'value-outcome': temporary(
+    'detail',
+    'neutral',
+    (_claim, now) => now.isChosen(ONE_VALUE_SLOT),
+    ({ chosen }, t) => ({
+      text:
+        chosen === null
+          ? 'Nothing is chosen yet.'
+          : `${nameEntry(chosen.entry)} was chosen${t.hidesBallots ? '' : ` ${inBallot(chosen.ballot, t)}`}.`,
+    }),
+  ),
+  'conflicting-choice': lasting('event', 'neutral', ({ first, voters, ...vote }, t) => ({
     label: 'Two values',
     text: [
       `Both ${nameEntry(first)} and ${nameEntry(vote.entry)} are chosen.`,
       `${formatNodeNames(voters)}, a quorum, ${agree(voters, 'has', 'have')} ${phrase('voted for')} ${nameVote(vote, t)}, although ${nameEntry(first)} was chosen first.`,
     ],
     nodes: voters,
-  }),
-  'vote-count'({ nodes, needed, ...vote }, t) {
-    if (nodes.length >= needed)
-      return {
-        text: `${nameEntry(vote.entry)} will be chosen once ${pluralize(needed, 'acceptor has', 'acceptors have')} it on disk ${inBallot(vote.ballot, t)}.`,
-      };
-    const voters = nodes.length === 0 ? 'no acceptor holds' : `only ${nodesAndVerb(nodes, 'holds', 'hold')}`;
-    return { text: `Nothing is chosen yet: ${voters} ${nameVote(vote, t)}, and a quorum is ${needed}.` };
-  },
-  'decisions-known'({ decisions }) {
-    if (decisions.length === 0) return { text: 'No running node knows that a value is chosen.' };
-    const clauses = decisions.map(({ entry, nodes, isChosen }) => {
-      const subject =
-        isChosen && decisions.length === 1 ? nodesAndVerb(nodes, 'knows', 'know') : nodesAndVerb(nodes, 'believes', 'believe');
-      return `${subject} that ${nameEntry(entry)} is chosen`;
-    });
-    return { text: `${decisions.length > 1 ? 'The nodes disagree: ' : ''}${joinClauses(clauses)}.` };
-  },
-  'messages-held': ({ count }) => ({ text: `${pluralize(count, 'message has', 'messages have')} not been delivered.` }),
-  'acceptors-available'({ node, nodes, needed }) {
+  })),
+  'vote-count': temporary(
+    'detail',
+    'built-in',
+    (_claim, now) => [now.isChosen(ONE_VALUE_SLOT), now.nodes.map(now.writtenRecords)],
+    ({ nodes, needed, ...vote }, t) => {
+      if (nodes.length >= needed)
+        return {
+          text: `${nameEntry(vote.entry)} will be chosen once ${pluralize(needed, 'acceptor has', 'acceptors have')} it on disk ${inBallot(vote.ballot, t)}.`,
+        };
+      const voters = nodes.length === 0 ? 'no acceptor holds' : `only ${nodesAndVerb(nodes, 'holds', 'hold')}`;
+      return { text: `Nothing is chosen yet: ${voters} ${nameVote(vote, t)}, and a quorum is ${needed}.` };
+    },
+  ),
+  'decisions-known': temporary(
+    'detail',
+    'neutral',
+    (_claim, now) => now.nodes.map((id) => now.knowsChosen(id, ONE_VALUE_SLOT)),
+    ({ decisions }) => {
+      if (decisions.length === 0) return { text: 'No running node knows that a value is chosen.' };
+      const clauses = decisions.map(({ entry, nodes, isChosen }) => {
+        const subject =
+          isChosen && decisions.length === 1 ? nodesAndVerb(nodes, 'knows', 'know') : nodesAndVerb(nodes, 'believes', 'believe');
+        return `${subject} that ${nameEntry(entry)} is chosen`;
+      });
+      return { text: `${decisions.length > 1 ? 'The nodes disagree: ' : ''}${joinClauses(clauses)}.` };
+    },
+  ),
+  'messages-held': temporary(
+    'reason',
+    'neutral',
+    (_claim, now) => now.heldMessages(),
+    ({ count }) => ({ text: `${pluralize(count, 'message has', 'messages have')} not been delivered.` }),
+  ),
+  'acceptors-available': lasting('reason', 'built-in', ({ node, nodes, needed }) => {
     const available =
       node === null
         ? `${pluralize(nodes.length, 'acceptor is', 'acceptors are')} running`
@@ -63,12 +84,12 @@ export const STATE_WORDINGS: Wordings<OneValueStateClaims> = {
     return {
       text: `${available}${node !== null && nodes.includes(node) ? ', counting itself' : ''}, ${nodes.length < needed ? 'but' : 'and'} a quorum is ${needed}.`,
     };
-  },
-  'node-status': ({ node, role, status }) => ({
+  }),
+  'node-status': lasting('reason', 'neutral', ({ node, role, status }) => ({
     text: `${nodeName(node)} is ${role === 'acceptor' ? 'an' : 'a'} ${role}${STATUS_CLAUSES[status]}.`,
     nodes: [node],
-  }),
-  'acceptor-state'({ node, promised, vote, isFromDisk }, t) {
+  })),
+  'acceptor-state': lasting('reason', 'neutral', ({ node, promised, vote, isFromDisk }, t) => {
     const promise = promised === null ? 'no promise' : `a promise for ${nameBallot(promised, t)}`;
     const lastVote = vote === null ? `no ${phrase('vote')}` : `${byVocabulary('a vote for', 'the accepted value')} ${nameVote(vote, t)}`;
     return {
@@ -76,8 +97,8 @@ export const STATE_WORDINGS: Wordings<OneValueStateClaims> = {
       nodes: [node],
       slots: [ONE_VALUE_SLOT],
     };
-  },
-  'proposer-state'({ node, wanted, attempt }, t) {
+  }),
+  'proposer-state': lasting('reason', 'built-in', ({ node, wanted, attempt }, t) => {
     const wants = `${nodeName(node)} wants ${nameWantedValue(wanted, nameEntry)}`;
     if (attempt === null) return { text: `${wants}, and has no attempt in progress.` };
     const { ballot, entry, nodes, needed } = attempt;
@@ -85,11 +106,11 @@ export const STATE_WORDINGS: Wordings<OneValueStateClaims> = {
     const counted = nodes.length === 0 ? 'none' : `${agree(nodes, 'that', 'those')} of ${formatNodeNames(nodes)}`;
     const replies = pluralize(needed, entry === null ? 'promise' : phrase('vote:counted'));
     return { text: [`${wants}, and ${activity}.`, `It needs ${replies}, and has counted ${counted}.`] };
-  },
-  'node-decision': ({ node, entry, isChosen }) => ({
+  }),
+  'node-decision': lasting('reason', 'neutral', ({ node, entry, isChosen }) => ({
     text:
       entry === null
         ? `${nodeName(node)} knows of no decision.`
         : `${nodeName(node)} ${isChosen ? 'knows' : 'believes'} that ${nameEntry(entry)} is chosen.`,
-  }),
-};
+  })),
+} satisfies ClaimRows<OneValueStateClaims>;

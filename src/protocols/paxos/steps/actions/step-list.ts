@@ -4,12 +4,11 @@ import { sameBallot } from '../../../../consensus/index.ts';
 import type { Vocabulary } from '../../../../core/claims/parts.ts';
 import { episodeOf, NORMAL_OPERATION_EPISODE } from '../../../../core/steps/display/episodes.ts';
 import { renderStep, vocabularyOf } from '../../../../core/steps/display/render-step.ts';
-import type { Claims } from '../../../../core/steps/step-context.ts';
 import type { Step } from '../../../../core/view/board/step.ts';
 import { actionsOf, isAnswer } from './action.ts';
-import { listClaims, mergeDrafts, type Draft } from './draft.ts';
+import { listClaims, mergeDrafts, type Draft, type ModeClaims } from './draft.ts';
 import type { EventContext } from './event-context.ts';
-import type { Claim } from '../../../../core/claims/claim.ts';
+import type { ModeClaim } from '../../../../core/claims/claim.ts';
 
 /** An idea waits for a later step if this one already has an idea, or would have more sentences than this after its headline. */
 const MAX_SENTENCES_WITH_IDEA = 3;
@@ -57,7 +56,7 @@ export class StepList {
   }
 
   /** Returns a last step without adding it, because a later event can withdraw it. */
-  makeSummary(claims: Claims): Step {
+  makeSummary(claims: ModeClaims): Step {
     this.foldLastDetail();
     return this.makeStep(claims);
   }
@@ -86,7 +85,7 @@ export class StepList {
   }
 
   /** A merged step can end after the fsync of its first writers. */
-  private markReleased(stated: Claim): Claim {
+  private markReleased(stated: ModeClaim): ModeClaim {
     if (stated.kind !== 'reply-sync' || !stated.waits) return stated;
     const holdsReply = (node: NodeId): boolean =>
       this.run.world.node(node).disk.held.some(({ sends }) => sends.some(({ message }) => message.type === stated.reply));
@@ -132,7 +131,7 @@ export class StepList {
     this.steps[this.steps.lastIndexOf(step)] = { ...step, foldedInto: this.position.event };
   }
 
-  private makeStep(claims: Claims): Step {
+  private makeStep(claims: ModeClaims): Step {
     const { event, at } = this.position;
     const previous = this.steps.at(-1);
     const index = previous?.event === event ? previous.index + 1 : 0;
@@ -147,7 +146,7 @@ export class StepList {
     };
   }
 
-  private nameEpisode(claims: Claims): string {
+  private nameEpisode(claims: ModeClaims): string {
     const headline = claims[0]!;
     const { oneValue } = this.run.world.config;
     const action = claims.flatMap(actionsOf).find(({ type }) => type === 'start') ?? actionsOf(headline)[0];

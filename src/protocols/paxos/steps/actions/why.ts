@@ -14,10 +14,17 @@ import type { MessageRef } from '../../../../core/claims/parts.ts';
 import type { NodeCall } from '../../../../core/claims/rule-code-claims.ts';
 import { commandsOf, isSameCommand } from '../../../../core/steps/step-context.ts';
 import type { WhyQuestion } from '../../../../core/steps/why/answer-why.ts';
-import { findNodeStopCause, lastCauseIn, recentSteps, type Findings, type Inquiry } from '../../../../core/steps/why/inquiry.ts';
+import {
+  answerVocabularyOf,
+  findNodeStopCause,
+  lastCauseIn,
+  recentSteps,
+  type Findings,
+  type Inquiry,
+} from '../../../../core/steps/why/inquiry.ts';
 import { asPaxosWorld } from '../../simulation/paxos-world.ts';
 import { actionsOf, isAnswer, type Action, type ActionType } from './action.ts';
-import { isNeutral } from './neutral-claims.ts';
+import { isNeutralIn } from './neutral-claims.ts';
 import {
   acceptorsOf,
   chosenVoteOf,
@@ -88,7 +95,7 @@ export function explainNode(inquiry: Inquiry, id: NodeId): Findings {
   const simNode = run.world.node(id);
   const { node, status } = simNode;
   const role = oneValueRoleOf(run.world.config, id);
-  const claims = [claimAtLatestEvent(run, 'node-status', { node: id, role, status })];
+  const claims: Claim[] = [claimAtLatestEvent(run, 'node-status', { node: id, role, status })];
   const filters: ClaimFilter[] = [];
   if (role === 'acceptor') {
     const acceptor = readAcceptor(simNode);
@@ -163,9 +170,11 @@ export function reviseFindings(inquiry: Inquiry, asked: WhyQuestion, findings: F
   const { world, event } = inquiry.moment;
   const question = asked.kind === 'slot' && world.config.oneValue ? { ...asked, slot: ONE_VALUE_SLOT } : asked;
   const steps = recentSteps(inquiry, 'whole');
+  const loaded = answerVocabularyOf(world.config);
   const claims = findings.claims.flatMap((claim): Claim | [] => {
     if (claim.kind === 'vote-count') return { kind: 'value-outcome', chosen: null, events: [event - 1] };
-    return isNeutral(claim) || (claim.kind === 'waiting' && (claim.wait.reason === 'rule-code' || world.node(claim.node).status !== 'up'))
+    return isNeutralIn(loaded, claim) ||
+      (claim.kind === 'waiting' && (claim.wait.reason === 'rule-code' || world.node(claim.node).status !== 'up'))
       ? claim
       : [];
   });
@@ -176,7 +185,7 @@ export function reviseFindings(inquiry: Inquiry, asked: WhyQuestion, findings: F
     (c) => c.kind === 'rule-broken' && isCallAbout(c, question),
     (c) => c.kind === 'rule-broken-again' && isCallAbout(c, question),
   ];
-  const kept = findings.causes.filter((cause) => cause?.claims.every((c) => isNeutral(c) || actionsOf(c).length > 0));
+  const kept = findings.causes.filter((cause) => cause?.claims.every((c) => isNeutralIn(loaded, c) || actionsOf(c).length > 0));
   const causes = [...kept, ...filters.map((matches) => lastCauseIn(steps, matches))];
   // An answer and the choice that it causes can share a step.
   return {

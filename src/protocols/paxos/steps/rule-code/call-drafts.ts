@@ -1,6 +1,6 @@
 // Adds the calls of rule code to the drafts of an event. The first call that violates a property gets a step of its own.
 import type { RuleCode, RuleProgram } from '../../../../consensus/rule-code.ts';
-import type { Claim } from '../../../../core/claims/claim.ts';
+import type { ModeClaim } from '../../../../core/claims/claim.ts';
 import type { NodeCall } from '../../../../core/claims/rule-code-claims.ts';
 import { isWorthShowing, judgeCall } from '../../../../core/rule-code/judge-call.ts';
 import type { RulePropertyId } from '../../../../core/rule-code/properties.ts';
@@ -92,10 +92,10 @@ export class CallExplainer {
     };
   }
 
-  private claimCall(c: EventContext, { nodeCall, violated }: JudgedCall): Claim {
+  private claimCall(c: EventContext, { nodeCall, violated }: JudgedCall): ModeClaim {
     const { firstLine, lastLine } = this.program.functions[nodeCall.call.name]!;
     return claim(c, 'rule-call', { ...nodeCall, isWrong: violated.length > 0, firstLine, lastLine });
   }
 }
 
-const imply = (stated: Claim): Claim => ({ ...stated, isImplied: true });
+const imply = (stated: ModeClaim): ModeClaim => ({ ...stated, isImplied: true });

@@ -5,9 +5,9 @@ import type { Claim } from '../../../../core/claims/claim.ts';
 import type { ClientCommand } from '../../../../core/claims/parts.ts';
 import type { LoggedCommand } from '../../../../core/claims/rule-code-claims.ts';
 import { factsOf } from '../../../../core/steps/commands/facts.ts';
-import { claim, commandsOf, isSameCommand, type Claims } from '../../../../core/steps/step-context.ts';
+import { claim, commandsOf, isSameCommand } from '../../../../core/steps/step-context.ts';
 import { highestChosenSlot } from '../../algorithm/log.ts';
-import type { Draft } from '../actions/draft.ts';
+import type { Draft, ModeClaims } from '../actions/draft.ts';
 import type { EventContext } from '../actions/event-context.ts';
 
 const MAX_SEARCHED_SLOTS = 1_024;
@@ -27,7 +27,7 @@ export function addClientHarm(c: EventContext, draft: Draft): Draft {
   return draft;
 }
 
-function claimVotesAtTimeout(c: EventContext, retried: ClientCommand): Claims {
+function claimVotesAtTimeout(c: EventContext, retried: ClientCommand): ModeClaims {
   const { command, entries } = c.history.command(retried)!;
   if (entries.length !== 1) return [];
   const { slot, entry } = entries[0]!;
@@ -37,7 +37,7 @@ function claimVotesAtTimeout(c: EventContext, retried: ClientCommand): Claims {
   return voters.length === 0 ? [] : [claim(c, 'votes-at-timeout', { command, slot, voters })];
 }
 
-function claimWrongRead(c: EventContext, answer: Claim<'answered'>): Claims {
+function claimWrongRead(c: EventContext, answer: Claim<'answered'>): ModeClaims {
   const { operation, result, message } = answer;
   const { command, entries } = c.history.command(answer)!;
   if (c.violation === null || operation.op !== 'get' || entries.length !== 1) return [];

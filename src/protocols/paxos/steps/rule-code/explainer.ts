@@ -1,15 +1,15 @@
 // What rule code adds to the steps of `ActionDetector`: its calls, the clients of a log, and the verdict at the end of the run.
 import { RULE_FUNCTION_NAMES, type RuleCode, type RuleProgram } from '../../../../consensus/rule-code.ts';
 import { compileRules } from '../../../../consensus/rule-sandbox.ts';
-import type { Claim } from '../../../../core/claims/claim.ts';
+import type { ModeClaim } from '../../../../core/claims/claim.ts';
 import type { MissedWrite } from '../../../../core/claims/rule-code-claims.ts';
 import { findClientSteps, findPendingCommand } from '../../../../core/steps/consensus/client-steps.ts';
 import { summarizeRun } from '../../../../core/steps/run-steps.ts';
-import { claim, type Claims } from '../../../../core/steps/step-context.ts';
+import { claim } from '../../../../core/steps/step-context.ts';
 import type { Step } from '../../../../core/view/board/step.ts';
 import { highestChosenSlot } from '../../algorithm/log.ts';
 import type { CodeExplainer } from '../actions/detector.ts';
-import type { Draft } from '../actions/draft.ts';
+import type { Draft, ModeClaims } from '../actions/draft.ts';
 import { isDiskFull, notesOf, type EventContext } from '../actions/event-context.ts';
 import { draftNeutral, isNeutral } from '../actions/neutral-claims.ts';
 import { claimDecisions, claimFinalOutcome, claimHeldMessages } from '../actions/state-claims.ts';
@@ -31,7 +31,7 @@ export class RuleCodeExplainer implements CodeExplainer {
     this.calls = new CallExplainer(this.program, code);
   }
 
-  claimCode(): Claim {
+  claimCode(): ModeClaim {
     return { kind: 'uses-code', functions: RULE_FUNCTION_NAMES.filter((name) => name in this.program.functions), events: [] };
   }
 
@@ -57,7 +57,7 @@ export class RuleCodeExplainer implements CodeExplainer {
     return drafts;
   }
 
-  claimEnd(c: EventContext, steps: readonly Step[]): Claims {
+  claimEnd(c: EventContext, steps: readonly Step[]): ModeClaims {
     const { violation } = c;
     const { missedWrite } = this;
     const { oneValue } = c.world.config;
@@ -84,7 +84,7 @@ function findMissedWrite(drafts: readonly Draft[]): MissedWrite | null {
 }
 
 /** Says what the run has begun and not completed. */
-function claimUnfinished(c: EventContext): Claims {
+function claimUnfinished(c: EventContext): ModeClaims {
   const { world } = c;
   const running = world.nodes.filter(({ status }) => status === 'up').map(({ node }) => node);
   if (world.config.oneValue) {
