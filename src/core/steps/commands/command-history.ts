@@ -23,6 +23,7 @@ import {
   type CommandRecord,
   type EntryFact,
   type EntryRecord,
+  type Installation,
 } from './facts.ts';
 import { contentsOf, LogTracker, type DiskLoss, type Replacement } from './log-tracker.ts';
 import { entriesInMessage } from './message-entries.ts';
@@ -34,6 +35,8 @@ export class CommandHistory {
   readonly replacements: Replacement[] = [];
   /** What the current event has removed from the disks. Every crash has an item, even if it loses no row. */
   readonly diskLosses: DiskLoss[] = [];
+  /** The checkpoints that nodes have installed from their peers, oldest first. */
+  readonly installations: Installation[] = [];
   private readonly bySession = new Map<SessionId, Map<number, CommandRecord>>();
   private readonly bySlot = new Map<Slot, EntryRecord[]>();
   private readonly writesByKey = new Map<string, AcknowledgedCommand[]>();
@@ -152,8 +155,13 @@ export class CommandHistory {
     if (e.kind === 'propose') this.addFact(e, { kind: 'proposed', event, node, ballot: e.ballot, isNew: e.why === 'new' });
     else if (e.kind === 'chosen') this.confirmChoice(this.addEntry(e));
     else if (e.kind === 'apply') this.addFact(e, { kind: 'applied', event, node, results: e.results });
-    else if (e.kind === 'installed' || e.kind === 'recovered') this.trackerOf(node).rereadVotes();
-    else if ((e.kind === 'rejected' || e.kind === 'ignore') && happening.kind === 'deliver') this.observeRejection(happening.flight, event);
+    else if (e.kind === 'recovered') this.trackerOf(node).rereadVotes();
+    else if (e.kind === 'installed') {
+      this.trackerOf(node).rereadVotes();
+      if (happening.kind === 'deliver')
+        this.installations.push({ event, node, index: e.index, from: e.from, sentBy: happening.flight.sentBy });
+    } else if ((e.kind === 'rejected' || e.kind === 'ignore') && happening.kind === 'deliver')
+      this.observeRejection(happening.flight, event);
   }
 
   /** A node that treats an entry as chosen can be wrong, so the fact comes from the invariant checks, which forget it after a checkpoint. */

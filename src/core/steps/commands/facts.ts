@@ -1,5 +1,5 @@
 // The records of `CommandHistory`, and the questions that one record answers.
-import type { EventNumber, Micros, NodeId } from '../../../base/index.ts';
+import type { EventNumber, Micros, NodeId, Slot } from '../../../base/index.ts';
 import type { AppliedCommandOutcome, Ballot, OperationResult } from '../../../consensus/index.ts';
 import type { ErasureCause } from '../../claims/disk-claims.ts';
 import type { ClientCommand, SlotEntry } from '../../claims/parts.ts';
@@ -32,6 +32,15 @@ export type FactOfKind<K extends EntryFact['kind']> = Extract<EntryFact, { reado
 export interface EntryRecord extends SlotEntry {
   /** Oldest first. */
   readonly facts: EntryFact[];
+}
+
+/** `node` has replaced its state with a checkpoint of the slots up to `index`, which `from` sent in the event `sentBy`. */
+export interface Installation {
+  readonly event: EventNumber;
+  readonly node: NodeId;
+  readonly index: Slot;
+  readonly from: NodeId;
+  readonly sentBy: EventNumber;
 }
 
 /** The first reply that a client has received for a command. */

@@ -24,8 +24,9 @@ const hasCommand = (entry: Entry | undefined, command: CommandId): boolean =>
 
 /** Valid until the world's next event. */
 export class SurvivingCopies {
+  /** The nodes that are up or paused. */
+  readonly running: readonly AnySimNode[];
   private readonly world: AnyWorld;
-  private readonly running: readonly AnySimNode[];
   private readonly runningStates: readonly StateMachineDump[];
   /** Read on first use, because a log without checkpoints can be long. */
   private disks: DiskContents | null = null;

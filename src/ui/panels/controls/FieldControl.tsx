@@ -30,6 +30,8 @@ import { useMode } from '../../state/engine/run-mode.ts';
 interface FieldControlProps {
   readonly name: ConfigFieldName;
   readonly value: FieldValue;
+  /** The value that the Reset button restores, if it is not the setting's default. */
+  readonly resetValue?: FieldValue;
   readonly note?: string | undefined;
   /** A sentence that precedes the description. */
   readonly warning?: string | undefined;
@@ -53,7 +55,16 @@ export function FieldControl(props: FieldControlProps) {
   );
 }
 
-function FieldInput({ name, value, note, warning, disabled = false, protocol: protocolProp, onCommit }: FieldControlProps) {
+function FieldInput({
+  name,
+  value,
+  resetValue = DEFAULT_CONFIG[name],
+  note,
+  warning,
+  disabled = false,
+  protocol: protocolProp,
+  onCommit,
+}: FieldControlProps) {
   const protocol = useRunState((s) => protocolProp ?? s.frame?.config.protocol ?? DEFAULT_PROTOCOL);
   const runningMode = useMode();
   const mode = useConfigDraft(({ fields }) =>
@@ -87,13 +98,14 @@ function FieldInput({ name, value, note, warning, disabled = false, protocol: pr
     return <Segmented {...shared} value={String(value)} options={options} onChange={onCommit} />;
   }
   if (spec.type === 'text') return <TextSetting key={String(value)} name={name} value={value} disabled={disabled} onCommit={onCommit} />;
-  if (name === 'seed') return <SeedField {...shared} value={Number(value)} min={0} max={spec.max} onCommit={onCommit} />;
+  if (name === 'seed')
+    return <SeedField {...shared} value={Number(value)} initial={Number(resetValue)} min={0} max={spec.max} onCommit={onCommit} />;
   return (
     <Slider
       {...shared}
       {...sliderRangeFor(name)}
       value={Number(value)}
-      defaultValue={Number(DEFAULT_CONFIG[name])}
+      defaultValue={Number(resetValue)}
       format={(v) => formatFieldNumber(name, v)}
       onCommit={onCommit}
     />
@@ -125,8 +137,7 @@ function TextSetting({ name, value, disabled, onCommit }: FieldControlProps) {
 }
 
 /** Seeds use a number field instead of a slider, because they are copied and compared exactly. */
-function SeedField({ value, onCommit, disabled = false, ...rest }: NumberFieldProps) {
-  const initial = DEFAULT_CONFIG.seed;
+function SeedField({ value, initial, onCommit, disabled = false, ...rest }: NumberFieldProps & { readonly initial: number }) {
   return (
     <div className="controls-seed">
       <NumberField {...rest} value={value} disabled={disabled} onCommit={onCommit} />

@@ -12,7 +12,7 @@ import { BUILT_IN_SCENARIOS } from '../../../../core/scenario/built-in-scenarios
 import type { EventRecord } from '../../../../core/sim/events.ts';
 import { replayFlattenedRun, type FlattenedRun } from '../../../../core/trace/exports/replay-events.ts';
 import type { World } from '../../../../core/sim/world.ts';
-import type { WriteOutcome } from './run-outcome.ts';
+import type { WriteOutcome } from './write-outcomes.ts';
 import { changedConfigFields, applyConfigChange, type ConfigChange } from '../../../../core/scenario/config-change.ts';
 import type { WhatIfFinding } from './findings.ts';
 import { makeRandomWhatIfRun, runFromScenario, deriveWhatIfActionsSync } from './testing.ts';
@@ -93,8 +93,9 @@ function checkWriteOutcome(f: WriteOutcome, b: PlainReplay): void {
   const last = Math.max(...b.world.nodes.map((n) => n.node.log.last()), 1);
   const slots = Array.from({ length: last }, (_, i) => i + 1);
   const entries = slots.flatMap((slot) => b.checks.chosen(slot)?.entry ?? []);
-  if ((f.end === 'kept' || f.end === 'retried') && b.violated === null) expect(entries.some((e) => containsCommand(e, f.name))).toBe(true);
-  if (f.end === 'lost' && b.violated === null) expect(entries.some((e) => containsCommand(e, f.name))).toBe(false);
+  if ((f.fate.kind === 'kept' || f.fate.kind === 'retried') && b.violated === null)
+    expect(entries.some((e) => containsCommand(e, f.name))).toBe(true);
+  if (f.fate.kind === 'lost' && b.violated === null) expect(entries.some((e) => containsCommand(e, f.name))).toBe(false);
   for (const reporter of f.rescue?.reporters ?? []) {
     const promises = b.records.flatMap(({ happening: h }) =>
       h.kind === 'deliver' && h.flight.message.type === 'Promise' && h.flight.from === reporter && h.flight.to === f.rescue!.leader

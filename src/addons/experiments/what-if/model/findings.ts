@@ -19,20 +19,15 @@ import { termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import { formatOperation, formatEntry, NOOP } from '../../../../consensus/index.ts';
 import { formatOneDecimal, type SeedRepetitions } from './seed-repetitions.ts';
 import type { ActionReplayResult } from './replay-actions.ts';
-import {
-  runMetricsOf,
-  type ChosenSlotRecord,
-  type ElectionRecord,
-  type RunMetricName,
-  type RunOutcomeTracker,
-  type WriteOutcome,
-} from './run-outcome.ts';
+import { runMetricsOf, type ChosenSlotRecord, type ElectionRecord, type RunMetricName, type RunOutcomeTracker } from './run-outcome.ts';
+import type { Rescue, WriteOutcome } from './write-outcomes.ts';
 import { describeWhatIfAction, type WhatIfActions } from './what-if-actions.ts';
 import { invariantNameOf } from '../../../../core/view/labels.ts';
 
 export interface CompletedRunResult {
   readonly config: WorldConfig;
   readonly outcomes: RunOutcomeTracker;
+  readonly writes: readonly WriteOutcome[];
   readonly violation: Violation | null;
   /** True if the run halted before the end of the comparison. */
   readonly stopped: boolean;
@@ -81,7 +76,7 @@ export function compareRunResults(
   }
   if (a.violation?.invariant !== b.violation?.invariant)
     findings.push({ kind: 'violation', found: [a.violation, b.violation], text: describeViolations(a.violation, b.violation) });
-  const fates = mostSignificantWrite(a.outcomes, b.outcomes);
+  const fates = mostSignificantWrite(a.writes, b.writes);
   const fate: WhatIfFinding[] = fates === null ? [] : [{ kind: 'fate', found: fates, text: describeWriteOutcomes(fates) }];
   if (changesProtocol) return [{ kind: 'protocols', text: [a, b].map(summarizeRun).join('\n') }, ...findings, ...fate];
   const rest = a.stopped || b.stopped ? [] : [...metricFindings(a, b, repetitions)];
@@ -91,7 +86,8 @@ export function compareRunResults(
   return [...findings, ...leading, ...rest.filter((c) => !faster.includes(c))];
 }
 
-const haveSameOutcome = ([x, y]: RunPair<WriteOutcome>): boolean => x.end === y.end && (x.answeredAt === null) === (y.answeredAt === null);
+const haveSameOutcome = ([x, y]: RunPair<WriteOutcome>): boolean =>
+  x.fate.kind === y.fate.kind && (x.answeredAt === null) === (y.answeredAt === null);
 
 function* metricFindings(a: CompletedRunResult, b: CompletedRunResult, repetitions: SeedRepetitions | null): Generator<WhatIfFinding> {
   const hasEnough = (total: 'acknowledged' | 'commands'): boolean => [a, b].every((run) => run.outcomes.meter.totals[total] >= MIN_REPLIES);
@@ -125,10 +121,11 @@ const ratioOf = (a: number, b: number): number => Math.max(a, b) / Math.min(a, b
  * Picks the client write to report: a write whose outcomes differ (the user's own first), or that outlived its leader. Null if
  * there is none.
  */
-function mostSignificantWrite(a: RunOutcomeTracker, b: RunOutcomeTracker): RunPair<WriteOutcome> | null {
+function mostSignificantWrite(a: readonly WriteOutcome[], b: readonly WriteOutcome[]): RunPair<WriteOutcome> | null {
+  const others = new Map(b.map((write) => [write.name, write]));
   let best: { readonly fates: RunPair<WriteOutcome>; readonly weight: number } | null = null;
-  for (const [name, x] of a.writes) {
-    const y = b.writes.get(name);
+  for (const x of a) {
+    const y = others.get(x.name);
     if (y === undefined || formatOperation(x.operation) !== formatOperation(y.operation)) continue;
     const weight = significanceOf(x, y);
     if (weight > (best?.weight ?? 0)) best = { fates: [x, y], weight };
@@ -136,14 +133,18 @@ function mostSignificantWrite(a: RunOutcomeTracker, b: RunOutcomeTracker): RunPa
   return best?.fates ?? null;
 }
 
-// Ranks a write; acknowledged but lost ranks highest. Ignores a simulated client's write that is merely undecided in one run.
+const breaksPromise = ({ answeredAt, fate }: WriteOutcome): boolean =>
+  answeredAt !== null && (fate.kind === 'lost' || fate.kind === 'diverged');
+
+/** Ranks a write for the report, or returns 0 to omit it. A simulated client's write that is merely open in one run is omitted. */
 function significanceOf(x: WriteOutcome, y: WriteOutcome): number {
-  const broken = [x, y].filter((f) => f.end === 'lost' && f.answeredAt !== null).length;
-  const decided = x.end !== 'open' && y.end !== 'open';
-  const saved = [x, y].some((f) => f.rescue !== null || f.end === 'retried');
-  const answered = (x.answeredAt === null) !== (y.answeredAt === null);
-  const weight = broken === 1 ? 8 : decided && x.end !== y.end ? 6 : decided && saved ? 2 : answered && x.own ? 4 : 0;
-  return weight === 0 ? 0 : weight + (x.own ? 1 : 0);
+  const rank = (weight: number): number => weight + (x.own ? 1 : 0);
+  const isDecided = x.fate.kind !== 'open' && y.fate.kind !== 'open';
+  if (breaksPromise(x) !== breaksPromise(y)) return rank(10);
+  if (breaksPromise(x)) return rank(8);
+  if (isDecided && x.fate.kind !== y.fate.kind) return rank(6);
+  if (isDecided && [x, y].some(({ rescue, fate }) => rescue !== null || fate.kind === 'retried')) return rank(2);
+  return x.own && (x.answeredAt === null) !== (y.answeredAt === null) ? rank(4) : 0;
 }
 
 const describeElections = (n: number): string =>
@@ -171,24 +172,31 @@ function describeWriteOutcomes([original, alternative]: RunPair<WriteOutcome>): 
 
 // Example: "was acknowledged and survived, because n3 reported its vote".
 function describeWriteOutcome(write: WriteOutcome): string {
-  const { answeredAt, end, rescue } = write;
-  const answered = answeredAt !== null;
-  if (end === 'retried') return describeRetry(write);
-  if (end === 'open') return answered ? 'was acknowledged, but is not decided yet' : 'was never answered';
-  if (end === 'lost')
-    return `${answered ? 'was acknowledged and lost' : 'was not answered and did not take effect'}: another entry took its place in the log`;
-  const saved = rescue === null ? '' : describeRescue(rescue);
-  if (answered && saved === '') return 'was acknowledged and kept';
-  if (answered) return answeredAt < rescue!.at ? `was acknowledged and survived, ${saved}` : `survived, ${saved}; then it was acknowledged`;
-  return `took effect${saved === '' ? '' : `, ${saved}`}, and its client was not answered`;
-}
-
-function describeRetry({ first, isFirstLost, protocol }: WriteOutcome): string {
+  const { answeredAt, fate, protocol } = write;
+  const isAnswered = answeredAt !== null;
   const t = termsOf({ protocol });
-  return `took effect only because its client retried: its first entry, ${t.slotPreposition} ${t.slot.singular} ${first!.slot}, ${isFirstLost ? 'was lost' : `is not ${t.choose.participle}`}`;
+  switch (fate.kind) {
+    case 'kept':
+      return describeKeptWrite(write);
+    case 'retried':
+      return `took effect only because its client retried: its first entry, ${formatInSlot(fate.firstSlot, t)}, ${fate.isFirstLost ? 'was lost' : 'is not applied'}`;
+    case 'diverged':
+      return `${isAnswered ? 'was acknowledged, but took effect' : 'was not answered, and took effect'} only on some nodes: another entry took its place in the log of ${formatNodeNames(fate.replacedOn)}`;
+    case 'lost':
+      return `${isAnswered ? 'was acknowledged and lost' : 'was not answered and was lost'}: ${fate.isReplaced ? 'another entry took its place in the log' : 'no node has a copy of it'}`;
+    case 'open':
+      return isAnswered ? 'was acknowledged, but no running node has executed it' : 'was never answered';
+  }
 }
 
-function describeRescue({ leader, reporters }: NonNullable<WriteOutcome['rescue']>): string {
+function describeKeptWrite({ answeredAt, rescue }: WriteOutcome): string {
+  if (rescue === null) return answeredAt === null ? 'took effect, and its client was not answered' : 'was acknowledged and kept';
+  const reason = describeRescue(rescue);
+  if (answeredAt === null) return `took effect, ${reason}, and its client was not answered`;
+  return answeredAt < rescue.at ? `was acknowledged and survived, ${reason}` : `survived, ${reason}; then it was acknowledged`;
+}
+
+function describeRescue({ leader, reporters }: Rescue): string {
   const others = reporters.filter((n) => n !== leader);
   if (others.length === 0) return `because ${formatAddress(leader)}, the new leader, had it in its log`;
   const reported =

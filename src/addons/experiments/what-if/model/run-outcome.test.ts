@@ -26,18 +26,47 @@ describe.each(['multi-paxos', 'raft'])('a write in %s whose leader crashes', (pr
       ...cut.map((node) => `cut n1 -> ${node}`),
       'command w=1\nrun 28ms\ncrash n1\ntimeout n3\nrun 2s',
     ].join('\n');
-  const lastWrite = ({ sides }: WhatIfResult) => [...sides[0].outcomes.writes.values()].at(-1)!;
+  const lastWrite = ({ sides }: WhatIfResult) => sides[0].writes.listOutcomes().at(-1)!;
 
   it('is retried if no other node has the entry', { tags: ['slow'] }, () => {
     const result = compare(scenario(['n2', 'n3', 'n4', 'n5']), { syncMicros: 900 });
-    expect(lastWrite(result)).toMatchObject({ end: 'retried', rescue: null });
+    expect(lastWrite(result)).toMatchObject({ fate: { kind: 'retried' }, rescue: null });
     expect(describeVerdict(result)).toMatch(/In both runs w=1 took effect only because its client retried: its first entry, .* was lost/);
   });
 
   it('survives if the next leader has the entry', { tags: ['slow'] }, () => {
     const result = compare(scenario(['n2', 'n4', 'n5']), { syncMicros: 900 });
-    expect(lastWrite(result)).toMatchObject({ end: 'kept', rescue: { leader: 3 } });
+    expect(lastWrite(result)).toMatchObject({ fate: { kind: 'kept' }, rescue: { leader: 3 } });
     expect(describeVerdict(result)).toContain('w=1 survived, because n3, the new leader, had it in its log');
+  });
+});
+
+describe('a chosen write that a new leader overwrites', () => {
+  const scenario = (fault: string): string =>
+    `cluster 3 exact
+    timeout n1
+    run until leader n1
+    command x=4 to n1
+    run until acknowledged x=4
+    command y=5 to n1
+    drop next Accept 2 n1 -> n3
+    run until acknowledged y=5
+    ${fault}
+    timeout n3
+    run until leader n3
+    command x=9 to n3
+    run until acknowledged x=9`;
+
+  it('is lost, although the disk of the crashed leader has it', () => {
+    expect(describeVerdict(compare(scenario('crash n1'), { switches: ['own-value'] }))).toMatch(
+      /In the other run y=5 was acknowledged and lost: another entry took its place in the log\. In this run it was acknowledged and survived/,
+    );
+  });
+
+  it('remains on the old leader, if that is still running', () => {
+    expect(describeVerdict(compare(scenario('isolate n1'), { switches: ['own-value'] }))).toContain(
+      'y=5 was acknowledged, but took effect only on some nodes: another entry took its place in the log of n2 and n3.',
+    );
   });
 });
 

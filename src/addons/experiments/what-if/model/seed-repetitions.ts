@@ -130,7 +130,7 @@ function* measureRun({ header, journal }: ActionReplayResult, changedAt: Micros,
     if (moment.violation !== null || moment.event > EVENT_BUDGET) return null;
     if (moment.event % EVENTS_PER_YIELD === 0) yield moment.event;
   }
-  tracker.closeSilentPeriod(until);
+  tracker.closeSilentPeriod(until, moment.world);
   return runMetricsOf(tracker);
 }
 

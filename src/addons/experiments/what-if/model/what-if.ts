@@ -26,6 +26,7 @@ import { repeatWithOtherSeeds, type SeedRepetitions } from './seed-repetitions.t
 import { describeImplementationDifferences } from '../../../../protocols/differences.ts';
 import { findRunHeaderError } from '../../../../core/sim/validate-input.ts';
 import { RunOutcomeTracker } from './run-outcome.ts';
+import { WriteTracker } from './write-outcomes.ts';
 
 const EVENTS_PER_YIELD = 500;
 const RUNNING_LABEL = 'Running both clusters to the end';
@@ -33,14 +34,17 @@ const RUNNING_LABEL = 'Running both clusters to the end';
 class ComparedRun {
   readonly timeline: Timeline;
   readonly outcomes = new RunOutcomeTracker();
+  readonly writes: WriteTracker;
 
   /** `observer` also receives every event of the run. */
   constructor(header: RunHeader, journal: readonly InputJournalEntry[], observer?: Pick<TimelineObserver, 'onEvent'>) {
     const onEvent: TimelineObserver['onEvent'] = (branch, record, moment) => {
       this.outcomes.observe(record, moment);
+      this.writes.observe(record);
       observer?.onEvent(branch, record, moment);
     };
     this.timeline = new Timeline(header, journal, { observer: { onEvent, onFork: () => undefined, onBranchDeleted: () => undefined } });
+    this.writes = new WriteTracker(this.timeline.live);
   }
 
   /** Executes the run up to time `at`, or until it ends. Optionally continues past a violation. Yields the event count. */
@@ -50,7 +54,7 @@ class ComparedRun {
     yield* this.runWhile(isDue);
     if (continuePastViolation && timeline.violation !== null && timeline.act({ kind: 'go-on' }, timeline.live.at).ok)
       yield* this.runWhile(isDue);
-    this.outcomes.closeSilentPeriod(at);
+    this.outcomes.closeSilentPeriod(at, timeline.live.world);
   }
 
   upTo(event: EventNumber): Generator<EventNumber, void> {
@@ -164,9 +168,10 @@ const effectiveConfigOf = ({ timeline: { live, header } }: ComparedRun): WorldCo
   alpha: Math.max(header.config.alpha, header.config.window),
 });
 
-const resultOf = ({ timeline, outcomes }: ComparedRun): CompletedRunResult => ({
+const resultOf = ({ timeline, outcomes, writes }: ComparedRun): CompletedRunResult => ({
   config: timeline.live.world.config,
   outcomes,
+  writes: writes.listOutcomes(),
   violation: timeline.violation,
   stopped: timeline.stopped() !== null,
   limits: timeline.live.load.current?.report.limits ?? [],

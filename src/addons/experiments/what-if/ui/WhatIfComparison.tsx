@@ -19,6 +19,8 @@ import { dualFrameSources, useDualPlayback } from '../state/dual-playback.ts';
 import { useWhatIf } from '../state/what-if.ts';
 import { ComparisonTimeline } from './ComparisonTimeline.tsx';
 import { DEFAULT_PROTOCOL } from '../../../../core/sim/protocol/protocol-registry.ts';
+import { labelBrokenRules } from './rule-label.ts';
+import { describeRuleSwitch } from '../../../../core/sim/config/switches.ts';
 
 export function WhatIfComparison({ result, change }: { readonly result: WhatIfViewModel; readonly change: ConfigChange }) {
   const protocol = useRunState((s) => s.frame?.config.protocol ?? DEFAULT_PROTOCOL);
@@ -32,6 +34,11 @@ export function WhatIfComparison({ result, change }: { readonly result: WhatIfVi
         {rest.length > 0 && <TextList items={rest} />}
       </Status>
       <SideBySideClusters names={[thisRun, `What if: ${describeChange(change, texts[1])}`]} />
+      {change.switches?.map((name) => (
+        <p key={name} className="kit-sentence">
+          {formatRuleName(name)}: {describeRuleSwitch(change.protocol ?? protocol, name)}
+        </p>
+      ))}
       <ComparisonTimeline result={result} texts={texts} />
       {result.seedTable !== null && <SeedResults table={result.seedTable} />}
       {result.caveats.length > 0 && (
@@ -49,8 +56,7 @@ export function WhatIfComparison({ result, change }: { readonly result: WhatIfVi
 function describeChange(change: ConfigChange, t: Terms): string {
   return (Object.entries(change) as [keyof ConfigChange, unknown][])
     .map(([name, value]) => {
-      if (name === 'switches')
-        return change.switches!.length === 0 ? 'every rule is on' : `without “${change.switches!.map(formatRuleName).join('”, “')}”`;
+      if (name === 'switches') return change.switches!.length === 0 ? 'every rule is on' : labelBrokenRules(change.switches!);
       if (name === 'protocol') return termsOf({ protocol: change.protocol }).title;
       if (name === 'nodeSyncMicros') return 'different fsync latencies';
       return `${configFieldLabel(name, t).toLowerCase()} ${formatFieldValue(name as ConfigFieldName, value as string)}`;

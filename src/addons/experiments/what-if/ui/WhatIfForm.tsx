@@ -28,6 +28,7 @@ import { parseCondition } from '../../../../core/scenario/condition.ts';
 import type { WhatIfActionDescription } from '../job/what-if.ts';
 import { IconButton } from '../../../../ui/kit/Button.tsx';
 import type { AnyRuleSwitch } from '../../../../core/sim/protocol/protocol-registry.ts';
+import { labelBrokenRules } from './rule-label.ts';
 
 const COMMON_FIELDS: readonly ConfigFieldName[] = ['protocol', 'syncMicros', 'delayMicros', 'window', 'nodes'];
 const GROUP_TITLES: Record<ConfigFieldGroup, string> = { cluster: 'Cluster', network: 'Network', disks: 'Disks', clients: 'Clients' };
@@ -42,6 +43,7 @@ export function WhatIfForm() {
       key={name}
       name={name}
       value={change[name] ?? run[name]}
+      resetValue={run[name]}
       note={change[name] === undefined ? undefined : `this run: ${formatFieldValue(name, run[name])}`}
       protocol={change.protocol}
       disabled={busy}
@@ -83,7 +85,7 @@ function RuleSelect({ change, run, busy }: { readonly change: ConfigChange; read
   const options = [
     {
       value: UNCHANGED,
-      label: broken ? `Unchanged: without “${run.switches.map(formatRuleName).join('”, “')}”` : 'None: every rule is on, as in this run',
+      label: broken ? `Unchanged: ${labelBrokenRules(run.switches)}` : 'None: every rule is on, as in this run',
     },
     ...(broken ? [{ value: ALL_RULES, label: 'None: every rule is on' }] : []),
     ...ruleSwitchesOf(protocol).map((name) => ({
