@@ -112,7 +112,7 @@ function answerChosenEntries(history: VotingHistory): MessageAnswer {
 }
 
 function decideSlot(slot: Slot, history: VotingHistory): MessageFinding {
-  const { log, majority, acceptors } = history;
+  const { log, majority } = history;
   // A group's Promise may report the vote of only one member.
   const isCertain = ({ request, line }: CastVote): boolean =>
     request === null
