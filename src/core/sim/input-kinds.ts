@@ -205,7 +205,7 @@ export const isRepairOf: SubjectTest = (input, ...subjects) =>
 
 export const isFaultOrRepairOf: SubjectTest = (input, ...subjects) => isFaultOf(input, ...subjects) || isRepairOf(input, ...subjects);
 
-/** Returns the fields of the configuration that the input replaces, in a cluster that now has `nodeCount` nodes. */
+/** Applies the row's `configure`. The result is empty for other inputs. `nodeCount` includes the added nodes. */
 export function configChangeOf(input: SimulationInput, config: WorldConfig, nodeCount: number): Partial<WorldConfig> {
   const traits = traitsOf(input);
   return 'configure' in traits ? traits.configure(input, config, nodeCount) : {};

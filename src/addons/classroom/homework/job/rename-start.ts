@@ -132,10 +132,8 @@ export function* repeatActions(world: AnyWorld, actions: readonly RecordedAction
     for (let i = 0; i < simultaneousEvents && world.nextAt() === at; i++) yield world.step()!;
     if (input === null) return;
     if (message === null || !('flight' in input)) {
-      yield world.apply(
-        mapInputAddresses(input, (id) => renameNode(order, id)),
-        at,
-      );
+      const renamed = mapInputAddresses(input, (id) => renameNode(order, id));
+      yield world.apply(renamed, at);
       continue;
     }
     const link = { from: renameNode(order, message.from), to: renameNode(order, message.to), type: message.type };
