@@ -88,7 +88,7 @@ class ArrowClassifier {
     const { from, to, label, source } = arrow;
     const found = this.words.get(arrow) ?? null;
     const note: Note = { kind: 'note', source, label, over: from === to ? [from] : [], isMessage: from !== to };
-    if (this.outsiders.has(from)) return { ...arrow, kind: 'client' };
+    if (this.outsiders.has(from) || this.isRequestToLeader(arrow)) return { ...arrow, kind: 'client' };
     if (this.outsiders.has(to) || (from === to && !this.isMessageToSelf(arrow, found))) return note;
     if (this.isSideExchange(arrow)) return note;
     const name = found === null ? label : found.prefix;
@@ -113,6 +113,20 @@ class ArrowClassifier {
     };
     if (isRequest(type) || type === 'Decided') this.sent.push(message);
     return message;
+  }
+
+  /** A replica's “Propose” only passes a command on, if its receiver sends the Accepts and its sender needs the word for no phase. */
+  private isRequestToLeader(arrow: Arrow): boolean {
+    const { from, to } = arrow;
+    const isProposal = (other: Arrow): boolean => other.from === from && this.words.get(other)?.word === 'propose';
+    const namesOnePhase = this.uses('from', from, 'prepare') !== this.uses('from', from, 'accept');
+    if (from === to || !isProposal(arrow) || namesOnePhase) return false;
+    if (this.uses('from', to, 'prepare')) return this.uses('from', to, 'accept');
+    // An acceptor may also send “Accept”, but only to a proposer or a learner.
+    const isAcceptRequest = (other: Arrow): boolean =>
+      this.words.get(other)?.word === 'accept' && !this.learners.has(other.to) && !this.uses('from', other.to, 'prepare', 'propose');
+    const hasOneReceiver = this.arrows.filter(isProposal).every((other) => other.to === to);
+    return hasOneReceiver && this.arrows.some((other) => other.from === to && isAcceptRequest(other));
   }
 
   /** A read changes no acceptor, and neither does its reply. In a text without Prepare, it may be the name of Phase 1. */

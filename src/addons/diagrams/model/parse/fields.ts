@@ -1,5 +1,6 @@
 // Splits the text after a message's name, such as `(n=5, accepted=(3, "X")) too late`, into fields.
 import { isNoOpSpelling } from '../../../../core/table/table-value.ts';
+import { isUsualBallot } from './ballots.ts';
 import { wordPattern } from './message-words.ts';
 
 /** `vote` is a key such as `accepted`, which may introduce a ballot, a value or both. */
@@ -13,6 +14,11 @@ export interface Field {
   readonly text: string;
   readonly written: string;
   readonly isQuoted: boolean;
+  /**
+   * True for a part of an argument, such as `meet` in `(1, meet at noon)`, and for a ballot that a second one displaces, such as `1` in
+   * `(1, play round 2)`. A leftover may repeat a value, but never introduces one.
+   */
+  readonly isLeftover: boolean;
   /** `argument`: in the brackets after the name. `inline`: after a name without brackets. `remark`: after either of these. */
   readonly place: 'argument' | 'inline' | 'remark';
 }
@@ -69,8 +75,9 @@ const QUOTED = /"[^"]*"|(?<![\p{sc=Latin}\d'])'[^']*'(?![\p{sc=Latin}\d])|[\ue00
 const FILLER =
   /^(?:[\s!:_]|-(?!\d)|(?:request|message|response|reply|with|for|ok|(?:prepare|accept)(?=\())\b|请求|請求|消息|响应|要求|リクエスト|요청|\)|\((?:phase ?)?[12][ab]\)(?= ?\())+/i;
 const REMARK_START = /\n| [-–—]+ |[—←]|→|\/\/| # | [([]/;
-const SEPARATOR =
-  /[,;()[\]{}\n|@!。—→←✓✔✗✘\p{Extended_Pictographic}]| (?:[-–+&]|with|and|at|from|in|for|but|where)(?= )| (?=adopted|inherited|because|instead|not \S+\)?$)/u;
+const ARGUMENT_SEPARATOR =
+  /[,;()[\]{}\n|@!。—→←✓✔✗✘\p{Extended_Pictographic}]| (?:[-–+&]|but|where)(?= )| (?=adopted|inherited|because|instead|not \S+\)?$)/u;
+const LINKING_WORD = / (?:with|and|at|from|in|for)(?= )/;
 
 const CALL = /\b(?:put|set|get|add|del|delete|write|read|incr?|cas|append)\([^()]*\)|(?<=\b(?:cmd|command|op|v|val|value)=)\{[^{}]*\}/;
 const ASSIGNMENT = /(?<=, ?|=)\p{L}\w* ?(?:←|<-|->(?=\d)) ?\w+(?=\))/u;
@@ -99,18 +106,33 @@ export function splitFields(rest: string): Field[] {
   const text = masked.slice(noun.length);
   const hasBrackets = /^[([{]/.test(text);
   const end = hasBrackets ? findClosingBracket(text) : (REMARK_START.exec(text)?.index ?? text.length);
+  const readField = (piece: string, place: Field['place']): Field => {
+    const [name, content] = splitKey(piece);
+    const isQuoted = /^[\ue000-\ue1ff]$/.test(content);
+    const text = isQuoted ? unmask(content).slice(1, -1) : unmask(content).replace(/^#/, '');
+    return { key: fieldKeyOf(name), isPrior: mentionsEarlierVote(name), text, written: unmask(piece), isQuoted, isLeftover: false, place };
+  };
   const read = (part: string, place: Field['place']): Field[] =>
-    part
-      .split(SEPARATOR)
-      .flatMap(splitAtKeys)
-      .map((piece) => {
-        const [name, content] = splitKey(piece);
-        const isQuoted = /^[\ue000-\ue1ff]$/.test(content);
-        const text = isQuoted ? unmask(content).slice(1, -1) : unmask(content).replace(/^#/, '');
-        return { key: fieldKeyOf(name), isPrior: mentionsEarlierVote(name), text, written: unmask(piece), isQuoted, place };
-      });
-  return [...read(text.slice(0, end), hasBrackets ? 'argument' : 'inline'), ...read(text.slice(end), 'remark')];
+    part.split(ARGUMENT_SEPARATOR).flatMap((argument) => {
+      const pieces = argument.split(LINKING_WORD).flatMap(splitAtKeys);
+      const fields = pieces.map((piece) => readField(piece, place));
+      return place === 'argument' && part.includes(',') ? markPartsOfArgument(fields) : fields;
+    });
+  return [...markDisplacedBallots(read(text.slice(0, end), hasBrackets ? 'argument' : 'inline')), ...read(text.slice(end), 'remark')];
 }
+
+const isBare = ({ key, isQuoted }: Field): boolean => key === null && !isQuoted;
+
+/** `fields` are those between two commas. A value may share them with a keyed field or a number, as in `X at 3`, but not with a word. */
+function markPartsOfArgument(fields: readonly Field[]): Field[] {
+  const words = fields.filter((field) => isBare(field) && !/\d/.test(field.text));
+  return fields.map((field) => ({ ...field, isLeftover: isBare(field) && words.some((word) => word !== field) }));
+}
+
+const markDisplacedBallots = (fields: readonly Field[]): Field[] =>
+  fields.map((field, i) =>
+    isBare(field) && isUsualBallot(field.text) && fields[i + 1]?.key === 'ballot' ? { ...field, isLeftover: true } : field,
+  );
 
 export function findClosingBracket(text: string): number {
   let depth = 0;

@@ -4,6 +4,7 @@ import { quote, refuse, type SourceLine } from '../../../../core/syntax/source-l
 import { toPlainLabel } from './diagram-lines.ts';
 import type { WrittenDiagram } from './diagram-syntax.ts';
 import type { Lifeline } from './diagram.ts';
+import { isGroup, namedRoleOf } from './lifeline-names.ts';
 import type { ReadingLog } from './reading-log.ts';
 
 const MAX_LIFELINES = 30;
@@ -12,11 +13,17 @@ const LIST_SEPARATOR = /(?:[,&/]| and )(?![^(]*\))/;
 /** Such as `DC1-3`, which is a node's name as often as a range. */
 const HYPHENATED_NUMBERS = /^\p{L}+\d-\d$/u;
 
+/** Such as `A1..A12` and `A1-3`. `DC1-12` is one name. */
+const NAME_RANGE = /^(\p{L}+)(\d) ?(?:\.{2,3} ?\1?|[-–~] ?(?:\1|(?=\d$)))(\d{1,3})$/u;
+
 const toId = (name: string): string =>
   name
     .normalize('NFKC')
     .trim()
     .replace(/^"([^"]*)"$/, '$1');
+const NUMBERED_NAME = /^\p{L}+\d+$/u;
+/** Returns `A0` for every name such as A1 and A2. */
+const seriesOf = (name: string): string => name.replace(/\d+$/, '0');
 const keyOf = (name: string): string => name.replace(/[\s_]/g, '');
 
 export class LifelineList {
@@ -49,7 +56,35 @@ export class LifelineList {
   /** Returns the lifelines at one end of an arrow or under a note, and adds the new ones. */
   resolve(names: string, source: SourceLine): Lifeline[] {
     const isInArrow = this.writtenIds.has(toId(names));
-    return this.listIds(names, source).map((id) => this.findById(id) ?? this.resolveNewId(id, source, isInArrow));
+    const ids = this.listIds(names, source);
+    if (isInArrow && this.dialect === 'plain') this.checkNewNames(ids, source);
+    return ids.map((id) => this.findById(id) ?? this.resolveNewId(id, source, isInArrow));
+  }
+
+  /** Plain lines declare no actors, so a stray word at the end of an arrow would become one, as in `A2 only` or `A1, A2, etc`. */
+  private checkNewNames(ids: readonly string[], source: SourceLine): void {
+    const newIds = ids.filter((id) => this.find(id) === undefined);
+    if (newIds.length === 0) return;
+    const names = [...this.writtenIds].flatMap((written) => splitNames(withoutBrackets(written)));
+    const isLowerCase = (word: string): boolean => !/^[\p{Lu}\p{Lo}\d]/u.test(word);
+    const isInSeries = (word: string): boolean => NUMBERED_NAME.test(word) && names.some((name) => seriesOf(name) === seriesOf(word));
+    for (const id of newIds) {
+      const lifeline = { id, label: id, isOnlyInNotes: false };
+      const statesRole = namedRoleOf(lifeline) !== null || isGroup(lifeline);
+      const withoutRemark = id.replace(/ ?\(.*\)$/, '');
+      const words = withoutRemark.split(' ');
+      const addsRemark = withoutRemark !== id && names.includes(withoutRemark);
+      const hasName = words.some((word) => names.includes(word)) || (words.some(isInSeries) && words.some(isLowerCase));
+      const addsWords = words.length > 1 && hasName;
+      const couldBeProse = !/\d/.test(id) && (isLowerCase(id) || (id === ids[0] && id.length > 1));
+      const isOddInList = couldBeProse && ids.some((other) => NUMBERED_NAME.test(other)) && !this.writtenIds.has(id);
+      if (addsRemark || (!statesRole && (addsWords || isOddInList)))
+        refuse(
+          source.line,
+          `${quote(id)} in place of an actor`,
+          'only names around the arrow, as in “P1 -> A1, A2: Prepare(3)”. If it is an actor, declare it with “participant”',
+        );
+    }
   }
 
   private findById(id: string): Lifeline | undefined {
@@ -113,8 +148,8 @@ const withoutBrackets = (list: string): string => toId(list).replace(/^[{[(](.*)
 function splitNames(list: string): string[] {
   const names = list.split(LIST_SEPARATOR).map(toId);
   return names.flatMap((name) => {
-    const [, prefix, first, last] = /^(\p{L}+)(\d) ?(?:\.{2,3}|[-–~]) ?\1?(\d)$/u.exec(name) ?? [];
-    if (prefix === undefined || last! <= first!) return name === '' ? [] : [name];
+    const [, prefix, first, last] = NAME_RANGE.exec(name) ?? [];
+    if (prefix === undefined || Number(last) <= Number(first)) return name === '' ? [] : [name];
     return Array.from({ length: Number(last) - Number(first) + 1 }, (_, i) => `${prefix}${Number(first) + i}`);
   });
 }

@@ -182,8 +182,8 @@ export class MessageReader {
       candidates.find(({ isQuoted }) => isQuoted) ??
       candidates[0] ??
       fields.find(({ key, isQuoted, text }) => key === 'value' || (isQuoted && !/[ \p{sc=Han}]/u.test(text)));
-    // A number before another field is a slot.
-    const mayHaveSlot = /^\d+$/.test(candidates[0]?.text ?? '');
+    // A number or a range before another field names slots.
+    const mayHaveSlot = /^\d+(?:-\d+)?$/.test(candidates[0]?.text ?? '');
     const words = candidates.filter(
       (each) => each.place === 'argument' && (mayHaveSlot || /^\w+$/.test(each.text)) && !isPlaceholder(each),
     );

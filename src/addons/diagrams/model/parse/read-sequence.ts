@@ -9,6 +9,7 @@ import { classifyStatements } from './classify.ts';
 import { EXPECTED_ARROW_SYNTAX_HINT, readDiagram } from './diagram.ts';
 import { EventList } from './event-list.ts';
 import { recordGuesses } from './guesses.ts';
+import { checkLabelLimits } from './label-limits.ts';
 import { ReadingLog } from './reading-log.ts';
 import { assumeOneSlot, prepareStatements } from './single-run.ts';
 import { listNamedSlots } from './slot-names.ts';
@@ -23,6 +24,7 @@ function readOrRefuse(text: string, choices: ClusterChoices): Sequence {
   const statements = classifyStatements(prepareStatements(diagram.statements, log), log);
   if (!statements.some(({ kind }) => kind === 'message'))
     throw new TableTextError(`The text has no Paxos messages; expected ${EXPECTED_ARROW_SYNTAX_HINT}.`);
+  checkLabelLimits(statements);
   assumeOneSlot(statements, text, log);
   const actorList = listActors(diagram.lifelines, statements, log, choices);
   const ballotList = new BallotList(actorList.actors);

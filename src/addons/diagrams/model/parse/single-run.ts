@@ -1,6 +1,6 @@
 // Finds signs of another protocol, run or slot, which would wrongly look like a violation of the rules.
 import { quote, refuse } from '../../../../core/syntax/source-line.ts';
-import { refuseLongSlots, SLOT_MENTION_PATTERN } from './slots.ts';
+import { SLOT_MENTION_PATTERN } from './slots.ts';
 import type { ClassifiedStatement } from './classify.ts';
 import { hasComponentName } from './components.ts';
 import type { Arrow, Lifeline, Statement } from './diagram.ts';
@@ -20,7 +20,6 @@ export function prepareStatements(statements: readonly Statement[], log: Reading
   const paxos = withoutSideArrows(statements, log);
   refuseOtherProtocols(paxos);
   refuseSeveralCases(paxos, log);
-  refuseLongSlots(paxos);
   return rewriteLabels(paxos, log);
 }
 

@@ -7,12 +7,13 @@ import { toSlotName } from './slots.ts';
 import { splitLabel, textsOf, withFinalCommand, type Token } from './tokens.ts';
 import { isNoVote, mayBeChineseValue } from './values.ts';
 
-const toField = ({ kind, text, written, isQuoted }: Token): Field => ({
+const toField = ({ kind, text, written, isQuoted, isLeftover }: Token): Field => ({
   key: kind === 'ballot' || kind === 'value' ? kind : null,
   isPrior: false,
   text,
   written,
   isQuoted,
+  isLeftover,
   place: 'argument',
 });
 

@@ -1,8 +1,8 @@
 // Splits a Multi-Paxos label, such as `Promise(2, {slot 3: (1, "x")}) too late`, into tokens and a remark.
-import { isNumberedBallot } from './ballots.ts';
+import { isNumberedBallot, isUsualBallot } from './ballots.ts';
 import type { MessageArrow } from './classify.ts';
 import { findClosingBracket, fieldKeyOf, mentionsEarlierVote, PUNCTUATED_VALUE } from './fields.ts';
-import { listSlotNames, SLOT_MENTION_PATTERN, toSlotName } from './slots.ts';
+import { listRangeSlots, listSlotMentions, SLOT_LIST_PATTERN, SLOT_MENTION_PATTERN, toSlotName } from './slots.ts';
 
 export interface Token {
   /** `bare` has no key, so its position or its text must explain it. `progress` is a field such as `commitIndex=3`. */
@@ -11,6 +11,8 @@ export interface Token {
   /** With the key. */
   readonly written: string;
   readonly isQuoted: boolean;
+  /** See `Field.isLeftover`. */
+  readonly isLeftover: boolean;
   /** Tokens without a bracket between them have the same number. The first arguments have 0. */
   readonly group: number;
 }
@@ -21,7 +23,6 @@ export interface Label {
   readonly remark: string;
 }
 
-const MAX_RANGE_SLOTS = 20;
 /** While a label is split, one private-use character stands for each value that may contain punctuation. */
 const FIRST_MASK = 0xe000;
 const MASK = /[\ue000-\ue1ff]/g;
@@ -32,17 +33,23 @@ const EXPORTED_VALUE = /(?<=, slot \d+: )(?![("]).+?(?=(?: \([^()]*\))?(?:, slot
 const FILLER = /^(?:[\s!:_)-]|(?:request|message|response|reply|ok)\b|请求|請求|消息|响应|\((?:phase ?)?[12][ab]\))+/i;
 const PROGRESS =
   /\b(?:(?:leader|last|max|first|next|highest)[_ ]?(?:commit(?:ted)?|(?:un)?chosen|applied|log|slot|index)\w*|(?:commit(?:ted)?|chosen)(?:[_ ]?(?:index|idx|slot|up_?to))?|no_?more\w*) ?[=:] ?\w+/gi;
-const SLOT_LIST = /\b(?:slots|instances|entries)[ =:[]{1,3}(\d+(?:(?:,? and | ?& ?|, ?)\d+)+)\]?/gi;
 const SLOT_REPORT = String.raw`(?:slot|instance|index)[ =]?\d+ ?[=:] ?(?:\([^(),]+,[^(),]+\)|[\ue000-\ue1ff]|empty|none|null|nil|[⊥∅])`;
 /** The list in `Promise(2): slot 1=(1, x), slot 2=empty, ...`. With any other word, the text is a remark. */
 const TRAILING_REPORTS = new RegExp(String.raw`^[\s:,[{]*${SLOT_REPORT}(?:[\s,;]+(?:${SLOT_REPORT}|\.{3}))*[\]}]?$`, 'i');
 const COMMENT = /prepare|phase|pipelin|parallel|rtt/i;
 export const BALLOT_WORD = 'ballot|round|term|epoch|view|gen|generation';
 const KEY_WORD = `(?:${BALLOT_WORD}|proposal|value)`;
-const SEPARATOR = new RegExp(
-  String.raw`[,;|@\n→✓✔\p{Extended_Pictographic}]|->|(?:^| )(?:with|for|in|at|from|and|up to|through|accepted(?= [\ue000-\ue1ff]))(?= |$)| (?=${KEY_WORD}[ =]|(?:[nbv]|val|cmd)=)`,
-  'iu',
+/** Marks both ends of a slot's mention while a label is split. */
+const SLOT_EDGE = '\v';
+const LINKING_WORD = String.raw`(?:^| )(?:with|for|in|at|from|and|up to|through|accepted(?= [\ue000-\ue1ff]))(?= |$)`;
+const NEXT_KEY = String.raw` (?=${KEY_WORD}[ =]|(?:[nbv]|val|cmd)=)`;
+const ARGUMENT_SEPARATOR = /[,;|@\n→✓✔\p{Extended_Pictographic}]|->/u;
+/** In `X for slot 2`, `X in round 1` and `slot 2: X`, the link sets the value apart as a comma would. */
+const LINK_TO_KEYED_FIELD = new RegExp(
+  String.raw`${LINKING_WORD}(?= ${SLOT_EDGE}|${NEXT_KEY})|${SLOT_EDGE}(?: ?[:=]|${LINKING_WORD}(?! \d))`,
+  'giu',
 );
+const FIELD_SEPARATOR = new RegExp(`${SLOT_EDGE}|${LINKING_WORD}|${NEXT_KEY}`, 'iu');
 const SPACED_KEY = new RegExp(String.raw`^(${KEY_WORD}) #?(\S+)$`, 'i');
 
 export const mayBeBallot = (text: string): boolean =>
@@ -80,12 +87,10 @@ export function splitLabel({ prefix, rest }: Pick<MessageArrow, 'prefix' | 'rest
   const tokens = pieces.filter((token) => !comments.includes(token));
   const remark = [prefix, ...textsOf(comments, 'bare'), unmask(after)].join(' ').trim();
   // The slot may also stand outside the arguments, as in “Slot 2: Accept(1, x)”.
-  const [slot, secondSlot] = listSlotNames(remark);
-  if (slot === undefined || secondSlot !== undefined || textsOf(tokens, 'slot').length > 0) return { tokens, remark };
-  return {
-    tokens: [...tokens, { kind: 'slot', text: slot, written: slot, isQuoted: false, group: 0 }],
-    remark: remark.replace(SLOT_MENTION_PATTERN, ''),
-  };
+  const [mention, secondMention] = listSlotMentions(remark);
+  if (mention === undefined || secondMention !== undefined || textsOf(tokens, 'slot').length > 0) return { tokens, remark };
+  const slots = readTokens(mention[0]).filter(({ kind }) => kind === 'slot');
+  return { tokens: [...tokens, ...slots], remark: remark.replace(SLOT_MENTION_PATTERN, '') };
 }
 
 function splitAtRemark(text: string, hasBallotsInBrackets: boolean): [fields: string, remark: string] {
@@ -99,30 +104,41 @@ function splitAtRemark(text: string, hasBallotsInBrackets: boolean): [fields: st
   return [text.slice(0, end), text.slice(end)];
 }
 
+/** Of a range that cannot be listed, only the first slot remains. That is all that a Prepare needs, and other messages are refused. */
 function expandSlots(_mention: string, sign: string, first: string, last: string | undefined): string {
-  const count = Number(last) - Number(first) + 1;
-  if (count > 1 && count <= MAX_RANGE_SLOTS) return Array.from({ length: count }, (_, i) => `,slot=${Number(first) + i},`).join('');
-  const slot = sign.trim() === '>' ? `${first}+1` : first;
-  return `,slot=${toSlotName(slot)},${last === undefined ? '' : `to ${last},`}`;
+  const slots = listRangeSlots(first, last) ?? [toSlotName(sign.trim() === '>' ? `${first}+1` : first)];
+  return slots.map((slot) => `${SLOT_EDGE}slot=${slot}${SLOT_EDGE}`).join('');
 }
 
 function readTokens(fields: string): Token[] {
   const normalized = fields
     .replace(PROGRESS, ',progress=0,')
-    .replace(SLOT_LIST, (_, list: string) => list.replace(/\D*(\d+)/g, ',slot=$1'))
+    .replace(SLOT_LIST_PATTERN, (_, list: string) => list.replace(/\D*(\d+)/g, ',slot=$1'))
     .replace(/\b(log|slot|instance|entry) ?\[([\w+]+)\]/gi, 'slot=$2')
     .replace(/\b(?:from|first|start)_?(?=slot|index|instance)/gi, '')
     .replace(/\b(?:seq|from)(?= ?[=:] ?\d)/gi, 'slot')
     .replace(/(?<=[,{[] ?)s?(\d+) ?(?::(?!\d)|=|→|->)/g, 'slot=$1:')
-    .replace(SLOT_MENTION_PATTERN, expandSlots);
-  return normalized.split(/[()[\]{}]/).flatMap((part, group) =>
-    part.split(SEPARATOR).flatMap((piece) => {
-      const written = piece.replace(/^[\s:=]+|[\s!]+$/g, '').replace(/ ?([=:]) ?/g, '$1');
-      const [kind, text] = splitKey(written);
-      const isQuoted = /^[\ue000-\ue1ff]$/.test(text);
-      return text === '' ? [] : { kind: isQuoted && kind === 'bare' ? 'value' : kind, text, written, isQuoted, group };
-    }),
-  );
+    .replace(SLOT_MENTION_PATTERN, expandSlots)
+    .replace(LINK_TO_KEYED_FIELD, ',');
+  const tokens = normalized
+    .split(/[()[\]{}]/)
+    .flatMap((part, group) => part.split(ARGUMENT_SEPARATOR).flatMap((argument) => readArgument(argument, group, fields.includes(','))));
+  const first = tokens.find(({ kind }) => kind !== 'slot');
+  const hasTwoBallots = first?.kind === 'bare' && isUsualBallot(first.text) && textsOf(tokens, 'ballot').length > 0;
+  return tokens.map((token) => (hasTwoBallots && token === first ? { ...token, isLeftover: true } : token));
+}
+
+/** If commas separate the arguments, a value without a key must be a whole argument. */
+function readArgument(argument: string, group: number, hasCommas: boolean): Token[] {
+  const pieces = argument.split(FIELD_SEPARATOR);
+  return pieces.flatMap((piece) => {
+    const written = piece.replace(/^[\s:=]+|[\s!]+$/g, '').replace(/ ?([=:]) ?/g, '$1');
+    const [kind, text] = splitKey(written);
+    const isQuoted = /^[\ue000-\ue1ff]$/.test(text);
+    const isPart = pieces.length > 1 && kind === 'bare' && !isQuoted;
+    const isLeftover = isPart && (hasCommas || /^[^\p{L}\d]/u.test(text));
+    return text === '' ? [] : { kind: isQuoted && kind === 'bare' ? 'value' : kind, text, written, isQuoted, isLeftover, group };
+  });
 }
 
 /** An unknown key stays in the text, because `x=4` is a command. */

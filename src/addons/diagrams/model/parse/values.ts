@@ -6,6 +6,7 @@ import { isNoOpSpelling } from '../../../../core/table/table-value.ts';
 import { fieldKeyOf, isNoVoteWord, isVariableName, mentionsEarlierVote, statesNoVote, type Field } from './fields.ts';
 import { CONDITIONAL, findMessageWord, wordPattern } from './message-words.ts';
 import type { ReadingLog } from './reading-log.ts';
+import { listSlotMentions } from './slots.ts';
 
 /** The words by which a phrase refers to a value, as in “the one” and “its own value”. */
 const REFERENCE = wordPattern(
@@ -17,7 +18,7 @@ const PARTICLE = wordPattern('the|an|its|of|to|by|is|this|that', '的');
 const DESCRIPTION = wordPattern('old|recover(?:ed|y)?|adopt(?:ed)?|pending|reported');
 const COMMAND = /^[^\s=<>]+=[^\s=]+$/;
 
-export type WrittenValue = Pick<Field, 'text' | 'isQuoted'>;
+export type WrittenValue = Pick<Field, 'text' | 'isQuoted'> & Partial<Pick<Field, 'isLeftover'>>;
 
 /** A script without spaces has many words that contain the mark of an earlier vote, as 已完成 contains 已. */
 const isOrdinaryHanWord = (text: string): boolean =>
@@ -40,7 +41,8 @@ export const leavesValueOpen = (field: WrittenValue): boolean =>
 export function startsExpression({ text, isQuoted, place }: Field, label: string): boolean {
   if (isQuoted || place !== 'argument') return false;
   const following = label.slice(label.lastIndexOf(text) + text.length);
-  return /^(?:\([\w"]| ?→| (?:at|and|in|for|with|[+&]) (?!ballot|round|proposal|n\b))/.test(following);
+  const link = /^(?:\([\w"]| ?→| (?:at|and|in|for|with|[+&]) (?!ballot|round|proposal|n\b))/.exec(following)?.[0];
+  return link !== undefined && listSlotMentions(following)[0]?.index !== link.length;
 }
 
 export const isVariable = ({ text, isQuoted }: WrittenValue): boolean => !isQuoted && isVariableName(text) && !isOrdinaryHanWord(text);
@@ -109,11 +111,13 @@ export class ValueNames {
   }
 
   /** Returns the value's name. */
-  add({ text, isQuoted }: WrittenValue, source: SourceLine): string {
+  add({ text, isQuoted, isLeftover = false }: WrittenValue, source: SourceLine): string {
     const isNoOp = isNoOpSpelling(text);
     if (!isQuoted && DESCRIPTION.test(text)) this.log.guess(`${quote(text)} may stand for another value. Quote it if it does not`, source);
     const known = this.find(text);
     if (known !== undefined) return known;
+    if (isLeftover && !isNoOp)
+      refuse(source.line, quote(source.text), 'one ballot and one value, with quotes around the value, as in “Accept(3, "meet at noon")”');
     const name = isNoOp ? NO_OP_KEYWORD : text.trim().replace(/\s+/g, '_');
     if (!VALUE_PATTERN.test(name)) refuse(source.line, `the value ${quote(text)}`, 'a value of 1 to 40 characters, as in “Accept(3, X)”');
     if (name !== text && !isNoOp) this.log.assume(`The value ${quote(text)} is written ${quote(name)}`);

@@ -5,6 +5,7 @@ import { listActors } from '../../parse/actors.ts';
 import { BallotList, type BallotId } from '../../parse/ballots.ts';
 import { readDiagram, type Statement } from '../../parse/diagram.ts';
 import { ALTERNATIVE_CASE_PATTERN } from '../../parse/guesses.ts';
+import { checkLabelLimits } from '../../parse/label-limits.ts';
 import { prepareStatements } from '../../parse/single-run.ts';
 import { isSameExchange, listMessages, type Doubt, type LogEvent, type LogSequence } from '../log-sequence.ts';
 import { classifyArrows } from './classify-arrows.ts';
@@ -22,6 +23,7 @@ export function readLogSequence(text: string, choices: ClusterChoices, doubts: r
   const statements = classifyArrows(prepareStatements(diagram.statements, log), log);
   if (!statements.some(({ kind }) => kind === 'message'))
     throw new TableTextError('The text has no Multi-Paxos messages; expected lines such as “S1 -> S2: Accept(3, slot=1, X)”.');
+  checkLabelLimits(statements);
   const actorList = listActors(diagram.lifelines, statements, log, choices);
   const context = new ReadingContext(statements, new BallotList(actorList.actors), log);
   for (const { label } of statements) context.ballots.readComparisons(label);
