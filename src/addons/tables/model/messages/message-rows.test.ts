@@ -73,7 +73,7 @@ it.each([
   ['A: p1 a1foo\nB: p1\n  thus a2foo, and so on', 'p1 a1foo / p1'],
   ['S1 p1 a1A p1 a1,A\nS2', 'p1 a1A p1 a1A / '],
   ['S3: p1\nS1: p2', 'p2 /  / p1'],
-  ['Alice: p1\nBob: p1\nCarol:', 'p1 / p1 / '],
+  ['Alice: p1\nBob: p1\nCarol: -', 'p1 / p1 / '],
   ['S1: p1 a1A; S2: p1; S3: p2', 'p1 a1A / p1 / p2'],
   ['S1,p1,a1A\r\nS2,p1,\r\nS3,,"a1,A"', 'p1 a1A / p1 / a1A'],
   ['| Acceptor | 1 | 2 |\n|---|---|---|\n| Server 1 | p1 | a1A |\n| Server 2 | p1 | |', 'p1 a1A / p1'],
@@ -229,3 +229,10 @@ for (const { size, tags } of samplesByTier({ slow: 30, soak: 400 }))
       { numRuns: size },
     );
   });
+
+it('refuses a lone word beside rows with proper names, and reads a row with a dash', () => {
+  const rows = 'Alice: p1 a1X\nBob: p1 a1X';
+  for (const line of ['Discuss', 'Discuss:'])
+    expect(readMessageRows(`${rows}\n${line}`)).toMatchObject({ error: expect.stringMatching(/^Line 3: .*“Discuss: -”/) });
+  expect(readMessageRows(`${rows}\nCarol (never asked): -`)).toMatchObject({ value: { rows: { length: 3 } } });
+});

@@ -87,6 +87,9 @@ const isSameName = (a: NamedLine, b: NamedLine): boolean => plainName(a.name) ==
 const looksLikeRow = (line: NamedLine): boolean =>
   line.firstEvent !== null || textAfterName(line) === '' || (line.hasColon && /(?<!\w)[pa]\d/i.test(textAfterName(line)));
 
+/** False for a row with a dash, and for an empty row of a Markdown or LaTeX table. */
+const isNameAlone = ({ text, plain, start }: NamedLine): boolean => plain.slice(start).trim() === '' && !/[|&]/.test(text);
+
 /** True for a text such as `p2 a2A`, but not for a remark such as `p2 is late`. */
 function listsMessages(text: string): boolean {
   const first = matchEvent(skipFiller(text));
@@ -149,6 +152,13 @@ function selectRows(lines: readonly NamedLine[]): NamedLine[] {
       `${quote(discarded.text)}, whose name or markup Synod cannot read`,
       `a short name like those of the other rows, and then the messages, as in “S1: p1 a1A”. ${REMARK_ADVICE}`,
     );
+  const stray = rows.find((row) => familyOf(row.name) === null && isNameAlone(row));
+  if (stray !== undefined)
+    refuse(
+      stray.line,
+      `${quote(stray.text)}, which could be an acceptor or a remark`,
+      `${quote(`${stray.name}: -`)} for an acceptor that receives nothing. ${REMARK_ADVICE}`,
+    );
   const merged = rows.find(({ mergedCell = '' }) => (matchEvent(mergedCell)?.ballot ?? '') !== '');
   if (merged !== undefined) refuse(merged.line, `${quote(merged.mergedCell!)} in a merged cell`, 'one cell for each acceptor and message');
   const repeated = rows.find((row, i) => rows.slice(0, i).some((other) => isSameName(other, row)));
@@ -169,7 +179,12 @@ function unifyValues(rows: readonly (readonly WrittenEvent[])[], lines: readonly
     row.map((event) => {
       const { kind, text, value, reportedVote } = event;
       // Any word that begins with d looks like a decision.
-      if (kind === 'decided' && /^.\p{Ll}+(?:$|.*\p{Dash})/u.test(text) && !accepted.has(value!) && !accepted.has(`v${value!}`))
+      if (
+        kind === 'decided' &&
+        /^(?:.\p{Ll}+|D\p{Lu}{2,})(?:$|.*\p{Dash})/u.test(text) &&
+        !accepted.has(value!) &&
+        !accepted.has(`v${value!}`)
+      )
         refuse(lines[i]!.line, quote(text), `a decision such as d(${value!}), or a value joined to its Accept, as in a1:${text}`);
       return {
         ...event,

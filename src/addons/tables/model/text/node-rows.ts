@@ -1,5 +1,5 @@
 // Decides which rows of a table are nodes. Any other row is ignored if it is a remark, and refused if it has entries.
-import { isProse } from '../../../../core/table/prose.ts';
+import { isProse, REMARK_ADVICE } from '../../../../core/table/prose.ts';
 import { isBlankCell, splitUnnumberedVote } from '../table-grid.ts';
 import { isEntry, isName, NODE_NAME, plainName, splitNumberedName, type TextRow } from './table-source.ts';
 import { quote, refuse, type SourceLine } from '../../../../core/syntax/source-line.ts';
@@ -56,7 +56,7 @@ export function selectNodeRows(rows: readonly TextRow[], heading: FirstHeading):
   const counted = named.filter((row) => hasEntries(row)).length > 1 ? unnamed.filter((row) => !isPageNumber(row)) : unnamed;
   const hasNames = named.some((row) => NODE_NAME.test(nameOf(row))) || named.length > counted.length;
   const notes: string[] = [];
-  const nodes = hasNames ? selectNamedRows(rows, named, heading, notes) : selectUnnamedRows(rows, notes);
+  const nodes = hasNames ? selectNamedRows(rows, named, heading, notes) : selectUnnamedRows(rows);
   for (const row of rows) if (!nodes.includes(row) && otherCellsOf(row).length === 0) checkIsRemark(row);
   const merged = nodes.find(({ mergedCell }) => mergedCell !== undefined && !isBlankCell(mergedCell));
   if (merged !== undefined) refuse(merged.line, `${quote(merged.mergedCell!)} in a merged cell`, 'one cell for each node and slot');
@@ -75,11 +75,22 @@ function noteDoubt(row: TextRow, notes: string[]): true {
   return true;
 }
 
-function selectUnnamedRows(rows: readonly TextRow[], notes: string[]): TextRow[] {
+/** Refuses a line that could be a node's row or a remark. Either reading may be wrong, and the number of nodes decides every answer. */
+function refuseAmbiguousRow({ line, text, cells }: TextRow): never {
+  const row = [...cells.filter((cell) => cell !== ''), '-'].join(' ');
+  return refuse(line, `${quote(text)}, which could be a node or a remark`, `- in an empty slot, as in ${quote(row)}. ${REMARK_ADVICE}`);
+}
+
+/** True for the names C and B, which follow each other in the alphabet. */
+const areAdjacentLetters = (a: string, b: string): boolean =>
+  Math.abs(plainName(a).charCodeAt(plainName(a).length - 1) - plainName(b).charCodeAt(plainName(b).length - 1)) === 1;
+
+function selectUnnamedRows(rows: readonly TextRow[]): TextRow[] {
   const nodes = rows.filter((row) => !isRemark(row) && (!isName(nameOf(row)) || hasEntries(row)));
   // A last log of one entry, whose term no other log comes close to, could be a page number.
   const [last, others] = [nodes.at(-1), nodes.slice(0, -1).flatMap(({ cells }) => cells)];
-  if (others.length > 0 && isPageNumber(last!) && others.every((cell) => Number(cell) + 1 < Number(nameOf(last!)))) noteDoubt(last!, notes);
+  const isFarAbove = others.length > 0 && others.every((cell) => Number(cell) + 1 < Number(nameOf(last!)));
+  if (isFarAbove && isPageNumber(last!)) refuseAmbiguousRow(last!);
   return nodes;
 }
 
@@ -117,46 +128,52 @@ function selectNamedRows(rows: readonly TextRow[], named: readonly TextRow[], he
   const expected = `a row that starts with a node name, such as ${quote(example === undefined ? 'S1' : nameOf(example))}`;
   const pageNumbers = rows.filter(isPageNumber);
   const doubt = (row: TextRow): true => noteDoubt(row, notes);
+  /** A name without entries is a node only if its numbering or the table's layout shows that. */
+  const isEmptyNode = (row: TextRow): boolean => {
+    const name = nameOf(row);
+    const isLetter = familyOf(name)?.endsWith('a') === true;
+    if (familyRows(row).some((other) => !isLetter || areAdjacentLetters(name, nameOf(other)))) return true;
+    if (!named.includes(row) || !canBeName(name)) return false;
+    const mayBeTitle = row === named[0] && heading === 'none' && couldBeTitle(row) && example === undefined;
+    if (mayBeTitle && isTitle(row, filled)) return false;
+    const isBetweenRows = (heading !== 'none' || row !== named[0]) && row !== named.at(-1);
+    // Several words before the first node or after the last one are a title.
+    const isPlainName =
+      !name.includes(' ') || isBetweenRows || /:\s*$/.test(row.text) || filled.every((other) => nameOf(other).includes(' '));
+    const hasEmptyList = /\]\s*$/.test(row.text);
+    const mayBeNode = hasEmptyList || isRole(name) || isInFamily(row) || (example === undefined ? isPlainName : /^\S+\d$/.test(name));
+    const isLikeOthers = example === undefined || isRole(name) || isInFamily(row);
+    const hasEmptyCells = isLikeOthers && (/[|&]/.test(row.text) || (row.cells.length > 1 && isBetweenRows));
+    // A text without any entry may be no table at all, which the caller reports.
+    return mayBeNode && (hasEmptyList || (hasEmptyCells && !mayBeTitle) || filled.length === 0 || refuseAmbiguousRow(row));
+  };
   const isNode = (row: TextRow): boolean => {
     const name = nameOf(row);
-    const isAlone = otherCellsOf(row).length === 0;
     if (row.cells.every(isBlankCell)) return false;
     if (pageNumbers.includes(row)) {
       if (familyRows(row).some((other) => Math.abs(Number(nameOf(other)) - Number(name)) === 1)) return row !== rows.at(-1) || doubt(row);
       return (filled.length === 0 || pageNumbers.length > MAX_PAGE_NUMBERS) && refuse(row.line, quote(row.text), expected);
     }
+    const isAlone = otherCellsOf(row).length === 0;
     // A footnote may begin with the name of a node that has its own row.
     const isRepeated = filled.some((other) => other !== row && plainName(nameOf(other)) === plainName(name));
     if (isRepeated && !isAlone && !hasEntries(row)) return false;
     if (isRepeated && !isRole(name)) refuse(row.line, `${quote(name)} in two rows`, 'one row for each node');
+    if (isAlone) return isEmptyNode(row);
     // A first row such as `Knoten 1 2 3` or `Server 0 1 2` could hold headings.
     const countsUp = row === filled[0] && row.cells.length > 2 && otherCellsOf(row).every((cell, i) => cell === String(i + 1));
     if (isInFamily(row)) return !(countsUp && row.spans !== undefined && name.endsWith(' 0')) || doubt(row);
-    if (row === named[0] && heading === 'none' && couldBeTitle(row) && (example === undefined || !isAlone))
-      return (
-        !isTitle(
-          row,
-          filled.filter((other) => other !== row),
-        ) && doubt(row)
-      );
-    if (isRemark(row) || !hasEntries(row, example === undefined ? 1 : 0)) {
-      if (!isAlone || !named.includes(row)) return false;
-      if (isRole(name) || /\]\s*$/.test(row.text) || (NODE_NAME.test(name) && example === undefined)) return true;
-      if (example !== undefined) return /^\S+\d$/.test(name) && refuse(row.line, quote(row.text), `${expected}. Write - for an empty log`);
-      // Several words before the first node or after the last one are a title.
-      const isAmongNodes = (heading === 'name' || row !== named[0]) && (row !== named.at(-1) || /:\s*$/.test(row.text));
-      return (!name.includes(' ') || isAmongNodes || filled.every((other) => nameOf(other).includes(' '))) && doubt(row);
-    }
-    if (named.includes(row) && isRole(name)) return true;
-    // The last row, such as `Sivu 7`, could be a page number.
-    const endsPage =
-      row === filled.at(-1) &&
-      row.spans?.length === 2 &&
-      /^\d+$/.test(row.cells[1]!) &&
-      !filled.some((other) => other !== row && other.cells[1] === row.cells[1]);
-    if (named.includes(row) && canBeName(name) && example === undefined)
-      return !(countsUp || endsPage) || NODE_NAME.test(name) || doubt(row);
-    return named.includes(row) && familyOf(name) !== null ? doubt(row) : refuse(row.line, quote(row.text), expected);
+    const others = filled.filter((other) => other !== row);
+    if (row === named[0] && heading === 'none' && couldBeTitle(row)) return !isTitle(row, others) && doubt(row);
+    if (isRemark(row) || !hasEntries(row, example === undefined ? 1 : 0)) return false;
+    if (!named.includes(row) || !canBeName(name)) return refuse(row.line, quote(row.text), expected);
+    if (isRole(name)) return true;
+    if (example !== undefined && familyOf(name) === null) return refuse(row.line, quote(row.text), expected);
+    // The last row, such as `Points 10`, could be a page number or a remark, unless another log is like it.
+    const isOneNumber = ({ spans, cells, text }: TextRow): boolean => spans?.length === 2 && /^\d+$/.test(cells[1]!) && !text.includes('[');
+    const isUnlikeOthers = example !== undefined || (others.every(({ cells }) => cells[1] !== row.cells[1]) && !others.every(isOneNumber));
+    if (row === filled.at(-1) && isOneNumber(row) && isUnlikeOthers) refuseAmbiguousRow(row);
+    return (example === undefined && (!countsUp || NODE_NAME.test(name))) || doubt(row);
   };
   return rows.filter(isNode);
 }

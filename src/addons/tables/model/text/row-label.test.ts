@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { unwrapOrReject } from '../../../../runtime/host/rejected-error.ts';
 import { tableFromText } from '../testing.ts';
 import { readTableText } from './table-text.ts';
 
@@ -51,13 +52,41 @@ it.each([
 ])('names the label as the cause of refusing %j', (text, error) => expect(() => tableFromText(text)).toThrow(error));
 
 it.each([
+  ['S1 term: 3\nS2 term: 3\nS3 term: 2', 'term'],
+  ['A promised: 3\nB promised: 3', 'promised'],
   ['S1 term: 3 [1 1 2]\nS2 term: 3 [1 1]', 'term'],
+  ['S1 term: 1 1 2\nS2 term: 1', 'term'],
   ['Server 1 currentTerm: 3, [1, 1]\nServer 2 currentTerm: 2, [1]', 'currentTerm'],
+  ['S1.term: 3\nS2.term: 2', 'term'],
+  ['term S1: 3\nterm S2: 2', 'term'],
+  ['S1 commitIndex,3\nS2 commitIndex,2', 'commitIndex'],
+  ['S1 Amtszeit: 3 (leader)\nS2 Amtszeit: 2\nS3 Amtszeit: none', 'Amtszeit'],
+  ['Log length of S1: 3\nLog length of S2: 2', 'Log length of'],
 ])('does not take the state in %j for an entry', (text, label) =>
-  expect(() => tableFromText(text)).toThrow(`Line 1: found “${label}” and then a list without “log=”`),
+  expect(() => tableFromText(text)).toThrow(`Line 1: found “${label}”, which may name other state than a log`),
 );
 
-it('says that it reads the numbers after “term:” as a log', () => {
-  const read = readTableText('S1 term: 1 1 2\nS2 term: 1', 'raft');
-  expect(read.ok && read.value.reading.notes.join()).toContain('What follows “term” in line 1 is read as the node’s log.');
+it('keeps the parentheses that tell names apart', () => {
+  expect(tableFromText('DC (east),1,1\nDC (west),1,')).toEqual(tableFromText('S1 1 1\nS2 1'));
+});
+
+it('reads the forms that it suggests for state', () => {
+  expect(tableFromText('S1: term=5 log=[1, 4]')).toEqual(tableFromText('Node Term 1 2\nS1 5 1 4'));
+  expect(tableFromText('A1: promised=3')).toEqual(tableFromText('Node Promised\nA1 3'));
+});
+
+it.each([
+  'S1 accepted: 1:x\nS2 accepted: 1:x\nS3 accepted: -',
+  'Log of server S1: 1:x\nLog of server S2: 1:x\nLog of server S3: -',
+  'The old leader S1: 1:x\nS2: 1:x\nS3: -',
+  '| Node | 1 |\n|--|--|\n| **Surviving quorum member S1** | 1:x |\n| S2 | 1:x |\n| The slow follower (S3) | |',
+  'S1 1:x\nS2 (in both quorums) 1:x\nS3 -',
+  'S1: 1:x\nS2 (in both quorums): 1:x\nS3 (Paris): -',
+  'Node,1\nS1,1:x\nS2 (in both quorums),1:x\nS3 (never asked),',
+  '| Node | 1 |\n|--|--|\n| S1 | 1:x |\n| **`S2` *(in both quorums!)*** | 1:x |\n| S3 | |',
+])('ignores and lists the words beside the names in %j', (text) => {
+  const { names, notes } = unwrapOrReject(readTableText(text, 'multi-paxos')).reading;
+  expect(tableFromText(text)).toEqual(tableFromText('S1 1:x\nS2 1:x\nS3 -'));
+  expect(names.map(({ name }) => name)).toEqual(['S1', 'S2', 'S3']);
+  expect(notes.join()).toContain('Ignored');
 });

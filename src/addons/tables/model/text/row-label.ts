@@ -1,9 +1,12 @@
-// Removes a label that every row repeats between the node's name and its entries, as in `Server 1 Log: [red] [blue]`.
+// Removes the labels beside the nodes' names, as in `Server 1 Log: [red]` and `The old leader S1: 1 1`. Refuses one that names other state.
+import { formatWordList } from '../../../../base/index.ts';
 import { MAX_TABLE_NODES } from '../../../../core/table/log-table.ts';
 import { isComment, isProse, mentionsStatus } from '../../../../core/table/prose.ts';
 import { describeRefusal, quote, refuse } from '../../../../core/syntax/source-line.ts';
+import { stateColumnsOf, type TableGrid } from '../table-grid.ts';
 import { familyOf } from './node-rows.ts';
-import { NODE_NAME, parseHeading, plainName, VARIABLES_EXAMPLE } from './table-source.ts';
+import type { NodeCells } from './table-numbering.ts';
+import { NODE_NAME, parseHeading, plainName } from './table-source.ts';
 
 /** `Server 1`, `Server A` or `Alice`. In a script without spaces, a label may follow the number directly. */
 const NAME = String.raw`\p{L}[\p{L}_-]{0,20} ?\d{1,3}(?![\d\p{sc=Latin}])|\p{L}{2,20} \p{Lu}(?!\p{L})|\p{L}{1,20}(?![\p{L}\d])`;
@@ -17,6 +20,8 @@ const LABEL_WORD = new RegExp(String.raw`${BEFORE_LABEL}(?<label>\p{L}[\p{L}\p{M
 const NAMED_LINE = new RegExp(ROW_START, 'u');
 /** Entries that all have brackets, that are terms, or that begin with a ballot. A word before them is not one of them. */
 const DISTINCT_ENTRIES = /^ +(?:(?:\[[^[\]]*\][ ,]*)+(?![ ,]*[\p{L}[])|\d+(?:[ ,]+\d+)+ *$|\d[\w.]*:\S)/u;
+const LEADING_LABEL =
+  /^(?<pipe>\|?)[ *_•-]{0,20}(?<label>\p{L}{1,20}(?:[ -]\p{L}{1,20}){1,8})[*_:,]{0,3} [*`(]{0,3}(?<name>\p{L}{1,8}\d{1,2})[*_`)]{0,3}(?<end>(?::? *[|\t,;&]|:? +(?:[\d[(]|-(?!>))).*)$/u;
 const MAX_LINE_CHARACTERS = 5_000;
 /** The number of titles that may look like labeled rows. */
 const MAX_TITLE_LINES = 20;
@@ -46,7 +51,8 @@ function parseLabeledRow(text: string, index: number): LabeledRow[] {
   if (match === null) return [];
   const { pipe = '', name = '', role = '', label = '', colon } = match.groups!;
   const [entries, heading] = [text.slice(match[0].length), parseHeading(label)];
-  if (heading !== null && (heading.kind !== 'log' || isPrintedLog(match[0], entries))) return [];
+  const namesEntries = heading?.kind === 'log' || (heading?.kind === 'vote' && /^ *(?:\d[\w.]*:\S|\(\d[\w.]*, ?\w+\)$|-$)/.test(entries));
+  if (heading !== null && (!namesEntries || isPrintedLog(match[0], entries))) return [];
   const isEvident = colon !== undefined || heading !== null || (!match[0].includes(':') && DISTINCT_ENTRIES.test(entries));
   const start = pipe + `${name}${role}:`.padStart(match[0].length - pipe.length);
   return [{ index, name, label, isEvident, unlabeledText: start + entries.replace(/^(?=[^\s[])/, ' ') }];
@@ -63,24 +69,58 @@ function hasOtherRow(lines: readonly string[], rows: readonly LabeledRow[]): boo
 
 export interface UnlabeledText {
   readonly text: string;
-  readonly label: string;
-  /** The lines that had the label. */
+  /** The sentence that lists the removed labels. */
+  readonly note: string;
+  /** The lines that had a label. */
   readonly lines: readonly number[];
+  /** The label that the rows repeat, unless it is known to name a log. */
+  readonly unknownLabel: string | null;
 }
 
+/** Returns null if the text has no label to remove. */
+export const removeRowLabels = (text: string): UnlabeledText | null => removeRepeatedLabel(text) ?? removeLeadingLabels(text);
+
 /** Returns null if the rows share no label. A label such as `Committed:` stays, because the answers would ignore what it states. */
-export function removeRowLabel(text: string): UnlabeledText | null {
+function removeRepeatedLabel(text: string): UnlabeledText | null {
   const lines = splitLines(text);
   const labeled = lines.flatMap(parseLabeledRow);
   const evident = labeled.filter(({ isEvident, label }) => isEvident && !mentionsStatus(label)).slice(0, MAX_TITLE_LINES);
   const [rows = []] = evident.map((row) => labeled.filter((other) => hasSameLabel(row, other))).sort((a, b) => b.length - a.length);
   if (rows.length < 2 || rows.length > MAX_TABLE_NODES || new Set(rows.map(({ name }) => name)).size < rows.length) return null;
   if (hasOtherRow(lines, rows)) return null;
+  const { label } = rows[0]!;
   for (const { index, unlabeledText } of rows) lines[index] = unlabeledText;
-  return { text: lines.join('\n'), label: rows[0]!.label, lines: rows.map(({ index }) => index + 1) };
+  return {
+    text: lines.join('\n'),
+    note: `Ignored the label ${quote(label)} after each name.`,
+    lines: rows.map(({ index }) => index + 1),
+    unknownLabel: parseHeading(label)?.kind === 'log' ? null : label,
+  };
 }
 
-/** Names a label that `removeRowLabel` has left as the cause of a refusal. Returns null if no node's row has a label. */
+/** Removes the words before a numbered name that entries follow. The entries keep their offsets. */
+function removeLeadingLabels(text: string): UnlabeledText | null {
+  const lines = splitLines(text);
+  const rows = lines.flatMap((line, index) => {
+    const { pipe = '', label = '', name = '', end = '' } = (isComment(line) ? null : LEADING_LABEL.exec(line))?.groups ?? {};
+    const unlabeledText = pipe + name.padStart(line.length - end.length - pipe.length) + end;
+    return NODE_NAME.test(name) && findStateName(label) === undefined ? { index, label, name, unlabeledText } : [];
+  });
+  for (const { index, unlabeledText } of rows) lines[index] = unlabeledText;
+  const names = lines.map((line) => NAMED_LINE.exec(line.replace(/ +/, ' '))?.groups!['name'] ?? '');
+  const isAnotherNode = ({ name }: { readonly name: string }): boolean =>
+    names.indexOf(name) === names.lastIndexOf(name) && names.some((other) => other !== name && familyOf(other) === familyOf(name));
+  if (rows.length === 0 || rows.length > MAX_TABLE_NODES || !rows.every(isAnotherNode)) return null;
+  const labels = [...new Set(rows.map(({ label }) => label))];
+  return {
+    text: lines.join('\n'),
+    note: `Ignored labels before the names: ${formatWordList(labels.map(quote))}.`,
+    lines: rows.map(({ index }) => index + 1),
+    unknownLabel: rows.length > 1 && labels.length === 1 ? labels[0]! : null,
+  };
+}
+
+/** Names a label that `removeRowLabels` has left as the cause of a refusal. Returns null if no node's row has a label. */
 export function describeRowLabelProblem(text: string): string | null {
   const rows = splitLines(text)
     .flatMap(parseLabeledRow)
@@ -93,23 +133,39 @@ export function describeRowLabelProblem(text: string): string | null {
   return describeRefusal(row.index + 1, `the label ${quote(row.label)} after ${quote(row.name)}`, expected);
 }
 
-/**
- * A label such as `term:` can pass for a part of the name, which makes the node's state its first entry. Refuses the row if a bracketed log
- * follows that entry. Otherwise the label may describe the entries, so this returns a note. Returns '' if no name has such a label.
- */
-export function refuseOrNoteStateLabels(rows: readonly { readonly name: string; readonly line: number }[], text: string): string {
-  const lines = splitLines(text);
-  const labeled = rows.flatMap(({ name, line }) => {
-    const match = LABEL_AND_COLON.exec(lines[line - 1]!);
-    const label = match?.groups!['label'] ?? '';
-    const kind = parseHeading(label)?.kind;
-    const isState = kind === 'term' || kind === 'promised' || kind === 'votedFor';
-    return isState && plainName(name).endsWith(plainName(label)) ? { line, label, entries: lines[line - 1]!.slice(match![0].length) } : [];
-  });
-  const beforeLog = labeled.find(({ entries }) => /^ *[^\s[]{1,40} *\[/.test(entries));
-  if (beforeLog !== undefined)
-    refuse(beforeLog.line, `${quote(beforeLog.label)} and then a list without “log=”`, `variables such as ${VARIABLES_EXAMPLE}`);
-  const [first] = labeled;
-  if (first === undefined) return '';
-  return `What follows ${quote(first.label)} in line ${first.line} is read as the node’s log. Write other state as in ${VARIABLES_EXAMPLE}.`;
+const refuseStateLabel = (line: number, label: string): never =>
+  refuse(
+    line,
+    `${quote(label)}, which may name other state than a log`,
+    'only a name before the entries, as in “S1: 1 1 2”, or variables such as “S1: term=5 log=[1, 4]” and “A1: promised=3”',
+  );
+
+const isOneNumber = (log: readonly string[]): boolean => /^[\d.]+$/.test(log.join(' ').trim());
+const splitWords = (name: string): string[] => name.match(/[\p{L}\d]+/gu) ?? [];
+
+/** Finds a word such as `term`, or two such as `voted for`, that would head a column of a node's state. */
+function findStateName(text: string): string | undefined {
+  const words = splitWords(text);
+  const phrases = words.flatMap((word, i) => (i === 0 ? [word] : [word, `${words[i - 1]!} ${word}`]));
+  return phrases.find((phrase) => /^(promised|term|votedFor|ballot)$/.test(parseHeading(phrase)?.kind ?? ''));
+}
+
+/** One number after a label, as in `S1 epoch: 3`, is as likely to be a term, a ballot or a length as a log of one entry. */
+export function checkLabelNamesLogs({ text, lines, unknownLabel }: UnlabeledText, grid: TableGrid): void {
+  const logs = grid.cells.map((row) => row.slice(stateColumnsOf(grid).length));
+  const hasOnlyNumbers = logs.some(isOneNumber) && logs.every((log) => isOneNumber(log) || log.join('') === '');
+  if (unknownLabel !== null && hasOnlyNumbers && !text.includes('[')) refuseStateLabel(lines[0]!, unknownLabel);
+}
+
+/** A label can pass for a name or a part of one, as in `S1 term: 3`, which would make the node's state an entry of its log. */
+export function checkNoStateInNames(rows: readonly NodeCells[]): void {
+  const lastWords = new Set(rows.map(({ name }) => splitWords(name).slice(1).at(-1)));
+  const repeatedWord = rows.length > 1 && lastWords.size === 1 && rows.every(({ log }) => isOneNumber(log)) ? [...lastWords][0] : undefined;
+  for (const row of rows) {
+    // Alone and before a log, a word such as `NA` is a name.
+    const wholeName =
+      isOneNumber(row.log) && (parseHeading(row.name)?.kind ?? 'name') !== 'name' && !/\d/.test(row.name) ? row.name : undefined;
+    const label = (splitWords(row.name).length > 1 ? findStateName(row.name) : undefined) ?? wholeName ?? repeatedWord;
+    if (label !== undefined) refuseStateLabel(row.line, label);
+  }
 }

@@ -1,14 +1,21 @@
 // Removes the remarks within a row, such as `(crashed)` or `← old leader`, and lists them.
-import { formatWordList, truncateText } from '../../../../base/index.ts';
+import { formatWordList, groupBy, truncateText } from '../../../../base/index.ts';
 import { isComment, isProse, mentionsStatus, isMessageRemark } from '../../../../core/table/prose.ts';
-import { isEntry, NODE_NAME, parseHeading, type CellGrid, type CellSyntax, type TextRow } from './table-source.ts';
+import { isEntry, NODE_NAME, parseHeading, plainName, type CellGrid, type CellSyntax, type TextRow } from './table-source.ts';
 import type { SourceLine } from '../../../../core/syntax/source-line.ts';
 
 type WithRemarks<T> = T & { readonly remarks: readonly string[] };
 
+interface RemarkSyntax extends CellSyntax {
+  /** The names that only their parentheses tell apart, such as `dc` for `DC (east)` and `DC (west)`. */
+  readonly sharedNames: ReadonlySet<string>;
+}
+
 /** A remark after a node's name, as in `S1 (leader)` or `leader for term 8`, or the time that Go's logger prints before a line. */
 const INLINE_REMARK =
   /(?<=[\p{L}\d][*`$]{0,2}) ?\((?:(?:old|new) )?(?:leader|follower|candidate|crashed|down|dead|failed)\)|(?<=^[\s|"]{0,20}(?:\*\*)?(?:old |new )?leader) \(?(?:(?:for|of|in) )?term \d{1,9}\)?|^\d{4}\/\d\d\/\d\d [\d:.]{8,15}/giu;
+/** Any words in parentheses after the name that starts a line or fills the first cell, as in `A2 (in both quorums): 1:x`. */
+const REMARK_AFTER_NAME = /(?<=^[ *`•-]{0,8}\p{L}[\p{L}\d_-]{0,20}(?: \d{1,2})?[*`]{0,2}) ?\(\p{L}{2}[^()]{0,80}\)/u;
 const REMARK_START =
   /(?<=[\s\]|])(?:(?<comment>#{1,3}|\/\/|%) |(?<arrow>[←⟵⇐→⇒]|<[-=]{1,5}|[-=]{1,5}>)|(?<dash>--?|[–—]) |\() {0,2}(?=\p{L})|(?=[\p{L}✓✔✗✘✅❌])(?<=\] {1,40}|\d {2,40})/gu;
 /** Further cells may follow one of these separators. */
@@ -75,27 +82,55 @@ function removeRemarks(
   const end = start < text.length && mayEndWithRemark(text.slice(0, start)) ? start : text.length;
   const inline: string[] = [];
   const rest = text.slice(0, end).replace(INLINE_REMARK, (remark, index: number) => {
-    if (remark.trim().startsWith('(') && syntax.isData(remark.trim()) && text[index + remark.length] !== ':') return remark;
+    const isData = remark.trim().startsWith('(') && syntax.isData(remark.trim()) && text[index + remark.length] !== ':';
+    if (isData) return remark;
     inline.push(remark.trim());
     return ' '.repeat(remark.length);
   });
   return end === text.length ? { text: rest, remarks: inline } : { text: rest.trimEnd(), remarks: [...inline, text.slice(end).trim()] };
 }
 
+export function findSharedNames(lines: readonly SourceLine[]): Set<string> {
+  const starts = lines.map(({ text }) => text.slice(0, MAX_REMARK_CHARACTERS).replace(/^[|" ]+/, ''));
+  const names = starts.flatMap((text) => (REMARK_AFTER_NAME.test(text) ? plainName(text.split('(')[0]!) : []));
+  return new Set([...groupBy(names, (name) => name)].flatMap(([name, { length }]) => (length > 1 ? name : [])));
+}
+
+/** `follows` tests the text after the remark. The words stay if they are data, or if they name a column or a part of one. */
+function removeRemarkAfterName(
+  { text, remarks }: WithRemarks<{ readonly text: string }>,
+  { isData, sharedNames }: RemarkSyntax,
+  follows: RegExp,
+): WithRemarks<{ readonly text: string }> {
+  const match = REMARK_AFTER_NAME.exec(text);
+  if (match === null) return { text, remarks };
+  const [name, remark, rest] = [text.slice(0, match.index), match[0].trim(), text.slice(match.index + match[0].length)];
+  const hasHeading = [name, remark.slice(1, -1)].some((part) => parseHeading(part) !== null);
+  if (hasHeading || sharedNames.has(plainName(name)) || isData(remark) || !follows.test(rest)) return { text, remarks };
+  return { text: name + ' '.repeat(match[0].length) + rest, remarks: [...remarks, remark] };
+}
+
 /** Runs before the line is split, because the commas of a remark are not separators. A title or a sentence keeps its end. */
-export function removeLineRemarks({ line, text }: SourceLine, syntax: CellSyntax): WithRemarks<SourceLine> {
+export function removeLineRemarks({ line, text }: SourceLine, syntax: RemarkSyntax): WithRemarks<SourceLine> {
   const isRow = (rest: string): boolean => /[\d∞\]|:]/.test(rest) || NODE_NAME.test(rest.trim().split(/[\s,;]/)[0]!);
-  return { line, ...(isComment(text) ? { text, remarks: [] } : removeRemarks(text, syntax, isRow)) };
+  if (isComment(text)) return { line, text, remarks: [] };
+  return { line, ...removeRemarkAfterName(removeRemarks(text, syntax, isRow), syntax, /^:? +(?:[\d[-]|[pa]\d)|^: /) };
 }
 
 /** Removes the remarks from the name and from the last cell of a row with separators. */
-export function removeCellRemarks(row: TextRow, syntax: CellSyntax): WithRemarks<TextRow> {
+export function removeCellRemarks(row: TextRow, syntax: RemarkSyntax): WithRemarks<TextRow> {
   const last = row.cells.findLastIndex((cell) => cell !== '');
-  if (row.spans !== undefined || last < 1) return { ...row, remarks: [] };
+  if (row.spans !== undefined || row.cells.length < 2) return { ...row, remarks: [] };
   const cells = row.cells.map((text, i) => {
-    if (i === last && /^([←⟵⇐]|<-+|#|\/\/) ?\p{L}|^\(\p{L}{3}[\p{L} ]*\)$/u.test(text) && !syntax.isData(text) && !isEntry(text))
+    if (i > 0 && i === last && /^([←⟵⇐]|<-+|#|\/\/) ?\p{L}|^\(\p{L}{3}[\p{L} ]*\)$/u.test(text) && !syntax.isData(text) && !isEntry(text))
       if (!text.startsWith('(') || isProse(text) || mentionsStatus(text)) return { text: '', remarks: [text] };
-    return removeRemarks(text, syntax, (rest) => (i === last ? parseHeading(text) === null : i === 0 && NODE_NAME.test(rest.trim())));
+    if (i === 0)
+      return removeRemarkAfterName(
+        removeRemarks(text, syntax, (rest) => NODE_NAME.test(rest.trim())),
+        syntax,
+        /^:?$/,
+      );
+    return removeRemarks(text, syntax, () => i === last && parseHeading(text) === null);
   });
   return { ...row, cells: cells.map(({ text }) => text.trim()), remarks: cells.flatMap(({ remarks }) => remarks) };
 }

@@ -8,7 +8,7 @@ import { checkIsRemark, familyOf, isRole, PAGE_NUMBER } from './node-rows.ts';
 import { splitPrintedState } from './printed-state.ts';
 import { removeProseColumns } from './prose-columns.ts';
 import { isComment, isNumberedTitle, isProse, isMessageRemark } from '../../../../core/table/prose.ts';
-import { removeCellRemarks, removeLineRemarks } from './row-remarks.ts';
+import { findSharedNames, removeCellRemarks, removeLineRemarks } from './row-remarks.ts';
 import {
   countLineBreaks,
   isEntry,
@@ -58,7 +58,8 @@ export function splitTableText(text: string, syntax: CellSyntax): CellGrid {
     .split(/\r\n|[\r\n]/);
   const lines = original.map((text, i) => ({ line: i + 1, text }));
   const isLatex = original.some(hasLatexTable) || isInMostRows(lines, (text) => /&.*\\\\/.test(text.slice(-2_000)));
-  const bare = isLatex ? [] : lines.flatMap(splitJoinedRows).map((line) => removeLineRemarks(line, syntax));
+  const remarkSyntax = { ...syntax, sharedNames: findSharedNames(lines) };
+  const bare = isLatex ? [] : lines.flatMap(splitJoinedRows).map((line) => removeLineRemarks(line, remarkSyntax));
   const split = isLatex ? splitLatexLines(lines) : splitByFormat(bare, syntax);
   const annotated = new Set(bare.flatMap(({ line, remarks }) => (remarks.length > 0 ? line : [])));
   const withRemarks = <T extends SourceLine>(source: T): T =>
@@ -67,7 +68,7 @@ export function splitTableText(text: string, syntax: CellSyntax): CellGrid {
     .map((row) => ({ ...withRemarks(row), cells: row.cells.map(cleanCell) }))
     .filter(({ cells }) => !cells.every((cell) => EMPTY_OR_RULE.test(cell)));
   const { rows: dataRows, ignoredColumns } = removeProseColumns(filled, syntax);
-  const rows = dataRows.map((row) => removeCellRemarks(row, syntax));
+  const rows = dataRows.map((row) => removeCellRemarks(row, remarkSyntax));
   return {
     format: split.format,
     rows,

@@ -133,7 +133,12 @@ export function writeTable(style: TableStyle): WrittenTable {
   const slotHeadings = slots.map(
     (slot) => `${slots.length > 1 ? pick(['', terms ? 'Index ' : 'Slot '], choices[3]!) : ''}${slot + style.firstSlot}`,
   );
-  const body = rows.map(({ entries }, i) => [names[i]!, ...states[i]!, ...slots.flatMap((slot) => writeEntry(entries[slot]))]);
+  const body = rows.map(({ entries }, i) => {
+    const cells = [...states[i]!, ...slots.flatMap((slot) => writeEntry(entries[slot]))];
+    // A proper name needs more than one number after it, or it could be a remark.
+    const couldBeRemark = names[0] === 'Ada' && /^\d*$/.test(cells.filter((cell) => cell !== '').join(' '));
+    return [names[i]!, ...(couldBeRemark && cells.includes('') ? cells.with(cells.indexOf(''), '-') : cells)];
+  });
   // These first headings could also be names.
   const isAmbiguous =
     style.corner === 'Knoten' ? names[0] === 'Ada' : style.corner === 'Server' && names[0] === 'Server 1' && style.firstSlot === 0;

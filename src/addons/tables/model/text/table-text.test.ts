@@ -261,7 +261,7 @@ it.each([
   ['proposers without a row', 'node promised 1\nA1 2.4 2.P:x\nA2 2.4 -', 'multi-paxos', '2.n4|2.n5 x', '2.n4|'],
 ])('reads %s', (_, text, ...expected) => expect(cellsOf(text)).toEqual(expected));
 
-it('lists the lines that it ignores, and the nodes that could be remarks', () => {
+it('lists the lines that it ignores', () => {
   const latex = '\\centering\n\\begin{longtable}{lc}\\caption{Logs}\\\\\n% S9 & 1 \\\\\nS1 & 1\\footnote{late} \\\\\n\\end{longtable} 7';
   expect(readingOf(latex).ignoredLines.map(({ line, text }) => `${line} ${text}`)).toEqual([
     '1 \\centering',
@@ -270,10 +270,7 @@ it('lists the lines that it ignores, and the nodes that could be remarks', () =>
     '4 \\footnote{late}',
     '5 7',
   ]);
-  expect(readingOf('Ada,1\nMei,\nTaken from the exam,')).toMatchObject({
-    ignoredLines: [{ line: 3, text: 'Taken from the exam,' }],
-    notes: ['“Mei” in line 2 is read as a node. Remove the line if it is not one.'],
-  });
+  expect(readingOf('Ada,1\nMei,-\nTaken from the exam,').ignoredLines).toEqual([{ line: 3, text: 'Taken from the exam,' }]);
 });
 
 for (const { size, tags } of samplesByTier({ slow: 100, soak: 400 }))

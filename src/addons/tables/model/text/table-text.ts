@@ -15,7 +15,7 @@ import {
 } from '../../../../base/index.ts';
 import { termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import { assumeBallots, assumeValuesAndNodes, hasUnnumberedVotes } from './assumed-ballots.ts';
-import { refuseOrNoteStateLabels, describeRowLabelProblem, removeRowLabel, type UnlabeledText } from './row-label.ts';
+import { checkLabelNamesLogs, checkNoStateInNames, describeRowLabelProblem, removeRowLabels, type UnlabeledText } from './row-label.ts';
 import { joinNoOpWords, unifyUnnumberedValues } from './value-spellings.ts';
 import { splitTupleColumn } from './tuple-columns.ts';
 import { markValuesWithoutBallots } from './value-rows.ts';
@@ -76,9 +76,13 @@ export interface PastedTable {
 export function readTableText(text: string, defaultProtocol: ProtocolName): Result<PastedTable> {
   if (text.length > MAX_TABLE_CHARACTERS) return errorResult(TABLE_TOO_LONG_MESSAGE);
   if (text.trim() === '') return errorResult('The text is empty; expected a table with one row for each node.');
-  const unlabeled = removeRowLabel(text);
+  const unlabeled = removeRowLabels(text);
   const withoutLabel = unlabeled && readWithoutLabel(unlabeled, defaultProtocol);
-  if (withoutLabel !== null && isValidTable(withoutLabel)) return withoutLabel;
+  if (withoutLabel?.ok === true && isValidTable(withoutLabel))
+    return catchRefusal(() => {
+      checkLabelNamesLogs(unlabeled!, withoutLabel.value.grid);
+      return withoutLabel.value;
+    });
   // A label may also pass for a part of the name.
   const read = catchRefusal(() => readTable(text, defaultProtocol));
   if (isValidTable(read)) return read;
@@ -89,13 +93,14 @@ export function readTableText(text: string, defaultProtocol: ProtocolName): Resu
 
 const isValidTable = (read: Result<PastedTable>): boolean => read.ok && read.value.cellError === null;
 
-/** Returns null if a node's row did not have the label, as with the titles `Raft log` and `Node log`. */
-function readWithoutLabel({ text, label, lines }: UnlabeledText, defaultProtocol: ProtocolName): Result<PastedTable> | null {
+/** Returns null if the labeled lines were not the nodes' rows, as with the titles `Raft log` and `Node log`. */
+function readWithoutLabel(unlabeled: UnlabeledText, defaultProtocol: ProtocolName): Result<PastedTable> | null {
+  const { text, note, lines } = unlabeled;
   const read = catchRefusal(() => readTable(text, defaultProtocol));
   if (!read.ok) return read;
   const { reading, rowLines } = read.value;
-  const notes = [...reading.notes, `Ignored the label ${quote(label)} after each name.`];
-  return rowLines.every((line) => lines.includes(line)) ? ok({ ...read.value, reading: { ...reading, notes } }) : null;
+  const labelsRows = lines.filter((line) => rowLines.includes(line)).length === Math.min(lines.length, rowLines.length);
+  return labelsRows ? ok({ ...read.value, reading: { ...reading, notes: [...reading.notes, note] } }) : null;
 }
 
 /** Returns the sentences of a reading in the given notation, without its ignored lines. */
@@ -124,7 +129,7 @@ function readTable(text: string, defaultProtocol: ProtocolName): PastedTable {
   const problem = findLayoutProblem(layout);
   if (problem !== null) throw new TableTextError(problem);
   const { rows: given, protocol, fitsBothProtocols, chosenPrefix, firstNumber, notes } = readLogs(layout, split, defaultProtocol);
-  const labelNote = refuseOrNoteStateLabels(given, text);
+  checkNoStateInNames(given);
   const hasOwnerZero = layout.rows.some(({ cells }) => cells.some((cell) => /\d(\.|, ?)0\b/.test(cell) && !/^\d+[.,]0+$/.test(cell)));
   const slots = Math.max(1, ...given.map(({ log }) => log.length));
   if (slots > MAX_TABLE_SLOTS) throw new TableTextError(`The table has ${slots} slots; expected at most ${MAX_TABLE_SLOTS}.`);
@@ -153,7 +158,7 @@ function readTable(text: string, defaultProtocol: ProtocolName): PastedTable {
   const reading = {
     names: rows.flatMap(({ name, node }) => (name === '' ? [] : { name, node })),
     ignoredLines: ignored.map(toIgnoredLine),
-    notes: [...assumptions, ...describeRemarks(split, ignored), ...layout.notes, labelNote, ...missing, ...notes, ...numberingNotes].filter(
+    notes: [...assumptions, ...describeRemarks(split, ignored), ...layout.notes, ...missing, ...notes, ...numberingNotes].filter(
       (note) => note !== '',
     ),
   };
