@@ -79,3 +79,14 @@ test('answers unrecognized text with an example of what it reads', () => {
   ])
     expect(classifyImportedText(text)).toMatchObject({ kind: 'refused', why: expect.stringContaining('“S1: 1:x 2:y”') });
 });
+
+test.each([
+  'Node\t1\t2\nA\t1\t1\nB\t1\t1\nC\t1\t',
+  '\t1\t2\nA\t1:x\t1:y\nB\t1:x\t\nC\t\t',
+  '| Node | Promised | 1 |\n|---|---|---|\n| A | 1 | 1:x |\n| B | 1 | 1:x |\n| C | | |',
+  '<b>Node</b>,1,2\nA,1,1\nB,1,',
+  'Alice 1 1 2\nBob 1 1',
+  'a: [1, 1]\nb: [1]',
+])('gives %j to the reader of tables, whatever its names', (text) => {
+  expect(classifyImportedText(text)).toEqual({ kind: 'table' });
+});

@@ -1,7 +1,7 @@
 // Handles dropped and pasted content. Opens a run, a lesson or a link, and reports any other input. Loaded on demand.
 import { findUrlFragments, type FragmentParams } from '../base/index.ts';
 import { SUPPORTED_FORMS_ADVICE } from '../core/syntax/detect-sequence.ts';
-import { classifyText, describeUntitledLesson, opensInTableEditor } from '../runtime/files/file-kinds.ts';
+import { classifyText, describeUntitledLesson, mayBeTable, opensInTableEditor } from '../runtime/files/file-kinds.ts';
 import { OPENED_FILES_MESSAGE } from '../runtime/files/opened-files.ts';
 import { dismissImportError, openTraceFile, showImportError } from '../ui/state/runs/open-file.ts';
 import { useReplaceRunPrompt } from '../ui/state/runs/unsaved-changes.ts';
@@ -61,6 +61,7 @@ export function classifyImportedText(text: string): ImportedText {
   const fragments = findUrlFragments(trimmed);
   const params = fragments.find(isSelfContainedLink);
   if (params !== undefined) return { kind: 'link', params };
+  if (mayBeTable(trimmed)) return { kind: 'table' };
   if (!/\s/.test(trimmed) && fragments.some((fragment) => fragment.has('event')))
     return {
       kind: 'refused',

@@ -5,7 +5,7 @@ import { isChallengeFileText } from '../../core/scenario/challenge.ts';
 import { normalizeImportedText, stripAnsiColors } from '../../core/scenario/clean-text.ts';
 import { isDirective, resemblesDirective } from '../../core/scenario/directive.ts';
 import { findFormatTag, firstContentLine, isScenarioFile, looksLikeLesson, looksLikeScenario } from '../../core/syntax/detect-format.ts';
-import { surveyLines } from '../../core/syntax/detect-sequence.ts';
+import { splitLines, surveyLines } from '../../core/syntax/detect-sequence.ts';
 import { looksLikeVectorClockLog } from '../../core/trace/external-log.ts';
 import { quoteForError } from '../../core/trace/read-lines.ts';
 import { RULE_FUNCTION_NAMES } from '../../consensus/rule-code.ts';
@@ -53,6 +53,10 @@ export const HISTORY_INVOCATION_PATTERN = /:type\s+:invoke\b|"type"\s*:\s*"invok
 const NODE_NAME = String.raw`"?\$?(?:[nsa]|node|server|acceptor)[ _]?\d\b`;
 /** Two adjacent lines that start with a node, or a first line with nodes as headings. */
 const TABLE_LAYOUT = new RegExp(String.raw`(^|\n)[| ]*${NODE_NAME}.*\n[| ]*${NODE_NAME}|^.{0,40}([,;\t|] *${NODE_NAME}"? *){2}`, 'i');
+/** A row with any name: one or two words, and then an entry after a separator. Only a capital or a colon sets it apart from a directive. */
+const NAMED_ROW =
+  /^(?:[|"*`\s]{0,9}\p{L}[\p{L}\d -]{0,24}["*` ]{0,9}(?:[|\t&][ \S]|[,;]\S|: +[\d[(-]|: +p\d)|[-*• ]{0,9}\p{Lu}[\p{L}\d]{0,20} +(?:[\d[(]|-\s*$))/u;
+const GRID_LINE = /^\s*\|.*\||\t.*\t/;
 /** A cell that holds an email address, or the first headers of Canvas or of Moodle's grading worksheet. */
 const GRADEBOOK_CELLS = /[,;:\t]"?[\w.+-]+@[a-z][\w.-]*\.[a-z]{2,}"?[,;:\t]|^"?(Student\W+ID\W|Identifier\W+\w.*Maximum grade)/i;
 
@@ -97,6 +101,13 @@ function classifyTextWithMessages(text: string, cleaned: string, isScenario: boo
 }
 
 export const opensInTableEditor = (kind: FileKind | null): boolean => kind === 'table' || kind === 'sequence';
+
+/** Whether the reader of tables should get a text of no evident kind. Two adjacent rows suffice, because that reader names any mistake. */
+export function mayBeTable(text: string): boolean {
+  const lines = splitLines(text.slice(0, MAX_SCENARIO_CHARACTERS)).map((line) => line.slice(0, 200));
+  const isRow = (line = ''): boolean => NAMED_ROW.test(line) || GRID_LINE.test(line);
+  return lines.some((line, i) => isRow(line) && isRow(lines[i + 1]));
+}
 
 /** Whether a text of no evident kind is worth giving to the parsers of scenarios and traces, which then name its first mistake. */
 export function mayBeRun(text: string): boolean {
