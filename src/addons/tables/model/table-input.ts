@@ -1,4 +1,4 @@
-// Decides from the whole text whether it is a table of logs, rows of messages or a sequence. docs/reference/tables.md has the rules.
+// Decides from the whole text whether it is a table of logs, rows of messages or a sequence. docs/development/tables.md has the rules.
 import { errorResult, ok, type Result } from '../../../base/index.ts';
 import { splitLines, startsWithChart, SUPPORTED_FORMS_ADVICE, surveyLines } from '../../../core/syntax/detect-sequence.ts';
 import { isOnlyProse } from '../../../core/table/prose.ts';
