@@ -24,6 +24,8 @@ const MESSAGE_START = new RegExp(String.raw`^${NAME}(?:, \p{L}+\d){0,8}(?: ?-?${
 /** Between two numbered names, any label is a message, as in `S2 -> S3: OK`. */
 const LABELED_ARROW = new RegExp(String.raw`^[A-Z]\d ?-?${ARROW} ?[A-Z]\d: \p{L}{2}`, 'u');
 
+const QUOTATION_MARKS = /^[> ]+/;
+
 const toComparable = (line: string): string => line.trim().slice(0, 200).replace(/\s+/g, ' ');
 const hasMessage = (line: string): boolean => MESSAGE_LINES.some((pattern) => pattern.test(line));
 
@@ -49,7 +51,7 @@ export function surveyLines(text: string): LineSurvey {
   const findLines = (test: (line: string) => boolean): number[] => lines.flatMap((line, i) => (test(line) ? i + 1 : []));
   return {
     hasDiagram: lines.some((line) => MERMAID_HEADER.test(line)),
-    messageLines: findLines((line) => !FREE_TEXT_DIRECTIVE.test(line) && hasMessage(line)),
+    messageLines: findLines((line) => !FREE_TEXT_DIRECTIVE.test(line) && hasMessage(line.replace(QUOTATION_MARKS, ''))),
     rowLines: findLines((line) => NODE_ROW.test(line) || DELIMITED_ROW.test(line)),
   };
 }

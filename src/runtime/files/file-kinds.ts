@@ -104,6 +104,8 @@ export const opensInTableEditor = (kind: FileKind | null): boolean => kind === '
 
 /** Whether the reader of tables should get a text of no evident kind. Two adjacent rows suffice, because that reader names any mistake. */
 export function mayBeTable(text: string): boolean {
+  // A lesson without its title may contain a table.
+  if (MARKDOWN_SUBHEADING.test(text.slice(0, MAX_SCENARIO_CHARACTERS)) && !text.trimStart().startsWith('#')) return false;
   const lines = splitLines(text.slice(0, MAX_SCENARIO_CHARACTERS)).map((line) => line.slice(0, 200));
   const isRow = (line = ''): boolean => NAMED_ROW.test(line) || GRID_LINE.test(line);
   return lines.some((line, i) => isRow(line) && isRow(lines[i + 1]));

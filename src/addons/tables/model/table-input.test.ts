@@ -158,3 +158,7 @@ it.each([
   ['sequence', ['Taken', 'from the slides. Its', 'goal is agreement.', ...DIAGRAM]],
   ['table', [...TABLE, ...REMARKS]],
 ])('classifies a file with messages as a %s: %j', (kind, lines) => expect(classifyText(lines.join('\n'))).toBe(kind));
+
+it('reads the arrows of a Markdown quotation as a sequence', () => {
+  expect(readerOf('> P1 -> A1: Prepare(1)\n> A1 -> P1: Promise(1)')).toBe('sequence');
+});

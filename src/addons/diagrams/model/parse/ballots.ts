@@ -20,8 +20,8 @@ const NUMBERED = /^(\d{1,15})(?:(?:[.:_-]|(?=[A-Za-z]\d?$))(\p{L}[\p{L}\d]*)|[.:
 const SYMBOL = /^([\p{sc=Latin}\p{sc=Greek}_]+?)_?(\d{0,9})('*)([+-]\d{1,9})?$/u;
 
 export const isNumberedBallot = (text: string): boolean => NUMBERED.test(text);
-/** True for `5` and `n2`, which are ballots more often than values. */
-export const isUsualBallot = (text: string): boolean => NUMBERED.test(text) || /^n\d*'*$/.test(text);
+/** True for `5`, `n` and `b2`, which are ballots more often than values. */
+export const isUsualBallot = (text: string): boolean => NUMBERED.test(text) || /^(?:n\d*|b\d+)'*$/.test(text);
 export const isBallotLabel = (text: string): boolean => NUMBERED.test(text) || SYMBOL.test(text);
 const keyOf = (label: string): string => label.toLowerCase().replace(/^0+(?=\d)|_(?=\d+$)/g, '');
 

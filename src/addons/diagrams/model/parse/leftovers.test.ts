@@ -69,6 +69,24 @@ it.each(['then P1 -> A1', 'P1 (leader) -> A1', 'P1 -> A1, A3 only', 'P1 -> A1 A2
   },
 );
 
+it('refuses words that continue a value in a label without brackets', () => {
+  expect(readLastLine('P1 -> A1: accept n=3, v=X', 'P1 -> A2: accept n=3, v=X once more')).toMatch(
+    /^Line 2: .*with quotes around the value/,
+  );
+});
+
+it.each([
+  ['A1 -> P1: Accepted(3, 7)', 'A1 → P1: Accepted(3)'],
+  ['P1 -> A1: Commit(3, 7, X)', 'P1 → A1: Decided(X)'],
+])('does not take the only slot for the value in %s', (line, reading) => {
+  expect(readLastLine('Note over P1: slot 7', 'P1 -> A1: Accept(3, 7, X)', line)).toBe(reading);
+});
+
+it('does not take a symbolic ballot for a reported value', () => {
+  for (const report of ['b1', 'slot 7: b1'])
+    expect(readLastLine('P1 -> A1: Prepare(b)', `A1 -> P1: Promise(b, ${report})`)).toBe('A1 → P1: Promise(b)');
+});
+
 it.each(['Server S1 -> S2, S3', 'S1 -> S2, Oslo', 'Node A -> Node B', 'participant etc\nS1 -> S2, etc'])(
   'keeps the actors of %j',
   (arrow) => {

@@ -194,7 +194,10 @@ export class MessageReader {
 
   private takeValue(label: Label, field: Field): string {
     take(label, (each) => each === field);
-    return this.values.add(field, label.arrow.source);
+    // Without brackets, nothing ends the value in `v=X arrives late`.
+    const continuesValue =
+      field.place === 'inline' && !field.isQuoted && this.values.listTexts().some((text) => field.text.startsWith(`${text} `));
+    return this.values.add({ ...field, isLeftover: field.isLeftover || continuesValue }, label.arrow.source);
   }
 
   private readAccept(label: Label): SequenceMessage {
@@ -296,11 +299,10 @@ export class MessageReader {
       mayBeBallot(field) &&
       (isNumberedBallot(field.text) || this.isKnownBallot(field) || /^[nb]_?(\d+|-\d)$/i.test(field.text));
     const numbers = fields.filter((field) => isBallot(field) && (field.place !== 'remark' || this.ballots.find(field.text) !== promised));
+    const isTooHighForBallot = ({ key, text }: Field): boolean =>
+      key === null && isNumberedBallot(text) && this.ballots.isHigher(text, this.ballots.labelOf(promised));
     const isLoneValue =
-      fields.length === 1 &&
-      fields[0]!.key !== 'ballot' &&
-      (this.isProposed(fields[0]!.text) ||
-        (fields[0]!.key === null && this.ballots.isHigher(fields[0]!.text, this.ballots.labelOf(promised))));
+      fields.length === 1 && fields[0]!.key !== 'ballot' && (this.isProposed(fields[0]!.text) || isTooHighForBallot(fields[0]!));
     const ballot = isLoneValue ? undefined : (numbers.find(({ key }) => key === 'ballot') ?? numbers[0]);
     // A proposed value such as -1 can also mean “no vote”. Only the ballot of a vote tells which.
     const isAmbiguous = (field: Field): boolean =>

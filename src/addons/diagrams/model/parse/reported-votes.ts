@@ -1,6 +1,6 @@
 // Finds the slot, the ballot and the value of each vote in a Promise, for one slot as for many.
 import { groupBy } from '../../../../base/index.ts';
-import { isNumberedBallot } from './ballots.ts';
+import { isNumberedBallot, isUsualBallot } from './ballots.ts';
 import { mayBeSlot } from './slots.ts';
 import { mayBeBallot, textsOf, type Token } from './tokens.ts';
 import { isPlaceholder, isVariable } from './values.ts';
@@ -80,5 +80,5 @@ export function namesValue(token: Token, isKnownValue: (text: string) => boolean
     /\b(?:logs?|entries|votes|state|values|proposals|suffix|chosen|committed|pending)\b/i.test(text.replace(/_|(?<=[a-z])(?=[A-Z])/g, ' '))
   )
     return false;
-  return kind === 'value' || (/\p{L}/u.test(text) && !mayBeSlot(text));
+  return kind === 'value' || (/\p{L}/u.test(text) && !mayBeSlot(text) && !isUsualBallot(text));
 }

@@ -41,7 +41,7 @@ export function splitArguments(arrows: readonly MessageArrow[], slot: string | u
   const split = (arrow: MessageArrow): readonly Field[] => {
     const fields = plain.get(arrow)!;
     const marked = hasSlotTuples && promises.includes(arrow) ? markTupleSlots(tokensOf(arrow), slotNames) : null;
-    const tokens = (marked?.tokens ?? markPositionalSlot(tokensOf(arrow), arrow, slot)).filter(({ kind }) => kind !== 'progress');
+    const tokens = (marked?.tokens ?? markPositionalSlot(tokensOf(arrow), arrow, slot, proposed)).filter(({ kind }) => kind !== 'progress');
     if (!textsOf(tokens, 'slot').includes(slot)) return fields;
     const data = (arrow.type === 'Promise' ? tokens : withFinalCommand(tokens)).filter(({ kind }) => kind !== 'slot');
     const remark = splitFields(`() ${labels.get(arrow)!.remark}`);
@@ -68,9 +68,16 @@ function readVoteFields([promised, ...data]: readonly Token[], isKnownValue: (te
   return [toField(promised!), ...ballot, { ...toField(vote.value), key: 'value', isPrior: true, isQuoted: true }];
 }
 
-/** Marks the slot in `Accept(2, 7, X)`, or in `Accept(7, 2, X)`. */
-function markPositionalSlot(tokens: readonly Token[], { type }: MessageArrow, slot: string): readonly Token[] {
-  if (type !== 'Accept' || tokens.length !== 3 || textsOf(tokens, 'slot').length > 0) return tokens;
+/** Marks the slot in `Accept(2, 7, X)` and `Accept(7, 2, X)`, and in `Accepted(2, 7)` unless 7 is a proposed value. */
+function markPositionalSlot(
+  tokens: readonly Token[],
+  { type }: MessageArrow,
+  slot: string,
+  proposed: ReadonlySet<string>,
+): readonly Token[] {
+  if (textsOf(tokens, 'slot').length > 0) return tokens;
   const index = tokens.slice(0, 2).findLastIndex(({ kind, text }) => kind === 'bare' && text === slot);
-  return index < 0 ? tokens : tokens.with(index, { ...tokens[index]!, kind: 'slot' });
+  const repeatsAccept = (type === 'Accepted' || type === 'Decided') && index === 1 && !proposed.has(slot);
+  const isSlot = type === 'Accept' ? index >= 0 && tokens.length === 3 : repeatsAccept;
+  return isSlot ? tokens.with(index, { ...tokens[index]!, kind: 'slot' }) : tokens;
 }
