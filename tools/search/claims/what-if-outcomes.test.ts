@@ -108,7 +108,7 @@ describe.each([
 ] as const)('What if in %s', (protocol, losingRule) => {
   const rules = ruleSwitchesOf(protocol).filter(breaksSafety);
 
-  for (const { size, tags, expectsVariety } of samplesByTier({ slow: 2, soak: 100 }))
+  for (const { size, tags, expectsVariety } of samplesByTier({ slow: 4, soak: 100 }))
     it(`gives each write the outcome that the checker finds, with ${size} seeds`, { tags }, () => {
       const outcomes = propertySeeds(size).flatMap((seed) => {
         const rule = seed % 2 === 0 ? rules[(seed / 2) % rules.length]! : losingRule;

@@ -105,7 +105,7 @@ class LogMermaidWriter implements ExportWriter {
     if (this.range === null) this.messageRows.observe(record);
     if (record.number < this.from) this.omitsStart ||= drawn.length > 0 || record.worldNotes.some(({ kind }) => kind === 'crashed');
     else this.addEvent(event, this.range?.rowsAt(record.number) ?? drawn.map((ended) => this.messageRows.makeRow(record.number, ended)));
-    this.noteCrashes(record);
+    this.noteCrashes(event);
     return [];
   }
 
@@ -132,7 +132,7 @@ class LogMermaidWriter implements ExportWriter {
       if (message.type === 'Reject' && (isAnswer || this.heartbeatRejects.has(copyOf))) this.heartbeatRejects.add(id);
   }
 
-  private noteCrashes(record: ExportEvent['record']): void {
+  private noteCrashes(record: NormalizedEventRecord): void {
     for (const note of record.worldNotes)
       if (note.kind === 'crashed' && !recoveredNodes(record).includes(note.node))
         this.crashes.set(note.node, { event: record.number, kind: 'crash', node: note.node });
