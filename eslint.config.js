@@ -188,7 +188,7 @@ const LIVE_WORDING_RULE = {
     'CallExpression[callee.name=/^(phrase|fillPhrases|byVocabulary|articleAOr)$/]:not(:function *)': (node) =>
       context.report({
         node,
-        message: 'A module constant would keep its words when the notation changes. Use a function or perVocabulary.',
+        message: 'A module constant would keep its words when the notation changes. Use a function or perNotation.',
       }),
   }),
 };

@@ -8,7 +8,7 @@ import { setCurrentNotation } from '../base/index.ts';
 import { openLessonEditor } from '../addons/classroom/lessons/state/authoring.ts';
 import { addUserLesson } from '../addons/classroom/lessons/state/lesson-edits.ts';
 import { useUserLessons } from '../ui/state/content/user-lessons.ts';
-import { downloadUserText } from '../ui/state/sharing/download.ts';
+import { downloadText } from '../ui/state/sharing/download.ts';
 import { engine } from '../ui/state/engine/engine-client.ts';
 import { chooseNotation } from '../ui/state/page/notation.ts';
 import { openTraceFile } from '../ui/state/runs/open-file.ts';
@@ -68,7 +68,7 @@ it('the lesson editor saves the notation, and declares it when the author types 
   const field = await screen.findByLabelText<HTMLTextAreaElement>('Lesson source');
   fireEvent.click(screen.getByRole('button', { name: 'Save as a file' }));
   await waitFor(() =>
-    expect(downloadUserText).toHaveBeenCalledWith('t.md', expect.stringContaining(`notation ${NOTATION}\n`), 'text/markdown'),
+    expect(downloadText).toHaveBeenCalledWith('t.md', expect.stringContaining(`notation ${NOTATION}\n`), 'text/markdown'),
   );
   fireEvent.change(field, { target: { value: text.replace('n1', 'S1') } });
   field.setSelectionRange(text.indexOf('n1') + 2, text.indexOf('n1') + 2);

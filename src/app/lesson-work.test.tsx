@@ -24,7 +24,7 @@ import { initContentStore } from '../ui/state/content/content.ts';
 import { findUserLesson, useUserLessons } from '../ui/state/content/user-lessons.ts';
 import { useRunState } from '../ui/state/engine/run-state.ts';
 import { resetBrowserProfile } from '../ui/state/persistence/storage-testing.ts';
-import { downloadUserText } from '../ui/state/sharing/download.ts';
+import { downloadText } from '../ui/state/sharing/download.ts';
 import { leaveLesson, useUiState } from '../ui/state/ui-state.ts';
 import { WORKER_JOB_LOADERS } from './jobs.ts';
 import { closePage, renderPage } from './page-testing.tsx';
@@ -146,7 +146,7 @@ it.each([
   const id = addUserLesson({ name: 'mine', text });
   await expect(toSharedLesson(id, text).build({ audience: 'students', privateContent: [] })).rejects.toThrow(reason);
   await act(() => downloadLesson(id));
-  expect(downloadUserText).toHaveBeenLastCalledWith('mine-draft.md', toPortableText(text), 'text/markdown');
+  expect(downloadText).toHaveBeenLastCalledWith('mine-draft.md', toPortableText(text), 'text/markdown');
 });
 
 it('disables the editor’s link for a lesson with errors', async () => {

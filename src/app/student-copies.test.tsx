@@ -32,7 +32,7 @@ import { closePage, renderPage, settle } from './page-testing.tsx';
 const outputs = vi.hoisted((): File[] => []);
 vi.mock('../ui/state/sharing/download.ts', () => {
   const download = (name: string, content: string | Blob): number => outputs.push(new File([content], name));
-  return { downloadText: download, downloadUserText: download, downloadFile: download };
+  return { downloadText: download, downloadFile: download };
 });
 vi.mock('../features/export/state/page-fonts.ts', () => ({ listPageFonts: () => [] }));
 // Node has no canvas, so a video is the list of the shapes that were painted.

@@ -1,7 +1,7 @@
 // `synod exam`: generates variants of an exam with an answer key.
 import { randomInt } from 'node:crypto';
 import { extname } from 'node:path';
-import { currentNotation, DEFAULT_NOTATION, notate } from '../base/index.ts';
+import { currentNotation, DEFAULT_NOTATION } from '../base/index.ts';
 import type { PrintDocument } from '../core/print/document.ts';
 import { toLatex } from '../core/print/to-latex.ts';
 import { buildAnswerKey, buildExamSheets } from '../addons/classroom/exam/model/exam-documents.ts';
@@ -43,7 +43,7 @@ export async function examCommand(options: CommandOptions<'exam'>): Promise<Exit
   };
   checkUsage(request, options);
   const problem = findExamProblem(request);
-  if (problem !== null) throw new UserFacingError(notate(problem));
+  if (problem !== null) throw new UserFacingError(problem);
   const keyFile = request.format === 'moodle' ? null : (key ?? defaultKeyFile(out!));
   if (keyFile !== null && isSameFile(keyFile, out ?? '-'))
     throw new UserFacingError(`${keyFile} is named for both the sheets and the answer key; expected two files.`);

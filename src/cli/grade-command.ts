@@ -37,8 +37,8 @@ import { summarizeSubmission } from '../addons/classroom/homework/job/grading.ts
 import { convertAssignment } from '../addons/classroom/homework/job/convert-assignment.ts';
 import { printStderr, printJson, printStdout } from './output.ts';
 import { withProgress, runTask, type ProgressReporter } from './progress-reporter.ts';
-import { notate, notationOf, withNotation } from '../base/index.ts';
-import { protectConditionText } from '../core/scenario/condition-syntax.ts';
+import { notationOf, withNotation } from '../base/index.ts';
+import { formatConditionText } from '../core/scenario/condition-syntax.ts';
 import { describeGoalResults, type TraceGrade } from '../runtime/traces/grade.ts';
 import { findChallengeWarnings } from '../runtime/traces/open-source.ts';
 import { readdirSync, realpathSync, statSync, type Stats } from 'node:fs';
@@ -190,8 +190,8 @@ function listFailedLevels({ trace, goals }: GradeRow): string {
 function formatReason({ verdict, goals, forbiddenAction, why }: TraceGrade): string {
   if (verdict === 'manual') return ['Mark by hand.', why, forbiddenAction ?? []].flat().join(' ');
   if (verdict !== 'failed' || goals.some(({ level }) => level !== undefined)) return why;
-  const results = describeGoalResults(goals.map((result) => ({ ...result, goal: protectConditionText(result.goal) })));
-  return notate([forbiddenAction ?? [], results].flat().join(' '));
+  const results = describeGoalResults(goals.map((result) => ({ ...result, goal: formatConditionText(result.goal) })));
+  return [forbiddenAction ?? [], results].flat().join(' ');
 }
 
 function formatGradeTable(assignment: GradableAssignment, grades: readonly GradeRow[]): string {

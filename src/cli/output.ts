@@ -6,13 +6,12 @@ import type { ProgressReporter } from './progress-reporter.ts';
 import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import type { ChunkedTask } from '../runtime/traces/trace-operations.ts';
 import { rejectInputAsOutput, resolveLinks, type FormatTest } from './input-protection.ts';
-import { toOutputText } from '../runtime/files/write-text.ts';
 import { rejectWorkAsOutput } from './work-protection.ts';
 
 /** Messages quote the user's files, so control characters are replaced. */
-export const printStderr = (line: string): boolean => process.stderr.write(`${sanitizeForTerminal(toOutputText(line))}\n`);
-export const printStdout = (text: string, end = '\n'): boolean => process.stdout.write(sanitizeForTerminal(toOutputText(text)) + end);
-export const printJson = (value: unknown): boolean => process.stdout.write(`${toOutputText(JSON.stringify(value))}\n`);
+export const printStderr = (line: string): boolean => process.stderr.write(`${sanitizeForTerminal(line)}\n`);
+export const printStdout = (text: string, end = '\n'): boolean => process.stdout.write(sanitizeForTerminal(text) + end);
+export const printJson = (value: unknown): boolean => process.stdout.write(`${JSON.stringify(value)}\n`);
 
 const STANDARD_OUTPUT = 1;
 /** Text is buffered until it exceeds this length. */
@@ -87,7 +86,7 @@ async function writeAll(fd: number, texts: Iterable<string | Uint8Array>, report
 }
 
 async function flush(fd: number, text: string | Uint8Array): Promise<void> {
-  const bytes = typeof text === 'string' ? Buffer.from(toOutputText(text)) : text;
+  const bytes = typeof text === 'string' ? Buffer.from(text) : text;
   for (let offset = 0; offset < bytes.length;)
     try {
       offset += writeSync(fd, bytes, offset);

@@ -1,6 +1,6 @@
 // `synod run` executes a scenario and writes its trace. `synod scenario` converts a scenario between text and JSON.
 import { printRunNotation } from './run-notation.ts';
-import { formatDigest, notate } from '../base/index.ts';
+import { formatDigest } from '../base/index.ts';
 import { loadOldRuns } from '../runtime/engines/load-old-runs.ts';
 import { formatRunTitle, makeRunAnnotations } from '../core/history/run-annotations.ts';
 import { readScenario, writeScenarioJson, writeScenarioText } from '../core/scenario/scenario-json.ts';
@@ -25,7 +25,7 @@ const MAX_EVENTS = 10_000_000;
 /** Executes a scenario, continues to `--until`, and writes the trace. */
 export async function runCommand({ files, seed, until, out, progress }: CommandOptions<'run'>): Promise<ExitCode> {
   const printed: string[] = [];
-  const options = { seed: seed ?? undefined, print: (line: string) => printed.push(notate(line)) };
+  const options = { seed: seed ?? undefined, print: (line: string) => printed.push(line) };
   const scenario = await runScenarioFile(readTraceSource(files[0]!, null, ['scenario']), options).catch((error: unknown) => {
     printed.forEach(printStderr);
     throw error;
@@ -42,7 +42,7 @@ export async function runCommand({ files, seed, until, out, progress }: CommandO
     printStderr(
       `The events of engine ${engine} differ on engine ${ENGINE_VERSION}, so the trace opens read-only. \`synod move\` continues it as a new run.`,
     );
-  if (violation !== null) printStderr(notate(formatViolationLine(violation)));
+  if (violation !== null) printStderr(formatViolationLine(violation));
   return violation === null ? EXIT_CODES.success : EXIT_CODES.problemFound;
 }
 

@@ -1,5 +1,5 @@
 // `synod table`: answers the usual questions about a table of logs, or about the logs at an event of a run.
-import { notate, notationOf, explainSingleNumberBallots, currentNotation, setCurrentNotation, type Notation } from '../base/index.ts';
+import { notationOf, explainSingleNumberBallots, currentNotation, setCurrentNotation, type Notation } from '../base/index.ts';
 import { drainGenerator } from '../core/history/searching.ts';
 import type { LogTable } from '../core/table/log-table.ts';
 import { runToTable, scenarioToTable } from '../core/scenario/run-table.ts';
@@ -65,7 +65,7 @@ export async function tableCommand(options: CommandOptions<'table'>): Promise<Ex
     );
     const ballotExplanation = hasOwners === true ? explainSingleNumberBallots() : null;
     const sentences = [...(ballotExplanation === null ? [] : ['', ballotExplanation]), ...answerLines(answers)];
-    const lines = [title, '', ...print(currentNotation()).trimEnd().split('\n'), ...sentences.map((line) => notate(line))];
+    const lines = [title, '', ...print(currentNotation()).trimEnd().split('\n'), ...sentences];
     if (reader !== null) lines.splice(1, 0, describeReader(reader, options.readAs));
     printStdout(lines.join('\n'));
   }
@@ -125,7 +125,7 @@ export async function readSubject(
   printReading(input);
   if (input.cellError !== null) printFailedReader('table');
   const parsed = gridToTable(input.grid);
-  if (!parsed.ok) throw new UserFacingError(`${displayNameOf(name)}: ${notate(input.cellError!, input.notation)}`);
+  if (!parsed.ok) throw new UserFacingError(`${displayNameOf(name)}: ${input.cellError!}`);
   if (input.fitsBothProtocols && protocol === null) printStderr(`${describeAssumedProtocol(input.grid)} Use --protocol to choose.`);
   return { ...input, reader: 'table', subject: parsed.table };
 }

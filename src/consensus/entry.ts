@@ -4,6 +4,7 @@ import {
   assertNever,
   currentNotation,
   formatAddress,
+  nodeName,
   nodeNameIn,
   truncateText,
   type Notation,
@@ -131,7 +132,13 @@ export const formatOperation = (operation: Operation): string => writeOperation(
 /** Formats an item of a node's state for display, as `x=4`. */
 export const formatStateItem = (key: string, value: string): string => formatOperation({ op: 'put', key, value });
 
-export const protectEntryText = (text: string): string => text;
+/** Formats a result of `spellEntry` or `spellOperation` for display, where only that text is kept, as in a condition. */
+export function formatSpelledEntry(text: string): string {
+  const isConfiguration = /^\{[^=]*\}$/.test(text);
+  if (isConfiguration) return text.replace(/n(\d+)/g, (_, node: string) => nodeName(Number(node)));
+  const [, key, value, batchSuffix = ''] = /^([^\s=]+)=(\S+)( \+\d+)?$/.exec(text) ?? [];
+  return key === undefined ? text : formatStateItem(key, value!) + batchSuffix;
+}
 
 /** Compares entries by value. Checks identity first, because entries are usually shared. */
 export function sameEntry(a: Entry, b: Entry): boolean {

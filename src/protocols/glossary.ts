@@ -1,6 +1,6 @@
 // The user's glossary. Help, the user guide and the command palette all read it.
 import type { ProtocolName } from '../core/sim/protocol/protocol-registry.ts';
-import { phrase, byVocabulary, perVocabulary } from '../base/index.ts';
+import { notateProse, phrase, byVocabulary, perNotation } from '../base/index.ts';
 
 export interface GlossaryEntry {
   readonly term: string;
@@ -86,12 +86,12 @@ const SHARED_TERMS: Readonly<Record<string, string>> = {
   'write-ahead log': 'The append-only file in which a node records its state changes, so that it can recover them after a crash.',
 };
 
-const protocolTerms = perVocabulary((): Readonly<Record<ProtocolName, Readonly<Record<string, string>>>> => ({
+const protocolTerms = perNotation((): Readonly<Record<ProtocolName, Readonly<Record<string, string>>>> => ({
   'multi-paxos': {
     Accept: `The Phase 2 request, in which the leader asks the nodes to ${phrase('vote for')} an entry in a slot. The reply is Accepted.`,
     acceptor: `The role that makes promises and ${byVocabulary('casts votes', 'accepts values')}. In Synod, each member is both an acceptor and a potential leader.`,
     [phrase('ballot')]:
-      `${byVocabulary('A numbered', 'The number of an')} attempt to become the leader. 3.n2 is round 3 of node n2. ${phrase('Ballots')} are ordered by round, then by node, so 3.n2 is higher than 3.n1 and 2.n5.`,
+      `${byVocabulary('A numbered', 'The number of an')} attempt to become the leader. ${notateProse('3.n2 is round 3 of node n2.')} ${phrase('Ballots')} ${notateProse('are ordered by round, then by node, so 3.n2 is higher than 3.n1 and 2.n5.')}`,
     'Basic Paxos': 'The consensus protocol that chooses a single value, in two phases. Each further value needs both phases again.',
     checkpoint:
       'A snapshot of the state machine at a slot. It replaces the log up to that slot, and a follower that is far behind installs one from another node.',
@@ -148,7 +148,7 @@ const protocolTerms = perVocabulary((): Readonly<Record<ProtocolName, Readonly<R
 }));
 
 /** All entries in alphabetical order. */
-export const glossaryEntries = perVocabulary((): readonly GlossaryEntry[] =>
+export const glossaryEntries = perNotation((): readonly GlossaryEntry[] =>
   [
     ...Object.entries(SHARED_TERMS).map(([term, definition]) => ({ term, definition })),
     ...Object.entries(protocolTerms()).flatMap(([protocol, terms]) =>

@@ -1,4 +1,5 @@
 // Commands that change the selection or the visible panels.
+import { nodeName } from '../../base/index.ts';
 import { dismissLatestNotice, dismissNotice, findLatestError } from '../../ui/state/page/notices.ts';
 import { sortByArrival } from '../../core/view/flight-motion.ts';
 import type { MessageViewModel } from '../../core/view/frame.ts';
@@ -34,7 +35,11 @@ export const VIEW_COMMANDS = {
     isChecked: () => useUiState.getState().view === 'panels',
     run: showAllPanels,
   },
-  node: { label: 'Select node n1 to n9', shortcut: { key: '1-9', group: 'View' }, run: toggleNodeSelection },
+  node: {
+    label: 'Select a node',
+    shortcut: { key: '1-9', group: 'View', description: () => `Select node ${nodeName(1)} to ${nodeName(9)}` },
+    run: toggleNodeSelection,
+  },
   nextFlight: {
     label: 'Select the next message in flight',
     shortcut: { key: '.', group: 'View', repeats: true },

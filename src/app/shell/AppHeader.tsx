@@ -41,9 +41,6 @@ function Logo() {
 export function AppHeader({ isPhone }: { readonly isPhone: boolean }) {
   const isOpening = useOpeningLink((s) => s.isOpening);
   const title = useRunState((s) => (isOpening ? '' : isFrameRecorded(s) ? GUIDED_SCENARIO.title : (s.run?.title ?? '')));
-  // The title of an assignment can name its nodes, like its question.
-  const isAssignment = useRunState((s) => s.run?.bookmarks.some((b) => b.title === title && b.assignment !== undefined));
-  const shownTitle = isAssignment === true ? title : title;
   const isGuided = useUiState((c) => c.view === 'guided');
   return (
     <header className="shell-header" data-part="header">
@@ -55,8 +52,8 @@ export function AppHeader({ isPhone }: { readonly isPhone: boolean }) {
       <div className="shell-status">
         <div className="shell-titles">
           {announcedCourse !== null && !isPhone && <a href="#course">{announcedCourse.title}</a>}
-          <p className="shell-run-title" title={shownTitle}>
-            {shownTitle}
+          <p className="shell-run-title" title={title}>
+            {title}
           </p>
         </div>
         <NoticeBoundary>

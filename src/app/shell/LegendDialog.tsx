@@ -1,6 +1,7 @@
 // Explains the marks of the board, the notation of log entries, and the timeline's markers.
 import type { ReactNode } from 'react';
 import { capitalize } from '../../base/index.ts';
+import { formatSpelledEntry } from '../../consensus/index.ts';
 import { buildLegend, LEGEND_SAMPLE_AREA } from '../../core/view/board/legend.ts';
 import { ENTRY_NOTATIONS, explainEntryText } from '../../core/view/describe-log.ts';
 import { CSS_THEME_COLORS } from '../../core/view/drawing/colors.ts';
@@ -48,7 +49,7 @@ export function LegendDialog() {
           <LegendSection title="Log entries">
             {ENTRY_NOTATIONS.map(({ example, name }) => (
               <LegendItem key={name} meaning={`${capitalize(name)}: ${explainEntryText(example).slice(example.length + 1)}`}>
-                <code>{example}</code>
+                <code>{formatSpelledEntry(example)}</code>
               </LegendItem>
             ))}
           </LegendSection>

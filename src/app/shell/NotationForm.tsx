@@ -2,9 +2,9 @@
 import { useState } from 'react';
 import {
   DEFAULT_NOTATION,
+  nodeName,
   nodeNameIn,
   nodeNamesToField,
-  notate,
   notationOf,
   printNotation,
   capitalize,
@@ -15,6 +15,7 @@ import {
   withNotation,
   type Notation,
 } from '../../base/index.ts';
+import { formatBallot, formatSpelledEntry } from '../../consensus/index.ts';
 import { Button } from '../../ui/kit/Button.tsx';
 import { Segmented } from '../../ui/kit/ChoiceControls.tsx';
 import { TextField } from '../../ui/kit/Field.tsx';
@@ -23,7 +24,8 @@ import { chooseNotation, useNotation } from '../../ui/state/page/notation.ts';
 import { useRunState } from '../../ui/state/engine/run-state.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
 
-const writeExample = (): string => notate(`n2 ${phrase('votes for')} v=add ${phrase('in ballot')} 2.n5.`);
+const writeExample = (): string =>
+  `${nodeName(2)} ${phrase('votes for')} ${formatSpelledEntry('v=add')} ${phrase('in ballot')} ${formatBallot({ round: 2, node: 5 })}.`;
 const NAME_CHOICES = ['n1', 'S1', 'A'];
 const FIRST_LIST = 'Ann,Bob,Cy,Dee,Eve';
 

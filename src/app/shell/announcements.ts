@@ -12,7 +12,7 @@ import type { Frame } from '../../core/view/frame.ts';
 import { describeInFlightMessage, describeNodeFrame } from '../../core/view/describe-cluster.ts';
 import { captionKeyOf, explainFrame, type FrameExplanation } from '../../ui/panels/guided/explain-frame.ts';
 import { termsOf } from '../../core/sim/protocol/protocol-catalog.ts';
-import { capitalize, nodeName, pluralize } from '../../base/index.ts';
+import { capitalize, nodeName, notateProse, pluralize } from '../../base/index.ts';
 import { formatSpeedChoice } from '../../ui/state/playback/speed.ts';
 import { selectStoryHint } from '../../ui/state/playback/story-hint.ts';
 import { captionOf, hasPlayheadMoved } from '../../core/view/board/sequence.ts';
@@ -151,7 +151,7 @@ function positionAnnouncement(): string {
   if (current === null) return `${sentence} ${selectStoryHint(useRunState.getState()) ?? ''}`;
   const { bookmark, isOpen } = current;
   if (isOpen) return `Question: ${bookmark.question!.ask}`;
-  const shownText = bookmark.assignment?.question ?? bookmark.text;
+  const shownText = bookmark.assignment === undefined ? bookmark.text : notateProse(bookmark.assignment.question);
   if (bookmark.explanation !== undefined)
     return `Lecture step: ${captionOf(latest.state!.frame?.board?.step ?? null, bookmark)} ${shownText.trim()} ${bookmark.explanation}`;
   return `Lecture step: ${bookmark.generatedTitle ? '' : `${bookmark.title}. `}${shownText.trim()} ${sentence}`;

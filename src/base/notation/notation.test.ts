@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { currentNotation, setCurrentNotation, withNotation } from './current-notation.ts';
-import { formatBallotIn, parseBallotIn } from './names.ts';
-import { notate, verbatim } from './notate.ts';
+import { notateProse } from './authored-prose.ts';
+import { currentNotation, perNotation, setCurrentNotation, withNotation } from './current-notation.ts';
+import { formatBallotIn, formatMembers, formatPossessive, nodeName, parseBallotIn, spellNode } from './names.ts';
 import { nodeNamesToField, parseNodeName, parseNotation, printNotation, type Notation } from './notation.ts';
 
 const COURSE: Notation = { names: 'S1', ballots: '2.5', values: 'plain', words: 'proposal' };
@@ -46,28 +46,37 @@ describe('the syntax of a notation', () => {
   });
 });
 
-describe('notate', () => {
+describe('names', () => {
+  it('are formatted in the current notation, and spelled in the default one', () => {
+    const write = () => [nodeName(2), formatPossessive(2), formatPossessive(101), formatMembers([1, 3]), spellNode(2)];
+    expect(withNotation(COURSE, write)).toEqual(['S2', 'S2’s', 'c1’s', '{S1 S3}', 'n2']);
+    expect(write()).toEqual(['n2', 'n2’s', 'c1’s', '{n1 n3}', 'n2']);
+  });
+
+  it('are written once for each notation in a table of sentences', () => {
+    const table = perNotation(() => [nodeName(1)]);
+    expect([table(), withNotation(COURSE, table), withNotation({ ...COURSE, names: 'A' }, table)]).toEqual([['n1'], ['S1'], ['A']]);
+    expect(withNotation({ names: 'n1' }, table)).toBe(table());
+  });
+});
+
+describe('authored prose', () => {
   it.each([
     [{ names: 'S1' }, 'S2’s ballot 3.S2, {S1 S12}, v=add'],
     [{ names: 'Alice,Bob' }, 'Bob’s ballot 3.2, {Alice n12}, v=add'],
     [{ names: 'A', ballots: '25' }, 'B’s ballot 32, {A L}, v=add'],
     [{ names: 'Ann,Bob', ballots: '2.5', values: 'plain' }, 'Bob’s ballot 3.2, {Ann n12}, add'],
   ] as const)('writes %o', (notation, expected) => {
-    expect(notate('n2’s ballot 3.n2, {n1 n12}, v=add', notation)).toBe(expected);
+    expect(notateProse('n2’s ballot 3.n2, {n1 n12}, v=add', notation)).toBe(expected);
   });
 
   it('leaves keys, values and longer words alone', () => {
     const text = 'x=n1 n2=4 x=vote v=n1 v=add if v2 run1 dev=3 pre-vote';
-    expect(notate(notate(text, COURSE), COURSE)).toBe(text);
-  });
-
-  it('leaves a user’s text alone', () => {
-    const text = 'A vote of n1 in ballot 2.n5 for v=add';
-    expect(withNotation(COURSE, () => notate(`n1: ${verbatim(text)}`))).toBe(`S1: ${text}`);
+    expect(notateProse(notateProse(text, COURSE), COURSE)).toBe(text);
   });
 
   it('converts no words', () => {
-    expect(notate('n1 votes for n2 in a ballot', COURSE)).toBe('S1 votes for S2 in a ballot');
+    expect(notateProse('n1 votes for n2 in a ballot', COURSE)).toBe('S1 votes for S2 in a ballot');
   });
 
   it('keeps ballots unique and ordered as one number', () => {
@@ -88,8 +97,8 @@ describe('ballot labels', () => {
   const notation: Notation = { names: 'S1', ballots: '2.5', labels: '1.4:0,3.5:n+1,6.4:6.2' };
 
   it('replace only their own ballots, and never make two ballots look alike', () => {
-    expect(notate('1.n4, 3.n5, 6.n4, 6.n2, 11.n4', notation)).toBe('0, n+1, 6.2, 6.S2, 11.4');
-    expect(notate('n1 promises 1.n4', { labels: '1.4:7' })).toBe('n1 promises 7');
+    expect(notateProse('1.n4, 3.n5, 6.n4, 6.n2, 11.n4', notation)).toBe('0, n+1, 6.2, 6.S2, 11.4');
+    expect(notateProse('n1 promises 1.n4', { labels: '1.4:7' })).toBe('n1 promises 7');
     expect(parseNotation(printNotation(notation))).toEqual({ ok: true, value: notation });
   });
 

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { withNotation } from './current-notation.ts';
-import { articleAOr, fillPhrases, perVocabulary, phrase } from './phrases.ts';
+import { perNotation, withNotation } from './current-notation.ts';
+import { articleAOr, fillPhrases, phrase } from './phrases.ts';
 
 const withProposals = <T>(run: () => T): T => withNotation({ words: 'proposal' }, run);
 
 it('gives each sense of a word in both vocabularies, and keeps a capital', () => {
-  const phrases = perVocabulary(() => [phrase('votes'), phrase('votes:verb'), phrase('A vote:counted')]);
+  const phrases = perNotation(() => [phrase('votes'), phrase('votes:verb'), phrase('A vote:counted')]);
   expect(withProposals(phrases)).toEqual(['accepted values', 'accepts values', 'An acceptance']);
   expect(phrases()).toEqual(['votes', 'votes', 'A vote']);
 });

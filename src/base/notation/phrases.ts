@@ -4,6 +4,7 @@
 import { assert } from '../assert.ts';
 import { capitalize } from '../format.ts';
 import { currentNotation } from './current-notation.ts';
+import { nodeName } from './names.ts';
 import { parseNodeName } from './notation.ts';
 
 /** A key is the default wording. If that has several senses, a colon and the sense follow. */
@@ -86,17 +87,11 @@ export const fillPhrases = (template: string): string =>
     return phrase(key);
   });
 
-/** Takes the place of a constant that contains phrases. The value is created once for each vocabulary. */
-export function perVocabulary<T extends object>(create: () => T): () => T {
-  const values: { ballot?: T; proposal?: T } = {};
-  return () => (values[currentNotation().words ?? 'ballot'] ??= create());
-}
-
 /** Starts a general statement with the article “A”, or with another word if a node has that name. */
 export const articleAOr = (alternative: string): string => (parseNodeName('A', currentNotation()) === null ? 'A' : alternative);
 
 /** Says how a ballot is formed if the notation writes it as one number. Returns null in other notations, which show both parts. */
 export const explainSingleNumberBallots = (): string | null =>
   currentNotation().ballots === '25'
-    ? `The last digit of a ${phrase('ballot')} is its node (n1 has 1, n2 has 2, and so on), and the rest is the round.`
+    ? `The last digit of a ${phrase('ballot')} is its node (${nodeName(1)} has 1, ${nodeName(2)} has 2, and so on), and the rest is the round.`
     : null;

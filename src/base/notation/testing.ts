@@ -2,7 +2,7 @@ import { NOTATION_CHOICES, type Notation } from './notation.ts';
 
 export const COURSE_NOTATION: Notation = { names: 'S1', ballots: '2.5', values: 'plain', words: 'proposal' };
 
-const DEFAULT_NAME = /(?<![\w=])n\d+(?![\w=])|\d\.S\d|(?<![\w=-])v=(?!\S+ if )|\u2060/;
+const DEFAULT_NAME = /(?<![\w=])n\d+(?![\w=])|\d\.S\d|(?<![\w=-])v=(?!\S+ if )/;
 /** The pre-vote and ballot leader election are names of methods, and a rule switch such as `vote-before-sync` is an identifier. */
 const DEFAULT_WORD = /(?<![\w=-])(ballots?(?! leader| election)|vote[sd]?|voting|voters?)(?![\w=-])/i;
 

@@ -1,5 +1,5 @@
 // Builds a course from the files that `course.txt` lists. A listed file is never left out: if it must not be published, that is an error.
-import { notate, withNotation, notationOf, printNotation } from '../../base/index.ts';
+import { notateProse, notationOf, printNotation } from '../../base/index.ts';
 import { isCourseMedia, MEDIA_FOLDER, type Course, type CourseEntry, type CourseItem } from '../../addons/classroom/learn/model/course.ts';
 import { UserFacingError } from '../../runtime/host/rejected-error.ts';
 import { readRunSettings, readTraceOrThrow } from '../../runtime/traces/open-source.ts';
@@ -62,7 +62,7 @@ function warnOfOtherNotation(name: string, { kind, text }: Material['item'], lin
   const ownTexts =
     run?.bookmarks.flatMap((b) => [b.generatedTitle ? '' : b.title, b.explanation, formatBookmarkQuestion(b)]) ?? listLessonTexts(text);
   const [node] = /\bn[1-9]\b/.exec(ownTexts.join(' ')) ?? [];
-  const displayed = node && withNotation({ ...notationOf(line), ...own }, () => notate(node));
+  const displayed = node && notateProse(node, { ...notationOf(line), ...own });
   if (displayed !== node && kind !== 'Assignment')
     printStderr(`${name}: warning: its text says ${node}, but the board shows ${displayed}. Your own text is not converted.`);
   if (printNotation({ ...notationOf(line), ...own }) !== printNotation({ ...own, ...notationOf(line) }))

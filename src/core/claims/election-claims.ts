@@ -1,5 +1,5 @@
 // Claims about elections.
-import { formatDuration, nodeName, phrase, byVocabulary, perVocabulary, type Micros, type NodeId, type Slot } from '../../base/index.ts';
+import { formatDuration, nodeName, phrase, byVocabulary, perNotation, type Micros, type NodeId, type Slot } from '../../base/index.ts';
 import { formatBallot, type Ballot } from '../../consensus/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import {
@@ -140,7 +140,7 @@ export interface ElectionClaims {
   'vote-forgotten': { node: NodeId; candidate: NodeId; ballot: Ballot };
 }
 
-const triggers = perVocabulary((): Readonly<Record<ElectionTrigger, string>> => ({
+const triggers = perNotation((): Readonly<Record<ElectionTrigger, string>> => ({
   timeout: 'times out and starts',
   retry: 'tries again and starts',
   request: 'has a command and no leader, so it starts',
@@ -168,7 +168,7 @@ const NO_CAMPAIGN_REASONS = {
 const describeLease = ({ isLeaseAssumed }: LeaseKnowledge): string =>
   isLeaseAssumed === true ? 'it may have granted a lease before its restart' : 'it has granted a lease that has not expired';
 
-const stepDownReasons = perVocabulary(() => ({
+const stepDownReasons = perNotation(() => ({
   'no-quorum': 'it has not heard from enough nodes in time',
   overtaken: `another ${phrase('ballot:attempt')} has chosen a slot that it needs`,
   'cannot-learn': 'it cannot get the chosen entries that it lacks',

@@ -1,12 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { notate } from '../../base/index.ts';
 import type { Entry, Operation } from '../../consensus/index.ts';
 import { joinClauses, nameEntries } from './parts.ts';
 import { nameOperation } from './entry-names.ts';
 
 describe('nameOperation', () => {
   it('keeps the condition of a compare-and-set whose value is shortened', () => {
-    const name = notate(nameOperation({ op: 'cas', key: 'x', value: 'a'.repeat(40), expect: 12 }));
+    const name = nameOperation({ op: 'cas', key: 'x', value: 'a'.repeat(40), expect: 12 });
     expect(name).toMatch(/^x=a+… \(if the key has version 12\)$/);
   });
 });
@@ -23,7 +22,7 @@ describe('nameEntries', () => {
     ['y=2, y=2, y=2 and 3 more', [put, put, put, noop, noop, put]],
     ['y=27', [command({ op: 'cas', key: 'y', value: '27', expect: 359 })]],
   ])('says “%s”', (text, entries) => {
-    expect(notate(nameEntries(entries.map((entry, i) => ({ slot: i + 1, entry }))))).toBe(text);
+    expect(nameEntries(entries.map((entry, i) => ({ slot: i + 1, entry })))).toBe(text);
   });
 });
 

@@ -114,8 +114,12 @@ export interface ProtocolNarrator<P extends AnyProtocol> {
 }
 
 /** Names a message with its sender: "n1's Accept (14, 2.n1, x=4)". */
-export const formatMessageWithSender = (m: AnyMessage, sender: Address): string =>
-  `${sender === USER_CLIENT_ID ? 'Your' : formatPossessive(sender)} ${messageSpecOf(m).name?.(m) ?? m.type}`;
+export const formatMessageWithSender = (m: AnyMessage, sender: Address): string => formatSentBy(messageNameOf(m), sender);
+
+export const messageNameOf = (m: AnyMessage): string => messageSpecOf(m).name?.(m) ?? m.type;
+
+export const formatSentBy = (messageName: string, sender: Address): string =>
+  `${sender === USER_CLIENT_ID ? 'Your' : formatPossessive(sender)} ${messageName}`;
 
 export function messageSlotAndCommand(m: AnyMessage): Partial<EventDescriptionPart> {
   if ('session' in m) return { command: formatCommandId(m.session, m.sequence) };

@@ -1,5 +1,4 @@
 // A printable document as plain data. `toLatex` and the PDF writer in runtime/pdf render it.
-import { notate } from '../../base/index.ts';
 import type { VectorImage } from '../view/drawing/shapes.ts';
 
 export interface PrintSpan {
@@ -97,23 +96,3 @@ export const optionLabel = (index: number): string => `(${index < 26 ? String.fr
 export const listMarker = (start: number | undefined, index: number): string => (start === undefined ? '•' : `${start + index}.`);
 
 export const pageLabel = ({ footer = '' }: PrintSection): string => (footer === '' ? 'Page' : `${footer}, page`);
-
-const notateText = (text: PrintText): PrintText =>
-  typeof text === 'string'
-    ? notate(text)
-    : text.map((span) => (typeof span === 'string' ? notate(span) : { ...span, text: notate(span.text) }));
-
-function notateBlock(block: PrintBlock): PrintBlock {
-  if ('text' in block) return { ...block, text: notateText(block.text) };
-  if ('blocks' in block) return { ...block, blocks: block.blocks.map(notateBlock) };
-  if ('options' in block) return { ...block, options: block.options.map(notateText) };
-  if ('items' in block) return { ...block, items: block.items.map(notateText) };
-  if ('rows' in block) return { ...block, rows: block.rows.map((row) => row.map(notateText)) };
-  return block;
-}
-
-/** Titles, headers, footers and the labels of fields stay as they are. Mark a user's text in the blocks with `verbatim`. */
-export const notateDocument = (document: PrintDocument): PrintDocument => ({
-  ...document,
-  sections: document.sections.map((section) => ({ ...section, blocks: section.blocks.map(notateBlock) })),
-});

@@ -1,5 +1,5 @@
 // Draws logs, or a table of logs, as a grid for print: a row for each node and a column for each slot. Slots that do not fit continue below.
-import { nodeName, notate } from '../../base/index.ts';
+import { nodeName } from '../../base/index.ts';
 import { termsOf } from '../sim/protocol/protocol-catalog.ts';
 import { formatBallot, type Ballot } from '../../consensus/index.ts';
 import { slotNumberOfColumn, type LogTable, type TableEntry, type TableRow } from '../table/log-table.ts';
@@ -221,5 +221,5 @@ export function drawLogTableFigure(table: LogTable): VectorImage {
   const legend = `Columns: ${words.slot.singular}. Cells: ${hasValues ? `value above ${words.ballot.singular}` : words.ballot.singular}.`;
   const labelHeadings = ['', ...columns.map(({ heading }) => heading)];
   const figure = drawLogGridFigure({ labelHeadings, slotName: words.slot.singular, firstSlot: slotNumberOfColumn(table, 0), rows, legend });
-  return { ...figure, title: 'Table of logs', description: notate(figure.description) };
+  return { ...figure, title: 'Table of logs' };
 }

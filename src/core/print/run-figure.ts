@@ -1,5 +1,5 @@
 // Draws one moment of a run as a black-and-white figure for print.
-import { capitalize, formatAddress, nodeName, notate, type Slot } from '../../base/index.ts';
+import { capitalize, formatAddress, nodeName, type Slot } from '../../base/index.ts';
 import { modeOf, termsOf } from '../sim/protocol/protocol-catalog.ts';
 import type { BoardView } from '../history/run-annotations.ts';
 import { focusOfStep, type BoardFrame } from '../view/board/board-frame.ts';
@@ -99,12 +99,10 @@ function assembleFigure(frame: Frame, options: RunFigureOptions, body: readonly 
     width,
     height,
     title: title || (modeOf(frame.config).board === 'roles' ? `Figure of ${termsOf(frame.config).title}` : FIGURE_NAMES[options.view]),
-    description: notate(
-      parts
-        .map((part) => part.description)
-        .filter(Boolean)
-        .join(' '),
-    ),
+    description: parts
+      .map((part) => part.description)
+      .filter(Boolean)
+      .join(' '),
     shapes: [rectShape(0, 0, width, height, 0, { fill: PRINT_COLORS.surface }), ...shapes],
   };
 }

@@ -14,7 +14,7 @@ import { ACTION_GROUPS } from './allowed-actions.ts';
 import { applyAssignmentOption, withDefaultNodeNames, type AssignmentOptions, type HomeworkAssignment } from './assignment.ts';
 import { toDefaultCondition } from './condition.ts';
 import { parseEngineVersion } from './engine-line.ts';
-import { readMicros, toFileError } from '../syntax/token-reader.ts';
+import { readMicros } from '../syntax/token-reader.ts';
 import { hasLevelGoals, LEVEL_ASSIGNMENT_SCENARIO, levelIdOf, levelIdsOf, toLevelGoal } from './level-goal.ts';
 
 export interface ParsedChallenge extends HomeworkAssignment {
@@ -89,7 +89,7 @@ export function parseChallenge(text: string, name: string): Result<ParsedChallen
       goals.push(toLevelGoal(id));
     } else if (word === 'goal') {
       const goal = toDefaultCondition(rest, notationOf(notation));
-      if (!goal.ok) return errorResult(`${location}: ${toFileError(goal.error, notationOf(notation))}`);
+      if (!goal.ok) return errorResult(`${location}: ${goal.error}`);
       goals.push(goal.value);
     } else if (word === 'by' && readMicros(rest) !== null) by = readMicros(rest);
     else {

@@ -1,10 +1,10 @@
 // Checks how a stored condition is displayed in a notation.
 import { expect, it } from 'vitest';
-import { notate, withNotation } from '../../base/index.ts';
-import { parseCondition, protectConditionText } from './condition-syntax.ts';
+import { withNotation } from '../../base/index.ts';
+import { parseCondition, formatConditionText } from './condition-syntax.ts';
 
 const NOTATION = { names: 'S1', values: 'plain' } as const;
-const display = (text: string) => withNotation(NOTATION, () => notate(protectConditionText(text)));
+const display = (text: string) => withNotation(NOTATION, () => formatConditionText(text));
 
 it.each([
   ['voted 1 2.n1 del n2 on n2', 'voted 1 2.S1 del n2 on S2'],

@@ -1,21 +1,21 @@
 // Parser and printer for conditions. The syntax is documented in docs/reference/scenarios.md, Conditions.
 import {
-  verbatimCommand,
   assertNever,
   formatAddress,
   currentNotation,
   ok,
   sameJson,
+  withDefaultNotation,
   type Result,
   type Address,
   type Slot,
   type Notation,
 } from '../../base/index.ts';
 import { describeExpectedWord } from '../syntax/expected-word.ts';
-import { protectEntryText, formatBallot, spellOperation, BARE_VALUE_KEY } from '../../consensus/index.ts';
+import { formatSpelledEntry, formatBallot, spellOperation, BARE_VALUE_KEY } from '../../consensus/index.ts';
 import type { ScenarioCondition, ConditionNodeSelector } from './condition.ts';
 import { EVENT_CONDITIONS, type EventCondition, type EventConditionName } from './occurrences.ts';
-import { withVerbatimContent, printMessagePattern, parseMessagePattern } from './message-pattern.ts';
+import { formatMessagePattern, parseMessagePattern } from './message-pattern.ts';
 import {
   tryParse,
   NO_OP_KEYWORD,
@@ -45,7 +45,7 @@ export function toDefaultCondition(text: string, notation = currentNotation()): 
 }
 
 /** Like `toDefaultCondition`, but returns an invalid condition unchanged, for a caller that reports the error later. */
-export function withDefaultNotation(text: string): string {
+export function asDefaultCondition(text: string): string {
   const converted = toDefaultCondition(text);
   return converted.ok ? converted.value : text;
 }
@@ -232,12 +232,16 @@ function consumeOccurrence(words: TokenReader, name: EventConditionName): EventC
   return { name, who, slot, pattern: null };
 }
 
-/** Formats a condition in the syntax that `parseCondition` accepts. */
-export function printCondition(c: ScenarioCondition): string {
+/** Prints a condition for storage, in the syntax that `parseCondition` accepts. */
+export const printCondition = (c: ScenarioCondition): string => withDefaultNotation(() => formatCondition(c));
+
+/** Formats a condition for display: the same syntax, in the current notation. */
+export function formatCondition(c: ScenarioCondition): string {
   const node = (n: Address | null): string => (n === null ? '' : ` ${formatAddress(n)}`);
   const where = (w: ConditionNodeSelector): string =>
     w === 'somewhere' ? '' : w === 'everywhere' ? ' everywhere' : ` on ${formatAddress(w)}`;
-  const content = (held: { readonly content: string | null }): string => (held.content === null ? '' : ` ${held.content}`);
+  const content = (held: { readonly content: string | null }): string =>
+    held.content === null ? '' : ` ${formatSpelledEntry(held.content)}`;
   switch (c.kind) {
     case 'leader':
       return c.ballot === null ? `leader${node(c.node)}` : `ballot ${formatBallot(c.ballot)}`;
@@ -264,7 +268,7 @@ export function printCondition(c: ScenarioCondition): string {
     case 'open':
       return `open ${c.slots}`;
     case 'in-flight':
-      return `in flight ${c.count} ${printMessagePattern(c.pattern)}`;
+      return `in flight ${c.count} ${formatMessagePattern(c.pattern)}`;
     case 'all-synced':
       return `synced${node(c.node)}`;
     case 'torn':
@@ -274,7 +278,7 @@ export function printCondition(c: ScenarioCondition): string {
     case 'acknowledged':
       return `acknowledged ${c.count}`;
     case 'acknowledged-operation':
-      return `acknowledged ${c.operation}`;
+      return `acknowledged ${formatSpelledEntry(c.operation)}`;
     case 'unknown-outcome':
       return `unknown${node(c.client)}`;
     case 'applied':
@@ -292,40 +296,28 @@ export function printCondition(c: ScenarioCondition): string {
     case 'violation':
       return c.invariant === null ? 'violation' : `violation ${c.invariant}`;
     case 'moment':
-      return printOccurrence(c.moment);
+      return formatOccurrence(c.moment);
     case 'all':
-      return c.of.map(printCondition).join(' and ');
+      return c.of.map(formatCondition).join(' and ');
     case 'any':
-      return c.of.map(printCondition).join(' or ');
+      return c.of.map(formatCondition).join(' or ');
     default:
       return assertNever(c);
   }
 }
 
-function printOccurrence(m: EventCondition): string {
+function formatOccurrence(m: EventCondition): string {
   const parts: string[] = [m.name === 'no-op-chosen' ? 'no-op' : m.name];
   if (m.slot !== null) parts.push(String(m.slot));
   if (m.who !== null) parts.push(formatAddress(m.who));
-  if (m.pattern !== null) parts.push(printMessagePattern(m.pattern));
+  if (m.pattern !== null) parts.push(formatMessagePattern(m.pattern));
   return parts.join(' ');
 }
 
-/** Formats a condition for display. No notation converts its keys or values. */
-export const formatCondition = (c: ScenarioCondition): string => printCondition(protectCondition(c));
-
-/** Like `formatCondition`, for the text of a condition. The text is reformatted only if a key or a value needs `verbatim`. */
-export function protectConditionText(text: string): string {
+/** Formats a stored condition for display. It keeps its own spelling unless the notation changes it. */
+export function formatConditionText(text: string): string {
   const parsed = parseCondition(text);
   if (!parsed.ok) return text;
   const formatted = formatCondition(parsed.value);
   return formatted === printCondition(parsed.value) ? text : formatted;
-}
-
-function protectCondition(c: ScenarioCondition): ScenarioCondition {
-  if ('of' in c) return { ...c, of: c.of.map(protectCondition) };
-  if ('content' in c) return { ...c, content: c.content && protectEntryText(c.content) };
-  if ('operation' in c) return { ...c, operation: verbatimCommand(c.operation) };
-  if ('pattern' in c) return { ...c, pattern: withVerbatimContent(c.pattern) };
-  if ('moment' in c) return { ...c, moment: { ...c.moment, pattern: c.moment.pattern && withVerbatimContent(c.moment.pattern) } };
-  return c;
 }

@@ -17,9 +17,9 @@ export {
   formatCondition,
   parseCondition,
   printCondition,
-  protectConditionText,
+  formatConditionText,
   toDefaultCondition,
-  withDefaultNotation,
+  asDefaultCondition,
 } from './condition-syntax.ts';
 
 /** The nodes that must satisfy a condition: any live node, all live nodes, or a specific node. */

@@ -7,12 +7,11 @@ import {
   pluralize,
   formatInteger,
   formatAddress,
-  verbatimCommand,
   type Address,
   type Terms,
   formatInSlot,
 } from '../../base/index.ts';
-import { formatBallot, protectEntryText } from '../../consensus/index.ts';
+import { formatBallot, formatSpelledEntry } from '../../consensus/index.ts';
 import type { ScenarioCondition, ConditionNodeSelector } from './condition.ts';
 import { CLIENT_EVENTS, type EventCondition } from './occurrences.ts';
 import { formatMessagePattern } from './message-pattern.ts';
@@ -35,7 +34,7 @@ const describeChosen = (content: string | null, slot: number, t: Terms): string 
   content === null
     ? `${slot === t.onlySlot ? t.entry.withArticle : `${t.slot.singular} ${slot}`} is ${t.choose.participle}`
     : `${describeContent(content)} is ${t.choose.participle}${describeSlot(slot, t)}`;
-const describeContent = (content: string): string => (content === 'no-op' ? 'a no-op' : protectEntryText(content));
+const describeContent = (content: string): string => (content === 'no-op' ? 'a no-op' : formatSpelledEntry(content));
 
 function describeClause(c: ScenarioCondition, t: Terms): string {
   const describePart = (part: ScenarioCondition): string => describeClause(part, t);
@@ -84,7 +83,7 @@ function describeClause(c: ScenarioCondition, t: Terms): string {
     case 'acknowledged':
       return `clients have received at least ${pluralize(c.count, 'reply', 'replies')}`;
     case 'acknowledged-operation':
-      return `a client has received the reply to ${verbatimCommand(c.operation)}`;
+      return `a client has received the reply to ${formatSpelledEntry(c.operation)}`;
     case 'unknown-outcome':
       return `${describeActor(c.client, 'a client')} does not know the outcome of its command`;
     case 'checkpoint':

@@ -1,5 +1,5 @@
 // The scenario line of each kind of input: how it is read, and how it is printed.
-import { spellAddress, spellNode, type NodeId } from '../../base/index.ts';
+import { nodeNameIn, spellAddress, spellNode, withNotation, type NodeId } from '../../base/index.ts';
 import { type Operation, type ReadMode, DIRECTED_MESSAGE_TYPES, VALUE_PATTERN } from '../../consensus/index.ts';
 import {
   CONFIG_FIELDS,
@@ -11,7 +11,7 @@ import {
   type StandingLoss,
 } from '../sim/index.ts';
 import { CONFIG_OPTION_NAMES, parseConfigOption, printOptionValue } from './options.ts';
-import { printMessagePattern, parseMessagePattern } from './message-pattern.ts';
+import { formatMessagePattern, parseMessagePattern } from './message-pattern.ts';
 import { printMicros, readDistinctNodes, readOperation, throwUnexpectedToken, type TokenReader } from '../syntax/token-reader.ts';
 
 import { hasTerms } from '../table/log-table.ts';
@@ -199,9 +199,10 @@ function takePartition(words: TokenReader): SimulationInput {
     if (words.takeIf('|')) groups.push([]);
     else groups.at(-1)!.push(words.node());
   }
-  if (groups.some((g) => g.length === 0)) throwUnexpectedToken(undefined, 'groups of nodes separated by |, such as n1 n2 | n3');
+  if (groups.some((g) => g.length === 0))
+    throwUnexpectedToken(undefined, words.example('groups of nodes separated by |, such as n1 n2 | n3'));
   const duplicateNode = groups.flat().find((n, i, all) => all.indexOf(n) !== i);
-  if (duplicateNode !== undefined) throwUnexpectedToken(spellNode(duplicateNode), 'each node in one group only');
+  if (duplicateNode !== undefined) throwUnexpectedToken(nodeNameIn(words.notation, duplicateNode), 'each node in one group only');
   return { kind: 'partition', groups };
 }
 
@@ -209,7 +210,7 @@ function takeLink(words: TokenReader): { readonly from: NodeId; readonly to: Nod
   const from = words.node();
   if (!words.takeIf('->') && !words.takeIf('→')) throwUnexpectedToken(words.peek(), '-> between two nodes');
   const to = words.node();
-  return from === to ? throwUnexpectedToken(spellNode(to), 'another node') : { from, to };
+  return from === to ? throwUnexpectedToken(nodeNameIn(words.notation, to), 'another node') : { from, to };
 }
 
 function takeStandingLoss(words: TokenReader): StandingLoss {
@@ -217,7 +218,10 @@ function takeStandingLoss(words: TokenReader): StandingLoss {
   const { type, slot, ballot, content, from, to } = pattern;
   if (type === 'any') return throwUnexpectedToken(type, 'one message type; use “cut” or “isolate” to drop messages of all types');
   if (slot !== null || ballot !== null || content !== null)
-    throwUnexpectedToken(printMessagePattern(pattern), 'only a message type and a link, such as Accepted n2 -> n1');
+    throwUnexpectedToken(
+      withNotation(words.notation, () => formatMessagePattern(pattern)),
+      words.example('only a message type and a link, such as Accepted n2 -> n1'),
+    );
   return makeStandingLoss(type, from, to);
 }
 

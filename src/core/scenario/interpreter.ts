@@ -2,7 +2,7 @@
 import { formatInteger, nodeName, pluralize, assertNever, type EventNumber, type Micros } from '../../base/index.ts';
 import { type AnyEventRecord, type AnyWorld, type RunHeader, type SimulationInput, type Violation } from '../sim/index.ts';
 import { describeEvent, describeNodeRefusal } from '../narration/describe.ts';
-import { protectConditionText, formatCondition, type ScenarioCondition } from './condition.ts';
+import { formatCondition, type ScenarioCondition } from './condition.ts';
 import type { ScenarioDirective, TraceLevel } from './directive.ts';
 import { matchesMessagePattern, formatMessagePattern } from './message-pattern.ts';
 import { describeEventLimit, MAX_EVENTS_PER_WAIT, ScenarioRunner, type RunnerStopReason } from './runner.ts';
@@ -101,13 +101,13 @@ export class ScenarioInterpreter {
       case 'run-until':
         return this.checkStopReason(
           this.runner.runUntil(d.condition, d.within),
-          `“${protectConditionText(d.text)}” did not come`,
+          `“${formatCondition(d.condition)}” did not come`,
           d.within,
         );
       case 'expect':
-        if (this.runner.holds(d.condition)) return this.printVerbose(`so it is: ${protectConditionText(d.text)}`);
+        if (this.runner.holds(d.condition)) return this.printVerbose(`so it is: ${formatCondition(d.condition)}`);
         throw new ScenarioStuckError(
-          `“${protectConditionText(d.text)}” does not hold at ${printTimeInMillis(this.runner.clock)} ms.${this.hintForCondition(d.condition)}`,
+          `“${formatCondition(d.condition)}” does not hold at ${printTimeInMillis(this.runner.clock)} ms.${this.hintForCondition(d.condition)}`,
         );
       case 'show':
         return this.show(d.show, d.nodes);

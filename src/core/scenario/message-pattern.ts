@@ -1,7 +1,7 @@
 // Message patterns, such as `Accept 14 n1 -> n3`, `Accept 7..19`, `Promise 3.n2`, `Request x=4` and `any from n1`. An omitted field matches
 // anything.
-import { formatAddress, type Address, type Slot } from '../../base/index.ts';
-import { protectEntryText, formatBallot, sameBallot, spellEntry, spellOperation, type Ballot } from '../../consensus/index.ts';
+import { formatAddress, spellNode, withDefaultNotation, type Address, type Slot } from '../../base/index.ts';
+import { formatSpelledEntry, formatBallot, sameBallot, spellEntry, spellOperation, type Ballot } from '../../consensus/index.ts';
 import {
   logEntryInMessage,
   allMessageTypes,
@@ -105,11 +105,14 @@ function takeContent(words: TokenReader): string {
   if ([noOp, NO_OP_KEYWORD, 'noop'].some((word) => words.takeIf(word))) return noOp;
   if (words.peek()!.startsWith('{'))
     return readMemberSets(words, 2)
-      .map((set) => `{${set.map(formatAddress).join(' ')}}`)
+      .map((set) => `{${set.map(spellNode).join(' ')}}`)
       .join('+');
   return (
     tryReadOperationText(words) ??
-    throwUnexpectedToken(words.peek(), 'a slot (14), a ballot (3.n1), a content (x=4, no-op) or a link (n1 -> n2, from n1, to n2)')
+    throwUnexpectedToken(
+      words.peek(),
+      words.example('a slot (14), a ballot (3.n1), a content (x=4, no-op) or a link (n1 -> n2, from n1, to n2)'),
+    )
   );
 }
 
@@ -131,18 +134,14 @@ function contentOf(m: AnyMessage): string {
   return m.type === 'Request' ? spellOperation(m.operation) : '';
 }
 
-export function printMessagePattern(p: MessagePattern): string {
+export const printMessagePattern = (p: MessagePattern): string => withDefaultNotation(() => formatMessagePattern(p));
+
+export function formatMessagePattern(p: MessagePattern): string {
   const parts: string[] = [p.type];
   if (p.slot !== null) parts.push(p.lastSlot === undefined ? String(p.slot) : `${p.slot}..${p.lastSlot}`);
   if (p.ballot !== null) parts.push(formatBallot(p.ballot));
-  if (p.content !== null) parts.push(p.content);
+  if (p.content !== null) parts.push(formatSpelledEntry(p.content));
   const name = (a: Address | null): string => (a === null ? 'any' : formatAddress(a));
   if (p.from !== null || p.to !== null) parts.push(`${name(p.from)} -> ${name(p.to)}`);
   return parts.join(' ');
 }
-
-/** Marks keys and values as `verbatim`, so that a key `n2` is not displayed as the node `S2`. Use the result only for display. */
-export const withVerbatimContent = (p: MessagePattern): MessagePattern => ({ ...p, content: p.content && protectEntryText(p.content) });
-
-/** Formats a pattern for display. No notation converts its keys or values. */
-export const formatMessagePattern = (p: MessagePattern): string => printMessagePattern(withVerbatimContent(p));

@@ -1,6 +1,6 @@
 // Parses the configuration options of `cluster` and `set`, such as `sync=3ms loss=5% fifo=yes sync.n3=40ms break=reply-early`. Valid ranges
 // are defined in core/sim/config/config.ts.
-import { parseNodeName, spellNode, type Micros, type NodeId, type Notation } from '../../base/index.ts';
+import { nodeNameIn, parseNodeName, type Micros, type NodeId, type Notation } from '../../base/index.ts';
 import {
   DEFAULT_CONFIG,
   NO_SECONDARY_DELAYS,
@@ -47,7 +47,7 @@ export function parseConfigOption(word: string, nodes: number, notation: Notatio
   if (name === 'break') return { kind: 'break', switches: value.split(',').map(readSwitch) };
   const nodeSync = /^sync\.(?:n(\d+)|(.+))$/.exec(name);
   const node = nodeSync?.[1] ?? parseNodeName(nodeSync?.[2] ?? '', notation);
-  if (node !== null) return readNodeSync(Number(node), value, nodes);
+  if (node !== null) return readNodeSync(Number(node), value, nodes, notation);
   const field = CONFIG_FIELD_NAMES.find((f) => f !== 'nodes' && CONFIG_OPTION_NAMES[f] === name);
   if (field === undefined) return throwUnexpectedToken(name, describeExpectedWord(name, 'an option', OPTION_NAMES, `${OPTION_LIST}=`));
   if (field === 'roundTrips') rejectConflictingRoundTrips(value);
@@ -67,8 +67,9 @@ const readSwitch = (word: string): AnyRuleSwitch =>
     ? (word as AnyRuleSwitch)
     : throwUnexpectedToken(word, describeExpectedWord(word, 'a switch', allRuleSwitches()));
 
-function readNodeSync(node: NodeId, value: string, nodes: number): ConfigOption {
-  if (node < 1 || node > nodes) return throwUnexpectedToken(`sync.${spellNode(node)}`, `a node from n1 to ${spellNode(nodes)}`);
+function readNodeSync(node: NodeId, value: string, nodes: number, notation: Notation): ConfigOption {
+  const name = (id: NodeId): string => nodeNameIn(notation, id);
+  if (node < 1 || node > nodes) return throwUnexpectedToken(`sync.${name(node)}`, `a node from ${name(1)} to ${name(nodes)}`);
   if (value === 'same') return { kind: 'node-sync', node, micros: null };
   const micros = readMicros(value) ?? throwUnexpectedToken(value, 'a time, such as 40ms, or “same”');
   validateValue('syncMicros', value, micros);

@@ -1,9 +1,18 @@
 // Parses scenario text into blocks of lines, each with its expected output (docs/reference/scenarios.md, Syntax). The text is untrusted, so
 // its size is limited.
-import { MAX_SCENARIO_CHARACTERS, nodeName, ok, errorResult, notationOf, type Result, type Notation } from '../../base/index.ts';
+import {
+  MAX_SCENARIO_CHARACTERS,
+  nodeName,
+  ok,
+  errorResult,
+  notationOf,
+  withNotation,
+  type Result,
+  type Notation,
+} from '../../base/index.ts';
 import { DEFAULT_CONFIG, type RunHeader, type WorldConfig } from '../sim/index.ts';
 import { isDirective, parseDirective, type MetadataFieldName, type ScenarioDirective } from './directive.ts';
-import { tryParse, TokenReader, isPlainValue, toFileError } from '../syntax/token-reader.ts';
+import { tryParse, TokenReader, isPlainValue } from '../syntax/token-reader.ts';
 import type { HoldsLine } from '../table/holds-line.ts';
 import { holdsLinesToDisks } from './initial-disks.ts';
 import { hasTerms } from '../table/log-table.ts';
@@ -148,9 +157,9 @@ function readLine(line: number, text: string, state: ParserState): Result<Scenar
   if (isPlainCommandLine(text)) state.notation = { values: 'plain', ...state.notation };
   const where = `Line ${line}`;
   const read = tryParse(where, () => parseDirective(new TokenReader(text, state.nodes, state.notation), state.nodes));
-  if (!read.ok) return errorResult(toFileError(read.error, state.notation));
+  if (!read.ok) return read;
   const d = read.value;
-  const misplacement = describeMisplacement(d, state);
+  const misplacement = withNotation(state.notation, () => describeMisplacement(d, state));
   if (misplacement !== null) return errorResult(`${where}: found ${misplacement}.`);
   if (d.kind === 'cluster') state.nodes = initialNodeCount({ ...DEFAULT_CONFIG, ...d.settings });
   if (d.kind === 'cluster' && d.settings.oneValue === true) state.notation = { values: 'plain', ...state.notation };

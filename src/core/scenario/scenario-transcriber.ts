@@ -1,6 +1,6 @@
 // Replays a run and transcribes it into scenario lines that reproduce the same events. Each input follows a line that determines its timing
 // ("run until election n2"), and messages are identified by pattern.
-import { formatAddress, type EventNumber, type Micros } from '../../base/index.ts';
+import { isClient, type EventNumber, type Micros } from '../../base/index.ts';
 import {
   makeAnyWorld,
   nodeStateReaderOf,
@@ -65,7 +65,7 @@ function candidateOccurrences(r: NormalizedEventRecord): EventCondition[] {
     const { from, to, message } = r.happening.flight;
     candidates.push({ ...blank, name: 'arrival', pattern: makeMessagePattern(message.type, from, to) });
   }
-  return candidates.filter((m) => m.who === null || formatAddress(m.who).startsWith('n'));
+  return candidates.filter((m) => m.who === null || !isClient(m.who));
 }
 
 /** Transcribes one run. Throws a `ParseError` for anything that the scenario language cannot express. */

@@ -1,5 +1,5 @@
 // Implements the `show` scenario directive: formats the current simulation state as text, without modifying it.
-import { maxOf, assertNever, formatAddress, nodeName, notate, type NodeId } from '../../base/index.ts';
+import { maxOf, assertNever, formatAddress, nodeName, type NodeId } from '../../base/index.ts';
 import {
   formatBallot,
   formatEntry,
@@ -123,10 +123,8 @@ function showLog(world: AnyWorld, nodes: readonly AnySimNode[], checks: ChosenVa
     const inFact = fact === null ? (cut ? 'folded' : '-') : formatEntry(fact.entry);
     rows.push([String(slot), inFact, ...nodes.map((n) => showCell(world, n, slot))]);
   }
-  // The lines are converted to the notation when they are displayed, which changes the width of a cell.
-  const widthOf = (cell: string): number => notate(cell).length;
-  const widths = rows[0]!.map((_, column) => maxOf(rows.map((r) => widthOf(r[column]!))));
-  const pad = (cell: string, column: number): string => cell + ' '.repeat(widths[column]! - widthOf(cell));
+  const widths = rows[0]!.map((_, column) => maxOf(rows.map((r) => r[column]!.length)));
+  const pad = (cell: string, column: number): string => cell.padEnd(widths[column]!);
   return rows.map((r) => r.map(pad).join('  ').trimEnd());
 }
 

@@ -1,6 +1,6 @@
 // Writes a violating run as a readable scenario that reproduces the violation: the non-default cluster options, then the inputs. Fails if
 // the scenario language cannot express the run.
-import { errorResult, type Result } from '../../base/index.ts';
+import { errorResult, ok, withDefaultNotation, type Result } from '../../base/index.ts';
 import { makeInvariantChecks, type InputJournalEntry, type RunHeader, type Violation } from '../sim/index.ts';
 import { insertEngineDirective } from './engine-line.ts';
 import { loadAndSetUpScenario } from './open-scenario.ts';
@@ -20,14 +20,24 @@ export function violatingRunToScenario(
   title = `${found.violation.invariant} is violated`,
   notation?: string,
 ): Result<string> {
-  const written = tryParse('The run', () => insertEngineDirective(write(found, title, notation), found.header.config.engine));
-  if (!written.ok) return written;
-  const opened = loadAndSetUpScenario(written.value);
+  const actions = tryParse('The run', () => transcribe(found));
+  if (!actions.ok) return actions;
+  const { header } = found;
+  const lines = [...(notation === undefined ? [] : [`notation ${notation}`]), ...printRunHeader(header), '', ...actions.value, ''];
+  const write = ({ says, facts }: Violation): string =>
+    insertEngineDirective(
+      [`title ${title}`, `about ${says}`, '', ...facts.map((fact) => `# ${fact}`), ...lines].join('\n'),
+      header.config.engine,
+    );
+  // This execution also words the violation in the default notation, which scenario text has.
+  const opened = withDefaultNotation(() => loadAndSetUpScenario(write(found.violation)));
   if (!opened.ok) return opened;
   const { violation } = opened.value;
   // A linearizability violation (I10) may be found only after the run ends. The scenario then mentions it in a comment.
   const reproduces = violation === null ? found.violation.invariant === 'I10' : isSameViolation(violation, found.violation);
-  return reproduces ? written : errorResult('The run, written as a scenario, does not end in the same violation.');
+  return reproduces
+    ? ok(write(violation ?? found.violation))
+    : errorResult('The run, written as a scenario, does not end in the same violation.');
 }
 
 /** Returns the scenario title for a minimized failing run that the fuzzer found. */
@@ -39,14 +49,6 @@ export function minimizedRunTitle({ header, violation }: ViolatingRun, seed: num
 
 const isSameViolation = (a: Violation, b: Violation): boolean =>
   a.invariant === b.invariant && a.slot === b.slot && a.nodes.join() === b.nodes.join();
-
-function write(found: ViolatingRun, title: string, notation: string | undefined): string {
-  const { header, violation } = found;
-  const headerLines = [...(notation === undefined ? [] : [`notation ${notation}`]), ...printRunHeader(header)];
-  const lines = transcribe(found);
-  const facts = [`# ${violation.facts[0]}`, `# ${violation.facts[1]}`];
-  return [`title ${title}`, `about ${violation.says}`, '', ...facts, ...headerLines, '', ...lines, ''].join('\n');
-}
 
 /** Converts the run to scenario lines, up to its violation. */
 function transcribe({ header, journal, violation }: ViolatingRun): readonly string[] {

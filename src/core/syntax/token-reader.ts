@@ -2,12 +2,13 @@
 // `ParseError`, which `tryParse` converts to a `Result` for callers.
 import {
   errorResult,
+  nodeNameIn,
+  notateProse,
   ok,
   ms,
   spellNode,
   USER_CLIENT_ID,
   currentNotation,
-  notate,
   parseBallotIn,
   parseNodeName,
   type Result,
@@ -37,9 +38,6 @@ export function tryParse<T>(where: string, read: () => T): Result<T> {
     throw error;
   }
 }
-
-/** Writes a syntax error in the file's notation. The reader's notation must not convert it, because the file does not accept that one. */
-export const toFileError = (error: string, notation: Notation): string => notate(error, notation);
 
 /** Tracks the settings parsed from one scenario line, so that a later token cannot overwrite an earlier value. */
 export class DuplicateSettingGuard {
@@ -72,6 +70,11 @@ export class TokenReader {
     this.notation = notation;
     this.list = text.match(/\S+/g) ?? [];
     this.nodes = nodes;
+  }
+
+  /** Writes the example of an error message in the notation that this text may use. The reader's own notation may be another. */
+  example(text: string): string {
+    return notateProse(text, this.notation);
   }
 
   peek(ahead = 0): string | undefined {
@@ -155,8 +158,9 @@ export class TokenReader {
   }
 
   ballot(): Ballot {
-    const word = this.take('a ballot, such as 3.n2');
-    return readBallot(word, this.notation) ?? throwUnexpectedToken(word, 'a ballot, such as 3.n2');
+    const expected = this.example('a ballot, such as 3.n2');
+    const word = this.take(expected);
+    return readBallot(word, this.notation) ?? throwUnexpectedToken(word, expected);
   }
 
   ballotIf(): Ballot | null {
@@ -174,7 +178,7 @@ export class TokenReader {
     const { names = 'n1' } = currentNotation();
     const isUndeclared = (word: string): boolean => parseNodeName(word, {}) === null && parseNodeName(word, { names }) !== null;
     const needsLine = this.notation.names === undefined && this.list.some(isUndeclared);
-    return `${notate(text, this.notation)}${needsLine ? `, or the line “notation names=${names}” at the start` : ''}`;
+    return `${this.example(text)}${needsLine ? `, or the line “notation names=${names}” at the start` : ''}`;
   }
 
   private readNode(word: string): NodeId | null {
@@ -254,7 +258,7 @@ export function tryReadOperationText(words: TokenReader): string | null {
 
 /** Reads `{n1 n2 n4}`, or the two sets of a joint configuration, `{n1 n2}+{n3 n4}`. The nodes need not exist yet. */
 export function readMemberSets(words: TokenReader, maxSets: 1 | 2): NodeId[][] {
-  const expected = 'members in braces, such as {n1 n2 n4}';
+  const expected = words.example('members in braces, such as {n1 n2 n4}');
   const parts = [words.take(expected)];
   while (!parts.at(-1)!.endsWith('}')) parts.push(words.take(expected));
   const text = parts.join(' ');
@@ -269,10 +273,10 @@ export function readMemberSets(words: TokenReader, maxSets: 1 | 2): NodeId[][] {
 
 /** Reads one or more node names and rejects duplicates. */
 export function readDistinctNodes(words: TokenReader): NodeId[] {
-  const expected = 'a list of distinct members, such as n1 n2 n4';
+  const expected = words.example('a list of distinct members, such as n1 n2 n4');
   const nodes: NodeId[] = [];
   for (let node = words.nodeIf(); node !== null; node = words.nodeIf())
-    nodes.push(nodes.includes(node) ? throwUnexpectedToken(spellNode(node), expected) : node);
+    nodes.push(nodes.includes(node) ? throwUnexpectedToken(nodeNameIn(words.notation, node), expected) : node);
   return nodes.length > 0 ? nodes : throwUnexpectedToken(words.peek(), expected);
 }
 

@@ -1,7 +1,7 @@
 // Parses and prints the `holds` scenario directive, which declares the contents of one node's disk at the start of a run.
 import { parseBallotIn, spellNode, type NodeId, type Slot } from '../../base/index.ts';
 import { NO_BALLOT, sameBallot, type Ballot } from '../../consensus/index.ts';
-import { entryCommandText, formatTableBallot, normalizeValue, operationToValue, parseTableBallot, parseTableTerm } from './table-value.ts';
+import { entryCommandText, spellTableBallot, normalizeValue, operationToValue, parseTableBallot, parseTableTerm } from './table-value.ts';
 import { NO_OP_KEYWORD, readOperation, throwUnexpectedToken, TokenReader } from '../syntax/token-reader.ts';
 import type { SlotEntry } from '../sim/protocol/table-disks.ts';
 
@@ -42,10 +42,12 @@ export function parseHoldsLine(words: TokenReader, nodes?: number): HoldsLine {
   const ranges: EntryRange[] = [];
   for (const clause of clauses) {
     const isRaft = isRaftClause(clause);
-    const word = clause.oneOf(['promised', 'voted', 'checkpoint', 'term', 'log', 'stored'], EXPECTED_CLAUSE);
-    if (isRaft !== hasTerms) throwUnexpectedToken(word, hasTerms ? 'term, voted for, log or stored' : 'promised or voted 1 3.n1 x=4');
+    const word = clause.oneOf(['promised', 'voted', 'checkpoint', 'term', 'log', 'stored'], words.example(EXPECTED_CLAUSE));
+    if (isRaft !== hasTerms)
+      throwUnexpectedToken(word, hasTerms ? 'term, voted for, log or stored' : words.example('promised or voted 1 3.n1 x=4'));
     if (word === 'promised' || word === 'term') {
-      if (state.promised !== null) throwUnexpectedToken(word, hasTerms ? 'only one term' : 'one promise, then votes: voted 1 3.n1 x=4');
+      if (state.promised !== null)
+        throwUnexpectedToken(word, hasTerms ? 'only one term' : words.example('one promise, then votes: voted 1 3.n1 x=4'));
       state = { ...state, promised: hasTerms ? takeTerm(clause, 0) : clause.takeIf('none') ? NO_BALLOT : takeBallot(clause) };
     } else if (word === 'voted' && clause.takeIf('for')) {
       if (state.votedFor !== undefined) throwUnexpectedToken('voted for', 'only one vote');
@@ -65,8 +67,9 @@ export function parseHoldsLine(words: TokenReader, nodes?: number): HoldsLine {
 const isRaftClause = (clause: TokenReader): boolean => ['term', 'log', 'stored'].includes(clause.peek() ?? '') || clause.peek(1) === 'for';
 
 function takeBallot(words: TokenReader): Ballot {
-  const word = words.take(EXPECTED_BALLOT);
-  return parseBallotIn(words.notation, word) ?? parseTableBallot(word) ?? throwUnexpectedToken(word, EXPECTED_BALLOT);
+  const expected = words.example(EXPECTED_BALLOT);
+  const word = words.take(expected);
+  return parseBallotIn(words.notation, word) ?? parseTableBallot(word) ?? throwUnexpectedToken(word, expected);
 }
 
 function takeTerm(words: TokenReader, lowest: number): Ballot {
@@ -138,7 +141,7 @@ export function printHoldsLine(line: HoldsLine): string {
   const { node, hasTerms, promised, votedFor, ranges } = line;
   const clauses = line.checkpoint === undefined ? [] : [`checkpoint ${line.checkpoint}`];
   if (promised !== null && hasTerms) clauses.push(`term ${promised.round}`);
-  else if (promised !== null) clauses.push(`promised ${promised.round === 0 ? 'none' : formatTableBallot(promised)}`);
+  else if (promised !== null) clauses.push(`promised ${promised.round === 0 ? 'none' : spellTableBallot(promised)}`);
   if (votedFor !== undefined) clauses.push(`voted for ${votedFor === null ? 'none' : spellNode(votedFor)}`);
   const entries = hasTerms && fitsInLogClause(line) ? printLogClause(line) : ranges.map((range) => printRange(range, hasTerms));
   return `holds ${spellNode(node)} ${[...clauses, ...entries].join(', ') || 'log'}`;
@@ -158,5 +161,5 @@ function printLogClause(line: HoldsLine): string[] {
 function printRange(range: EntryRange, hasTerms: boolean): string {
   const { slot, lastSlot, ballot, value } = range;
   const slots = slot === lastSlot ? slot : `${slot}..${lastSlot}`;
-  return `${hasTerms ? 'stored' : 'voted'} ${slots} ${formatTableBallot(ballot)}${value === null ? '' : ` ${entryCommandText(range)}`}`;
+  return `${hasTerms ? 'stored' : 'voted'} ${slots} ${spellTableBallot(ballot)}${value === null ? '' : ` ${entryCommandText(range)}`}`;
 }

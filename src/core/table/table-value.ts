@@ -1,8 +1,9 @@
 // Converts between the values and ballots of a table and their text. Textbooks write a value as one word, such as `x`. A run stores that
 // value as the command `v=x`.
+import { withDefaultNotation } from '../../base/index.ts';
 import {
+  formatBallot,
   NO_BALLOT,
-  spellBallot,
   spellEntry,
   spellOperation,
   NOOP,
@@ -94,4 +95,6 @@ export function parseTableTerm(word: string): Ballot | null {
 }
 
 /** Formats a ballot as `3.n1`, or as `3` if it is a term or its owner is unknown. */
-export const formatTableBallot = ({ round, node }: Ballot): string => (node === 0 ? String(round) : spellBallot({ round, node }));
+export const formatTableBallot = (ballot: Ballot): string => (ballot.node === 0 ? String(ballot.round) : formatBallot(ballot));
+
+export const spellTableBallot = (ballot: Ballot): string => withDefaultNotation(() => formatTableBallot(ballot));

@@ -1,5 +1,6 @@
 // Describes the cells of the log in All panels, for screen readers and for the line below the rows.
-import { formatAddress, formatNodeList, type Slot, type Terms } from '../../base/index.ts';
+import { currentNotation, formatAddress, formatNodeList, type Slot, type Terms } from '../../base/index.ts';
+import { BARE_VALUE_KEY } from '../../consensus/index.ts';
 import type { LogCellViewModel, LogViewModel } from './frame.ts';
 
 /** Whether the text is a configuration entry such as `{n1 n2 n4}` (rule M1). */
@@ -37,7 +38,8 @@ export function explainEntryText(text: string): string {
     const match = pattern.exec(text);
     if (match !== null) return `${text} ${explain(...match.slice(1))}.`;
   }
-  return '';
+  const isPlainValue = text !== '' && currentNotation().values === 'plain';
+  return isPlainValue ? `${text} sets key ${BARE_VALUE_KEY} to ${text}.` : '';
 }
 
 const describeEntry = (cell: LogCellViewModel): string =>

@@ -1,8 +1,8 @@
-import { type Terms, makeNoun, makeVerb, phrase, byVocabulary, perVocabulary } from '../../base/index.ts';
+import { type Terms, makeNoun, makeVerb, phrase, byVocabulary, perNotation } from '../../base/index.ts';
 import { PROTOCOL_TITLES } from '../../core/sim/protocol/protocol-registry.ts';
-import { ONE_VALUE_SLOT } from '../../consensus/index.ts';
+import { formatBallot, ONE_VALUE_SLOT } from '../../consensus/index.ts';
 
-export const paxosTerms = perVocabulary((): Terms => ({
+export const paxosTerms = perNotation((): Terms => ({
   title: PROTOCOL_TITLES['multi-paxos'],
   shortTitle: PROTOCOL_TITLES['multi-paxos'],
   family: 'Paxos',
@@ -27,7 +27,7 @@ export const paxosTerms = perVocabulary((): Terms => ({
   inPhase1: 'in Phase 1',
   inPhase2: 'in Phase 2',
 
-  exampleBallot: '3.n1',
+  exampleBallot: formatBallot({ round: 3, node: 1 }),
   nameBallot: (label) => `${phrase('ballot')} ${label}`,
   describeEntryBallot: ({ text }) => `${phrase('in ballot')} ${text}`,
   promised: {
@@ -61,7 +61,7 @@ function describeVote(entry: string | null): string {
   return `has ${entry === null ? phrase('voted') : `${phrase('voted for')} ${entry}`}`;
 }
 
-export const oneValueTerms = perVocabulary((): Terms => ({
+export const oneValueTerms = perNotation((): Terms => ({
   ...paxosTerms(),
   title: 'Paxos for one value',
   shortTitle: 'One value',

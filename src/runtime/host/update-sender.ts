@@ -1,6 +1,7 @@
 // Pushes view data, run updates and notices to the page. During playback, view data is built only after the page paints the previous one,
 // so a slow page gets fewer updates, never stale ones. A message is sent only after the state it describes is stored.
 import { DEFAULT_NOTATION, setCurrentNotation, printNotation, notationOf, sameJson, type Micros } from '../../base/index.ts';
+import { termsOf } from '../../core/sim/protocol/protocol-catalog.ts';
 import { computeRecentMetrics } from '../../core/metrics/counters.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import type { Frame } from '../../core/view/frame.ts';
@@ -258,7 +259,7 @@ function runFrame(run: LiveRun): RunViewModel {
     tipEvent: t.tipEvent,
     tipAt: t.live.at,
     branches: [...t.branches.all()].map((b) => summarizeBranchForUi(t, b)),
-    ...observer.frameOf(t.current, rewordViolation(t, t.live)),
+    ...observer.frameOf(t.current, termsOf(t.header.config), rewordViolation(t, t.live)),
     storage: recorder.state(),
     readOnly: recorder.readOnly,
     ...(run.isOld && { oldEngine: t.header.config.engine }),

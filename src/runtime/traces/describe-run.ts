@@ -1,5 +1,4 @@
 // Describes a run as text: its metadata, its notable events (or all events, or its steps), scenario output and final node states.
-import { notate } from '../../base/index.ts';
 import type { ShowTraceOptions, ShowTraceResult, TraceOperationInput, ChunkedTask } from './trace-operations.ts';
 import { formatBookmarkQuestion } from '../../core/history/run-annotations.ts';
 import { formatWorldState } from '../../core/scenario/show.ts';
@@ -24,7 +23,7 @@ export function* describeRunAsText(source: TraceOperationInput, options: ShowTra
   let different: number | null = null;
   let last: AnyWorld | null = null;
   const toPart = (text: string): ExportChunk => ({
-    text: json ? '' : sanitizeForTerminal(notate(text)),
+    text: json ? '' : sanitizeForTerminal(text),
     done: last?.events ?? 0,
     total: course.events,
   });
@@ -51,7 +50,7 @@ function* describeSteps({ header, journal, events: total }: OpenedTraceOrScenari
     const heading = step.episode === previous?.episode ? '' : `# ${step.episode}\n`;
     const text = json
       ? `${previous === null ? '{"steps":[' : ','}\n${formatStepAsJson(step)}`
-      : sanitizeForTerminal(notate(heading + formatStep(step)));
+      : sanitizeForTerminal(heading + formatStep(step));
     yield { text, done: step.event, total };
     previous = step;
   }

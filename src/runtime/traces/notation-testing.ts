@@ -1,5 +1,5 @@
 // Collects the texts of a run in the current notation.
-import { notate, USER_CLIENT_ID } from '../../base/index.ts';
+import { USER_CLIENT_ID } from '../../base/index.ts';
 import { BOARD_VIEWS } from '../../core/history/run-annotations.ts';
 import { drawRunFigure, hasFigureData } from '../../core/print/run-figure.ts';
 import { ruleOfStep } from '../../core/rules/rule-of-step.ts';
@@ -49,7 +49,7 @@ export function collectTexts(text: string): string[] {
       drawn.push(...textsOfSvg(toSvg(figure)));
     }
   }
-  return [...prose.map((sentence) => notate(sentence)), ...drawn];
+  return [...prose, ...drawn];
 }
 
 export const joinChunks = (chunks: Iterable<{ readonly text: string }>): string => Array.from(chunks, ({ text }) => text).join('');

@@ -2,7 +2,6 @@
 import { describe, expect, it } from 'vitest';
 import { withNotation, type Notation } from '../../base/index.ts';
 import { listNotations } from '../../base/notation/testing.ts';
-import { EXPORT_FORMATS } from '../../core/trace/exports/formats.ts';
 import { writeRunExport } from './replay-trace.ts';
 import { describeRunAsText } from './describe-run.ts';
 import { collectTexts, joinChunks } from './notation-testing.ts';
@@ -59,8 +58,4 @@ describe.each(['multi-paxos', 'raft'])('in %s', (protocol) => {
   it('the board, figures, pseudocode and answers to “Why?” keep keys and values', { tags: ['slow'] }, () =>
     expectUnchanged(lettered, collectTexts),
   );
-
-  it.each(EXPORT_FORMATS)('the export $id has no invisible characters', ({ id }) => {
-    expect(withNotation(lettered, () => write(real, id))).not.toMatch(/\p{Cf}/u);
-  });
 });

@@ -1,9 +1,7 @@
 // Makes all JSX safe for browser translation. A translator replaces text nodes with its own elements. React then updates the detached
 // nodes, so the text freezes, or tries to remove them, which throws. React keeps no reference to a text node that is the only child of an
-// element, so this module gives every other text an element of its own. It also marks code and identifiers as not translatable,
-// and converts text to the current notation where it reaches an element.
+// element, so this module gives every other text an element of its own. It also marks code and identifiers as not translatable.
 import { createElement, Fragment, isValidElement, type ElementType, type FunctionComponent, type ReactNode } from 'react';
-import { currentNotation, isDefaultNotation, notate } from '../../base/index.ts';
 
 export interface ElementProps {
   readonly children?: ReactNode;
@@ -47,7 +45,7 @@ function joinText(node: ReactNode): string | null {
 function createTextElement(text: string, key?: string): ReactNode {
   if (text === '') return null;
   const style = text.trim() === '' ? WHITESPACE_STYLE : undefined;
-  return createElement(TEXT_TAG, { key, style, translate: IDENTIFIERS.test(text) ? 'no' : undefined }, notate(text));
+  return createElement(TEXT_TAG, { key, style, translate: IDENTIFIERS.test(text) ? 'no' : undefined }, text);
 }
 
 /**
@@ -96,25 +94,12 @@ const isCode = (tag: string, className: string | undefined, children: ReactNode)
   (className !== undefined && /(^| )mono( |$)/.test(className)) ||
   (typeof children === 'string' && IDENTIFIERS.test(children));
 
-const DISPLAYED_PROPS = ['children', 'title', 'placeholder', 'aria-label', 'aria-description', 'aria-valuetext'];
-
-/** Radix's components are objects. They create their elements without this runtime, so their text is converted here. */
-const isDisplayed = (type: ElementType): boolean => (typeof type === 'string' ? type !== 'textarea' : typeof type === 'object');
-
-function notateProps(props: ElementProps): ElementProps {
-  if (isDefaultNotation(currentNotation())) return props;
-  const notated: Record<string, unknown> = { ...props };
-  for (const name of DISPLAYED_PROPS) if (typeof notated[name] === 'string') notated[name] = notate(notated[name]);
-  return notated;
-}
-
 /** An explicit `translate` attribute takes precedence. */
 export function toTranslationSafeProps(type: ElementType, props: ElementProps): ElementProps {
   const children = toSafeChildren(type, props.children);
   const safeProps = children === props.children ? props : { ...props, children };
   const isUntranslatable = typeof type === 'string' && props.translate === undefined && isCode(type, props.className, children);
-  const shownProps = isDisplayed(type) ? notateProps(safeProps) : safeProps;
-  return isUntranslatable ? { ...shownProps, translate: 'no' } : shownProps;
+  return isUntranslatable ? { ...safeProps, translate: 'no' } : safeProps;
 }
 
 const safeComponents = new WeakMap<object, FunctionComponent>();

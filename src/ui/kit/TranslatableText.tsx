@@ -1,6 +1,6 @@
 // Prose in which node names, ballots, requests, writes and message names are excluded from browser translation.
 import type { ReactNode } from 'react';
-import { notate, once } from '../../base/index.ts';
+import { once } from '../../base/index.ts';
 import { PROTOCOL_DEFINITIONS } from '../../core/sim/protocol/protocol-catalog.ts';
 
 /** Has one capturing group, so `split` returns the identifiers at odd indexes. The last alternative matches names such as CatchUpReply. */
@@ -11,8 +11,7 @@ const identifierPattern = once(() => {
 
 /** The parts are spans, which a translator treats as one sentence. It may reorder them, so changed text gets new elements. */
 export function TranslatableText({ text }: { readonly text: string }): ReactNode {
-  // A phrase can span several parts, so the whole text is converted first.
-  const parts = notate(text).split(identifierPattern());
+  const parts = text.split(identifierPattern());
   if (parts.length === 1) return <span>{text}</span>;
   return (
     <span key={text}>

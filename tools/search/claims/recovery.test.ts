@@ -1,7 +1,6 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { makeRandomStream, pickRandom, randomBetween } from '../../../src/base/prng.ts';
-import { notate } from '../../../src/base/index.ts';
 import { USES_DEFAULT_SEEDS } from '../../../src/base/seed-testing.ts';
 import { seedRangesByTier } from '../../../src/base/tier-testing.ts';
 import { formatStateItem } from '../../../src/consensus/index.ts';
@@ -54,7 +53,7 @@ function checkRecoveries(script: string): CheckedRecoveries {
 const tell = (...lines: string[]): string[] =>
   checkRecoveries(lines.join('\n'))
     .recoveries.at(-1)!
-    .map(({ headline, sentences }) => notate([headline, ...sentences].join(' ')));
+    .map(({ headline, sentences }) => [headline, ...sentences].join(' '));
 
 function makeFaultScript(seed: number, protocol: string): string {
   const stream = makeRandomStream(seed, 'recoveries');

@@ -1,7 +1,6 @@
 // @module-tag slow
 import { expect, it } from 'vitest';
 import { eachByTier } from '../../../base/tier-testing.ts';
-import { notate } from '../../../base/index.ts';
 import { RULE_PROPERTIES } from '../../../core/rule-code/properties.ts';
 import { openSteppedScenario } from '../../../core/steps/testing.ts';
 import { answerWhy } from '../../../core/steps/why/answer-why.ts';
@@ -37,7 +36,7 @@ eachByTier(
   const check = await checkLevel(id);
   expect(check.reported).toMatchObject({ property, inRun: {} });
   expect(titleOfFinding(property!, check)).toBe(id === 'node-down' ? 'Can stall.' : 'Unsafe.');
-  expect(notate(check.harm!.text)).toBe(OTHER_HARMS[id] ?? MISSED_WRITE);
+  expect(check.harm!.text).toBe(OTHER_HARMS[id] ?? MISSED_WRITE);
   expect(check.consequence).toBe(id === 'node-down' ? 'stall' : 'wrong-data');
   expect(listTexts(check)).not.toContain(RULE_PROPERTIES[property!].description);
 });
@@ -51,14 +50,12 @@ it('withholds the rule in the run for a partial repair, but not outside the leve
 
 it('translates the ballots and values of the call to those on the board', async () => {
   const { call, inRun } = (await checkLevel('late-accept')).reported!;
-  expect(notate(describeCallLegend(call, inRun!.entriesByValue)!)).toBe(
-    "On the board, ballot `203` is 2.n3, `101` is 1.n1 and `'v1'` is x=1.",
-  );
+  expect(describeCallLegend(call, inRun!.entriesByValue)!).toBe("On the board, ballot `203` is 2.n3, `101` is 1.n1 and `'v1'` is x=1.");
 });
 
 it('follows a stall past the end of the scenario', async () => {
   const { harm } = await checkLevel('duplicate', 'function isChosen() { return false; }');
-  expect(notate(harm!.text)).toMatch(/still have no reply/);
+  expect(harm!.text).toMatch(/still have no reply/);
 });
 
 it('shows the unsafe case of a fixed quorum before its stall in a cluster of one node', async () => {

@@ -3,7 +3,7 @@ import { useEffect, useMemo } from 'react';
 import { Download, RotateCcw, X } from 'lucide-react';
 import { Button, ToolButton } from '../../../ui/kit/Button.tsx';
 import { Panel } from '../../../ui/kit/Panel.tsx';
-import { downloadUserText } from '../../../ui/state/sharing/download.ts';
+import { downloadText } from '../../../ui/state/sharing/download.ts';
 import { useRunState } from '../../../ui/state/engine/run-state.ts';
 import { discardOtherVersion, replaceDraft, useDraft, useOtherVersions, writeDraft } from '../state/drafts.ts';
 import { useEditor, type EditorDocument } from '../state/editor-store.ts';
@@ -105,7 +105,7 @@ function DraftTools({ document: { kind, draftKey, initialSource }, source }: Dra
         disabled={source === initialSource || isEndingShown}
         onClick={() => replaceDraft(draftKey, initialSource, initialSource)}
       />
-      <ToolButton icon={Download} label="Download rules.js" onClick={() => downloadUserText('rules.js', source, 'text/javascript')} />
+      <ToolButton icon={Download} label="Download rules.js" onClick={() => downloadText('rules.js', source, 'text/javascript')} />
       <ToolButton
         icon={X}
         label={kind === 'assignment' ? 'Back to the assignment' : 'Close the editor'}

@@ -1,6 +1,7 @@
 // The text above the editor: a level's hardship, task and hints, the final check, or what to do with code that has no levels.
 import { useEffect, useState } from 'react';
 import { Lightbulb } from 'lucide-react';
+import { notateProse } from '../../../base/index.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { useRunState } from '../../../ui/state/engine/run-state.ts';
@@ -70,14 +71,14 @@ function LevelTask({
       </div>
       {isIntroducing && isFirst && <p>Every node runs the code below. It works until something goes wrong.</p>}
       <Status as="div" skipInitial>
-        <CodeText text={isIntroducing ? hardship : isPassed ? explanation : task} />
+        <CodeText text={notateProse(isIntroducing ? hardship : isPassed ? explanation : task)} />
       </Status>
       {hint !== null && !isPassed && (
         <Status className="rule-editor-hint">
           <b>
             Hint {hint + 1} of {hints.length}.
           </b>{' '}
-          <CodeText text={hints[hint]!} />
+          <CodeText text={notateProse(hints[hint]!)} />
         </Status>
       )}
     </div>

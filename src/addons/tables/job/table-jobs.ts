@@ -11,7 +11,6 @@ import type { JobContext } from '../../../runtime/jobs/job.ts';
 import { openTraceOrScenario } from '../../../runtime/traces/open-source.ts';
 import { answerSubject, type TableSubject } from '../model/answer-subject.ts';
 import type { MessageAnswer } from '../../diagrams/model/index.ts';
-import { toOutputBlob } from '../../../runtime/files/write-text.ts';
 
 interface SolveTableRequest {
   readonly subject: TableSubject;
@@ -50,7 +49,7 @@ export async function exportTableFigure({
   readonly notation: Notation;
 }): Promise<Blob> {
   const image = withNotation(notation, () => drawLogTableFigure(table));
-  if (format === 'svg') return toOutputBlob(toSvg(image), 'image/svg+xml');
-  if (format === 'tex') return toOutputBlob(toTikz(image), 'application/x-tex');
+  if (format === 'svg') return new Blob([toSvg(image)], { type: 'image/svg+xml' });
+  if (format === 'tex') return new Blob([toTikz(image)], { type: 'application/x-tex' });
   return (await import('../../../runtime/pdf/browser-pdf.ts')).createImagesPdf(image.title, [image]);
 }

@@ -9,8 +9,7 @@ import type { TableAnswer, TableClaim, TableDecision, TableFinding, TableSolver 
 type SlotQuestion = 'chosen' | 'proposed' | 'lost';
 
 /** Returns the five answers, or only the first if the table is impossible. */
-export function answerTable(given: LogTable, solver: TableSolver): readonly TableAnswer[] {
-  const table = withVerbatimValues(given);
+export function answerTable(table: LogTable, solver: TableSolver): readonly TableAnswer[] {
   const claim = { kind: 'possible' } as const;
   const decision = solver.decide(table, claim);
   const outcome = describeVerdict(decision, 'Possible', 'Impossible');
@@ -26,12 +25,6 @@ export function answerTable(given: LogTable, solver: TableSolver): readonly Tabl
   if (decision.verdict === 'no') return [possible];
   const about = (question: SlotQuestion): TableAnswer => answerSlotQuestion(table, solver, question);
   return [possible, about('chosen'), answerElection(table, solver), about('proposed'), about('lost')];
-}
-
-/** The solvers compare values and copy them into their reasons, so this keeps a notation from converting a value in any answer. */
-export function withVerbatimValues(table: LogTable): LogTable {
-  const protect = (entry: TableEntry | null): TableEntry | null => (entry?.value ? { ...entry, value: entry.value } : entry);
-  return { ...table, rows: table.rows.map((row) => ({ ...row, entries: row.entries.map(protect) })) };
 }
 
 function describeVerdict({ verdict, dependsOnHistory, dependsOnVariant }: TableDecision, yes: string, no: string): string {

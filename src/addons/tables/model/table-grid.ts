@@ -1,11 +1,22 @@
 // A table of logs as the text of its cells. The editor and the text formats share this form, because it can hold invalid cells.
-import { capitalize, nodeName, notate, parseNodeName, phrase, byVocabulary, type NodeId, type Notation } from '../../../base/index.ts';
+import {
+  capitalize,
+  formatBallotIn,
+  nodeNameIn,
+  notateProse,
+  parseNodeName,
+  phrase,
+  byVocabulary,
+  spellNode,
+  type NodeId,
+  type Notation,
+} from '../../../base/index.ts';
 import { termsOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import { NO_BALLOT, type Ballot } from '../../../consensus/index.ts';
 import { firstSlotOf, hasTerms, slotNumberOfColumn, type LogTable, type TableEntry, type TableRow } from '../../../core/table/log-table.ts';
 import { displayNotationOf } from '../../../core/table/table-notation.ts';
 import {
-  formatTableBallot,
+  spellTableBallot,
   isNoOpSpelling,
   normalizeValue,
   parseTableBallot,
@@ -44,8 +55,8 @@ export function columnHeading(table: GridColumns, column: number): string {
   return state[column] ?? `${capitalize(termsOf(table).slot.singular)} ${slotNumberOfColumn(table, column - state.length)}`;
 }
 
-export const cellName = (table: GridColumns, row: number, column: number): string =>
-  `${nodeName(row + 1)}, ${columnHeading(table, column).toLowerCase()}`;
+export const cellName = (table: GridColumns, row: number, column: number, notation: Notation): string =>
+  `${nodeNameIn(notation, row + 1)}, ${columnHeading(table, column).toLowerCase()}`;
 
 const NOTHING = /^(|[-–—−·.∅⊥]|--+|-1|none|nil|<nil>|null|empty|\(empty\)|n\/a)$/i;
 const UNKNOWN = /^(|\?|unknown)$/i;
@@ -166,15 +177,20 @@ export function gridToTable(grid: TableGrid): ParsedGrid {
     const texts = untrimmed.map((text) => text.trim().slice(0, MAX_CELL_CHARACTERS));
     const reject = (column: number, expected: string): null => {
       const found = texts[column] === '' ? 'nothing' : `“${texts[column]}”`;
-      errors.push({ row, column, message: `${cellName(settings, row, column)}: found ${found}; expected ${expected}.` });
+      errors.push({ row, column, message: `${cellName(settings, row, column, notation)}: found ${found}; expected ${expected}.` });
       return null;
     };
     const promised = parsePromiseCell(texts[0]!, terms, notation);
-    if (promised === undefined) reject(0, terms ? 'a term, such as 3' : `a ${phrase('ballot')}, such as 3 or 3.n1, or none`);
+    if (promised === undefined)
+      reject(
+        0,
+        terms ? 'a term, such as 3' : `a ${phrase('ballot')}, such as 3 or ${formatBallotIn(toEditableNotation(notation), 3, 1)}, or none`,
+      );
     const hasVote = terms && !UNKNOWN.test(texts[1]!);
     const votedFor =
       hasVote && !isBlankCell(texts[1]!)
-        ? (parseVoteCell(texts[1]!, row + 1, cells.length, notation) ?? reject(1, `a node from n1 to ${nodeName(cells.length)}, or none`))
+        ? (parseVoteCell(texts[1]!, row + 1, cells.length, notation) ??
+          reject(1, `a node from ${nodeNameIn(notation, 1)} to ${nodeNameIn(notation, cells.length)}, or none`))
         : null;
     const end = texts.findLastIndex((text) => !isBlankCell(text)) + 1;
     const entries = texts.slice(firstSlotColumn, end).map((text, i) => {
@@ -214,7 +230,7 @@ function parseVoteCell(text: string, voter: NodeId, nodes: number, notation: Not
   return node <= nodes ? node : null;
 }
 
-const formatEntryCell = ({ ballot, value }: TableEntry): string => `${formatTableBallot(ballot)}${value === null ? '' : ` ${value}`}`;
+const formatEntryCell = ({ ballot, value }: TableEntry): string => `${spellTableBallot(ballot)}${value === null ? '' : ` ${value}`}`;
 
 /** The notation for cells that are read again. A ballot as one number would lose its owner, so the owner stays apart. */
 export const toEditableNotation = (notation: Notation): Notation =>
@@ -224,7 +240,7 @@ export const toEditableNotation = (notation: Notation): Notation =>
 export function notateCells(grid: TableGrid, notation: Notation): TableGrid {
   return {
     ...grid,
-    cells: grid.cells.map((row) => row.map((cell) => cell.replace(/^(\d+\.)?n\d+(?= |$)/, (text) => notate(text, notation)))),
+    cells: grid.cells.map((row) => row.map((cell) => cell.replace(/^(\d+\.)?n\d+(?= |$)/, (text) => notateProse(text, notation)))),
   };
 }
 
@@ -232,8 +248,8 @@ export function tableToGrid({ rows, ...settings }: LogTable): TableGrid {
   const terms = hasTerms(settings);
   const slots = Math.max(firstSlotOf(settings), ...rows.map((row) => row.entries.length));
   const cells = rows.map(({ promised, votedFor, entries }) => [
-    promised === null ? '' : promised.round === 0 && !terms ? 'none' : formatTableBallot(promised),
-    ...(terms ? [votedFor === undefined ? '' : votedFor === null ? 'none' : nodeName(votedFor)] : []),
+    promised === null ? '' : promised.round === 0 && !terms ? 'none' : spellTableBallot(promised),
+    ...(terms ? [votedFor === undefined ? '' : votedFor === null ? 'none' : spellNode(votedFor)] : []),
     ...Array.from({ length: slots }, (_, i) => (entries[i] ? formatEntryCell(entries[i]) : '')).slice(settings.chosenPrefix),
   ]);
   return { ...settings, cells };

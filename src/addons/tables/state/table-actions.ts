@@ -1,5 +1,5 @@
 // Opens runs from a table, and exports the table.
-import { capitalize, errorMessageOf, notate, type Notation } from '../../../base/index.ts';
+import { capitalize, errorMessageOf, type Notation } from '../../../base/index.ts';
 import { type LogTable, tableToScenario, withSlotShiftLine } from '../../../core/table/log-table.ts';
 import type { TableFinding } from '../../../core/table/table-solver.ts';
 import { MESSAGE_RUN_TITLE } from '../../diagrams/model/index.ts';
@@ -37,7 +37,7 @@ export const startRunFromTable = async (table: LogTable, notation: Notation): Pr
 export async function playFinding(table: LogTable | null, finding: TableFinding, notation: Notation): Promise<void> {
   try {
     const scenario = finding.scenario ?? (await runJob('demonstrateTableClaim', { table: table!, claim: finding.claim }));
-    const title = table === null ? MESSAGE_RUN_TITLE : notate(`${finding.outcome}: ${finding.subject}`, notation);
+    const title = table === null ? MESSAGE_RUN_TITLE : `${finding.outcome}: ${finding.subject}`;
     finishOpening(await openScenarioAtTime(title, withNotationLine(scenario, notation), 0));
   } catch (error) {
     showTableMessage(errorMessageOf(error), true);

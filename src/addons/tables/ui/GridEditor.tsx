@@ -1,7 +1,7 @@
 // The editable cells of a table. Arrow keys and Enter move between cells, as in a spreadsheet. A Raft log can also be typed as one line.
 import { useRef, type ClipboardEvent, type KeyboardEvent } from 'react';
 import { flushSync } from 'react-dom';
-import { nodeName } from '../../../base/index.ts';
+import { nodeNameIn } from '../../../base/index.ts';
 import {
   cellName,
   columnHeading,
@@ -16,7 +16,6 @@ import { hasTerms, slotNumberOfColumn } from '../../../core/table/log-table.ts';
 import { toBallotViewModel } from '../../../core/view/labels.ts';
 import { setCells } from '../model/edit-grid.ts';
 import { replaceGrid, typeInCell, importOrShowError } from '../state/table-editor.ts';
-import { displaySentence } from './TableAnswers.tsx';
 
 interface GridEditorProps {
   readonly grid: TableGrid;
@@ -88,14 +87,14 @@ export function GridEditor({ grid, errors, hintId }: GridEditorProps) {
         <tbody ref={body}>
           {grid.cells.map((cells, row) => (
             <tr key={row}>
-              <th scope="row">{displaySentence(nodeName(row + 1), notation)}</th>
+              <th scope="row">{nodeNameIn(notation, row + 1)}</th>
               {cells.map((text, column) => (
                 <td key={column} data-first-slot={column === firstSlotColumn || undefined}>
                   <input
                     className="kit-input mono"
                     style={{ minWidth: `calc(${widths[column]}ch + 0.875rem)` }}
                     data-node={colorOf(text, column)}
-                    aria-label={displaySentence(cellName(grid, row, column), notation)}
+                    aria-label={cellName(grid, row, column, notation)}
                     aria-invalid={invalid.has(`${row} ${column}`)}
                     autoComplete="off"
                     autoCapitalize="off"

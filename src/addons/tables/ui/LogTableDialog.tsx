@@ -39,12 +39,12 @@ import { Stepper } from './Stepper.tsx';
 import { GridEditor } from './GridEditor.tsx';
 import { RequestActions } from './RequestActions.tsx';
 import { MessageEditor, MessageHint } from './MessageEditor.tsx';
-import { displaySentence, ReadingSummary, TableAnswers } from './TableAnswers.tsx';
+import { ReadingSummary, TableAnswers } from './TableAnswers.tsx';
 import './log-table.css';
 import { termsOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
 import { SEQUENCE_EXAMPLE, TABLE_EXAMPLES } from '../model/examples.ts';
-import { errorResult, phrase, type Result } from '../../../base/index.ts';
+import { errorResult, nodeNameIn, phrase, type Result } from '../../../base/index.ts';
 import { printMarkdownTable } from '../model/text/markdown-table.ts';
 import { PlayButton } from './PlayButton.tsx';
 import { useOtherRunNotation } from '../../../ui/state/page/other-run-notation.ts';
@@ -113,7 +113,7 @@ export function LogTableDialog() {
             <MessageEditor text={messageText} {...editor} />
           )}
           <Status className="kit-sentence" data-tone={problem === undefined ? undefined : 'bad'}>
-            {displaySentence(problem ?? message?.text ?? '', notation)}
+            {problem ?? message?.text ?? ''}
           </Status>
           <RefusedTextButton />
           {isSequence && <ClusterControls cluster={subject !== null && 'actors' in subject ? subject.guessedCluster : null} />}
@@ -134,12 +134,10 @@ export function LogTableDialog() {
           ) : solved.error !== '' ? (
             <EmptyState title="The table could not be solved" text={solved.error} />
           ) : (
-            <TableAnswers answers={solved.answers} notation={notation} isStale={solved.subject !== subject} onPlay={play} />
+            <TableAnswers answers={solved.answers} isStale={solved.subject !== subject} onPlay={play} />
           )}
           {isSequence && summary}
-          <Status className="unseen">
-            {possibility === undefined ? '' : displaySentence(`${possibility.title} ${possibility.summary}`, notation)}
-          </Status>
+          <Status className="unseen">{possibility === undefined ? '' : `${possibility.title} ${possibility.summary}`}</Status>
         </section>
       </div>
     </Dialog>
@@ -234,7 +232,7 @@ function CellHint({ grid }: { readonly grid: TableGrid }) {
   ) : (
     <>
       Write each {phrase('vote')} as a {phrase('ballot')} and a value, such as <code>3 x</code>, or <code>3.1 x</code> for round 3 of{' '}
-      {displaySentence('n1', displayNotationOf(grid))}
+      {nodeNameIn(displayNotationOf(grid), 1)}
       {displayNotationOf(grid).ballots === '25' && ', which the answers write as 31'}. An empty Promised cell means unknown. Write{' '}
       <code>none</code> if a node has promised nothing. {describeChosenPrefix(grid)}
       {quorums.length > 0 && ` The table uses the run’s settings ${quorums.join(', ')}.`}

@@ -1,16 +1,13 @@
 // The answers about a table, and the summary of how its text was read.
 import { useState } from 'react';
 import { Play } from 'lucide-react';
-import { capitalize, notate, pluralize, type Notation } from '../../../base/index.ts';
+import { capitalize, pluralize, type Notation } from '../../../base/index.ts';
 import type { TableFinding } from '../../../core/table/table-solver.ts';
 import type { MessageAnswer } from '../../diagrams/model/index.ts';
 import { describeReading, type TableReading } from '../model/text/table-text.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Chip } from '../../../ui/kit/Chip.tsx';
 import { TranslatableText } from '../../../ui/kit/TranslatableText.tsx';
-
-/** Converts a sentence to the table's notation, and keeps the page from converting it again. */
-export const displaySentence = (text: string, notation: Notation): string => notate(text, notation);
 
 /** Lists how the table differs from the text that it was read from. */
 export function ReadingSummary({ reading, notation }: { readonly reading: TableReading; readonly notation: Notation }) {
@@ -35,7 +32,6 @@ export function ReadingSummary({ reading, notation }: { readonly reading: TableR
 }
 
 interface TableAnswersProps {
-  readonly notation: Notation;
   readonly answers: readonly MessageAnswer[];
   /** True while the answers belong to an earlier version of the table. */
   readonly isStale: boolean;
@@ -43,9 +39,8 @@ interface TableAnswersProps {
 }
 
 /** The answers about a table. Each question shows its short answer, and expands to the reasons and the runs. */
-export function TableAnswers({ notation, answers, isStale, onPlay }: TableAnswersProps) {
+export function TableAnswers({ answers, isStale, onPlay }: TableAnswersProps) {
   const [isOpening, setOpening] = useState(false);
-  const display = (text: string): string => displaySentence(text, notation);
   const play = (finding: TableFinding): void => {
     setOpening(true);
     void onPlay(finding).finally(() => setOpening(false));
@@ -55,7 +50,7 @@ export function TableAnswers({ notation, answers, isStale, onPlay }: TableAnswer
       <Button size="sm" icon={Play} disabled={isStale || isOpening} onClick={() => play({ ...finding, scenario })}>
         {label}
       </Button>
-      <span>{display(description)}</span>
+      <span>{description}</span>
     </div>
   );
   return (
@@ -69,14 +64,14 @@ export function TableAnswers({ notation, answers, isStale, onPlay }: TableAnswer
           }
         >
           <summary>
-            <strong>{display(title)}</strong>
-            <span>{oneSentencePerLine(display(summary))}</span>
+            <strong>{title}</strong>
+            <span>{oneSentencePerLine(summary)}</span>
           </summary>
           <ul>
             {findings.map((finding, i) => (
               <li key={i}>
                 <div>
-                  <span>{display(finding.subject.replace(/^(slot|index|this|the|any) /, capitalize))}</span>
+                  <span>{finding.subject.replace(/^(slot|index|this|the|any) /, capitalize)}</span>
                   <Chip tone={toneOf(finding)}>{finding.outcome}</Chip>
                   {finding.verdict === 'yes' && finding.scenario !== null && (
                     <Button
@@ -84,7 +79,7 @@ export function TableAnswers({ notation, answers, isStale, onPlay }: TableAnswer
                       variant="quiet"
                       icon={Play}
                       disabled={isStale || isOpening}
-                      aria-label={display(`Play: ${finding.outcome}, ${finding.subject}`)}
+                      aria-label={`Play: ${finding.outcome}, ${finding.subject}`}
                       onClick={() => play(finding)}
                     >
                       Play
@@ -92,25 +87,25 @@ export function TableAnswers({ notation, answers, isStale, onPlay }: TableAnswer
                   )}
                 </div>
                 <p>
-                  <TranslatableText text={display(finding.reason)} />
+                  <TranslatableText text={finding.reason} />
                 </p>
                 {finding.correctedRun &&
                   renderOffer(finding, 'Play what really happens', finding.correctedRun.scenario, finding.correctedRun.description)}
                 {finding.switchOffers?.map(({ ruleSwitch, description, scenario }, index) =>
                   // The dialog's main button plays the first offer.
                   index === 0 && finding.verdict === 'no' ? (
-                    <p key={ruleSwitch}>{display(`“Play with the rule turned off” uses the switch ${ruleSwitch}. ${description}`)}</p>
+                    <p key={ruleSwitch}>{`“Play with the rule turned off” uses the switch ${ruleSwitch}. ${description}`}</p>
                   ) : (
                     renderOffer(finding, `Play with the switch ${ruleSwitch}`, scenario, description)
                   ),
                 )}
-                <SentenceList title="Inferred" sentences={finding.inferences?.map(display)} />
-                <SentenceList title="Playback" sentences={finding.runNotes?.map(display)} />
-                {finding.partialRun && <p>{display(finding.partialRun.description)}</p>}
+                <SentenceList title="Inferred" sentences={finding.inferences} />
+                <SentenceList title="Playback" sentences={finding.runNotes} />
+                {finding.partialRun && <p>{finding.partialRun.description}</p>}
                 {finding.completion && (
                   <details className="log-table-footnote">
-                    <summary>{display(finding.completion.description)}</summary>
-                    <SentenceList title="Changes to the text" sentences={finding.completion.inferences.map(display)} />
+                    <summary>{finding.completion.description}</summary>
+                    <SentenceList title="Changes to the text" sentences={finding.completion.inferences} />
                     {finding.completion.scenario !== null && renderOffer(finding, 'Play with these changes', finding.completion.scenario)}
                   </details>
                 )}

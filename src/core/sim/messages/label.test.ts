@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { notate, notationOf, withNotation } from '../../../base/index.ts';
+import { notationOf, withNotation } from '../../../base/index.ts';
 import { makeRunCursor } from '../../../runtime/traces/run-walker.ts';
 import { openTraceOrScenario } from '../../../runtime/traces/open-source.ts';
 import { findPrintFaults, textsOf } from '../../print/figure-testing.ts';
@@ -16,7 +16,7 @@ function drawDiagrams(text: string): { readonly mermaid: string; readonly figure
   const image = drawRunFigure({ ...cursor.frame(), board: cursor.board!('space-time', null) }, { view: 'space-time', answers: 'all' });
   expect(findPrintFaults(image)).toEqual([]);
   const mermaid = [...writeExportLines(makeMermaidWriter(course.header), replayFlattenedRun(course))].join('\n');
-  return { mermaid, figure: notate(textsOf(image).join(' ')) };
+  return { mermaid, figure: textsOf(image).join(' ') };
 }
 
 const ELECTION = 'timeout n1\nrun until leader n1';

@@ -1,5 +1,14 @@
 // Finds and labels the recent actions that the load charts mark.
-import { formatDuration, formatInteger, groupBy, nodeName, partitionPoint, pluralize, type Micros } from '../../../base/index.ts';
+import {
+  formatDuration,
+  formatInteger,
+  groupBy,
+  nodeName,
+  partitionPoint,
+  perNotation,
+  pluralize,
+  type Micros,
+} from '../../../base/index.ts';
 import type { Moment } from '../../history/moment.ts';
 import { describeInput, lowercaseFirst } from '../../narration/describe-input.ts';
 import { changesLoad } from '../../sim/config/client-load.ts';
@@ -32,18 +41,18 @@ function isMarked({ input, script }: InputJournalEntry): boolean {
 const setsLoad = ({ input }: InputJournalEntry): boolean => input.kind === 'set' && LOAD_FIELDS.includes(input.field);
 
 /** Finding the other settings of the load reads the whole journal, so that is done once for each entry. */
-const loadWordings = new WeakMap<InputJournalEntry, readonly string[]>();
+const loadWordings = perNotation(() => new WeakMap<InputJournalEntry, readonly string[]>());
 
 function wordLoadAfter(entry: InputJournalEntry, journal: readonly InputJournalEntry[], { header }: AnyWorld): readonly string[] {
-  if (!loadWordings.has(entry)) {
+  if (!loadWordings().has(entry)) {
     const config = { ...header.config };
     for (const { event, input } of journal)
       if (event <= entry.event && input.kind === 'set') Object.assign(config, { [input.field]: input.value });
     const { load, clients, openPerSecond } = config;
     const rate = `${formatInteger(clients * openPerSecond)}/s`;
-    loadWordings.set(entry, clients === 0 ? ['no load'] : load === 'open' ? [`load ${rate}`, 'load'] : [pluralize(clients, 'client')]);
+    loadWordings().set(entry, clients === 0 ? ['no load'] : load === 'open' ? [`load ${rate}`, 'load'] : [pluralize(clients, 'client')]);
   }
-  return loadWordings.get(entry)!;
+  return loadWordings().get(entry)!;
 }
 
 function wordInput(input: SimulationInput, { config }: AnyWorld): readonly string[] {

@@ -1,6 +1,6 @@
 // Exports a run in the Chrome Trace Event Format, for Perfetto and chrome://tracing. Each node, disk, client and session has a track. Syncs
 // and requests are spans, messages are flow arrows, and notable events are instant events. Times are virtual microseconds.
-import { isClient, formatAddress, notate, type Address, type Micros, type NodeId, type SessionId } from '../../../base/index.ts';
+import { isClient, formatAddress, type Address, type Micros, type NodeId, type SessionId } from '../../../base/index.ts';
 import { formatOperation, formatSession } from '../../../consensus/index.ts';
 import { isHeartbeat, type AnyEventRecord, type AnyInFlightMessage } from '../../sim/index.ts';
 import type { ExportEvent, ExportWriter } from './replay-events.ts';
@@ -52,9 +52,9 @@ export class ChromeTraceWriter implements ExportWriter {
     for (const e of this.eventsOf(event)) {
       if (e.tid !== e.pid && !this.named.has(e.tid)) {
         this.named.add(e.tid);
-        yield `,${JSON.stringify(meta('thread_name', e, notate(trackName(e.tid))))}`;
+        yield `,${JSON.stringify(meta('thread_name', e, trackName(e.tid)))}`;
       }
-      yield `,${JSON.stringify({ ...e, name: notate(e.name) })}`;
+      yield `,${JSON.stringify(e)}`;
     }
   }
 

@@ -1,6 +1,15 @@
 // Exports a run of Paxos for one value as a Mermaid sequence diagram that Synod can read back (docs/reference/diagrams.md).
 // An arrow is drawn where its message arrives. A later crash or arrival can change an earlier line, so the lines are written at the end.
-import { formatAddress, notate, pluralize, capitalize, type EventNumber, type Lsn, type NodeId } from '../../../base/index.ts';
+import {
+  formatAddress,
+  pluralize,
+  capitalize,
+  spellAddress,
+  spellNode,
+  type EventNumber,
+  type Lsn,
+  type NodeId,
+} from '../../../base/index.ts';
 import {
   formatBallot,
   initialNodeCount,
@@ -63,7 +72,7 @@ const quoteEntry = (entry: Entry): string => quoteValue(valueOfEntry(entry) ?? '
 const voteKey = (ballot: Ballot, shortValue: string): string => `${formatBallot(ballot)} ${shortValue}`;
 
 const printArrow = ({ from, to, label }: SentMessage, arrow: string, remark = ''): string =>
-  `${formatAddress(from)}${arrow}${formatAddress(to)}: ${escapeMermaid(remark === '' ? label : `${label} (${remark})`)}`;
+  `${spellAddress(from)}${arrow}${spellAddress(to)}: ${escapeMermaid(remark === '' ? label : `${label} (${remark})`)}`;
 
 export class OneValueMermaidWriter implements ExportWriter {
   private readonly header: RunHeader;
@@ -92,8 +101,8 @@ export class OneValueMermaidWriter implements ExportWriter {
     const { config } = this.header;
     yield 'sequenceDiagram';
     for (let node = 1; node <= initialNodeCount(config); node++)
-      yield `  participant ${formatAddress(node)} as ${capitalize(oneValueRoleOf(config, node))} ${notate(formatAddress(node))}`;
-    yield `  Note over n1,${formatAddress(config.nodes)}: ${pluralize(config.nodes, 'acceptor')}`;
+      yield `  participant ${spellNode(node)} as ${capitalize(oneValueRoleOf(config, node))} ${formatAddress(node)}`;
+    yield `  Note over n1,${spellNode(config.nodes)}: ${pluralize(config.nodes, 'acceptor')}`;
     yield* listQuorumNotes(config);
     if (this.from > 0) yield `  Note over n1: The diagram omits the first ${pluralize(this.from, 'event')}.`;
   }

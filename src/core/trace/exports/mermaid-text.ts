@@ -1,15 +1,15 @@
 // Mermaid's size limit, its notes, and the escaping of its labels.
-import { formatAddress, majorityOf, notate, type EventNumber } from '../../../base/index.ts';
+import { spellAddress, majorityOf, type EventNumber } from '../../../base/index.ts';
 import type { WorldConfig } from '../../sim/index.ts';
 
 /** Mermaid's default limit is 50,000 characters. */
 export const MAX_MERMAID_CHARACTERS = 48_000;
 
-export const mermaidNote = (node: number, label: string): string => `Note over ${formatAddress(node)}: ${escapeMermaid(label)}`;
+export const mermaidNote = (node: number, label: string): string => `Note over ${spellAddress(node)}: ${escapeMermaid(label)}`;
 
 /** A note across the initial nodes. */
 export const mermaidWideNote = ({ nodes }: WorldConfig, label: string): string =>
-  `Note over n1${nodes > 1 ? `,${formatAddress(nodes)}` : ''}: ${escapeMermaid(label)}`;
+  `Note over n1${nodes > 1 ? `,${spellAddress(nodes)}` : ''}: ${escapeMermaid(label)}`;
 
 /** By the event number, the reader of diagrams knows that the note is Synod's own, and that the arrows show its effects. */
 export const mermaidBand = (config: WorldConfig, { event, text }: { readonly event: EventNumber; readonly text: string }): string =>
@@ -30,6 +30,4 @@ export function listQuorumNotes(config: WorldConfig): string[] {
 const MERMAID_SYNTAX = /[#;<]|\$(?=\$)|%(?=%)|(?<=(style|classDef).*):(?=\S)/g;
 
 export const escapeMermaid = (text: string): string =>
-  notate(text)
-    .replaceAll(MERMAID_SYNTAX, (c) => `#${c.charCodeAt(0)};`)
-    .replaceAll(/\s+/g, ' ');
+  text.replaceAll(MERMAID_SYNTAX, (c) => `#${c.charCodeAt(0)};`).replaceAll(/\s+/g, ' ');

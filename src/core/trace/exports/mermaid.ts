@@ -3,8 +3,8 @@
 // limit. Synod can read a Multi-Paxos diagram back.
 import {
   formatAddress,
-  notate,
   pluralize,
+  spellAddress,
   USER_CLIENT_ID,
   type EventNumber,
   type Lsn,
@@ -92,7 +92,7 @@ class LogMermaidWriter implements ExportWriter {
     for (const node of initialMembers(config.nodes)) yield `  ${participant(node)}`;
     // A range can have the reply to a client without its request. A reader would then take that client for a node.
     for (const id of this.range?.clients.filter((client) => client !== USER_CLIENT_ID).map(formatAddress) ?? [])
-      yield `  participant ${id} as Client ${notate(id)}`;
+      yield `  participant ${id} as Client ${id}`;
     if (!hasTerms(config)) yield* listQuorumNotes(config);
   }
 
@@ -211,8 +211,8 @@ class LogMermaidWriter implements ExportWriter {
 
 /** A node's ID in the diagram is its default name, because a course's name can be a keyword of Mermaid. */
 function participant(node: number): string {
-  const id = formatAddress(node);
-  return `participant ${id}${notate(id) === id ? '' : ` as ${notate(id)}`}`;
+  const [id, name] = [spellAddress(node), formatAddress(node)];
+  return `participant ${id}${name === id ? '' : ` as ${name}`}`;
 }
 
 const describeChoice = (slot: Slot, value: string, t: Terms): string => `${t.slot.singular} ${slot} ${t.choose.participle}: ${value}`;
@@ -235,4 +235,4 @@ function listNotes(r: NormalizedEventRecord, t: Terms, marksChoices: boolean): r
 }
 
 const printArrow = ({ from, to, label }: Arrow, line: '->>' | '-x'): string =>
-  `${formatAddress(from)}${line}${formatAddress(to)}: ${escapeMermaid(label)}`;
+  `${spellAddress(from)}${line}${spellAddress(to)}: ${escapeMermaid(label)}`;

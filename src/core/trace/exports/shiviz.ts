@@ -1,6 +1,6 @@
 // Exports a run as a ShiViz log: the parsing regex, an empty run delimiter, then two lines per event (description, then host and vector
 // clock). Hosts are nodes and clients. Events without a host, such as power failures and link cuts, are omitted.
-import { formatAddress, notate, type Address } from '../../../base/index.ts';
+import { formatAddress, type Address } from '../../../base/index.ts';
 import type { AnyEventRecord } from '../../sim/types.ts';
 import type { ExportWriter } from './replay-events.ts';
 import { isEventDeferred } from '../../sim/event-facts.ts';
@@ -9,8 +9,6 @@ type VectorClock = ReadonlyMap<Address, number>;
 
 /** This is also ShiViz's default regex for pasted logs. */
 const EXPRESSION = String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`;
-
-const hostName = (host: Address): string => notate(formatAddress(host));
 
 export function makeShivizWriter(): ExportWriter {
   const clocks = new Map<Address, VectorClock>();
@@ -36,8 +34,8 @@ export function makeShivizWriter(): ExportWriter {
       // A paused or busy node will receive the message again, so the message's vector clock is kept.
       if ((h.kind === 'deliver' || h.kind === 'lose') && !isEventDeferred(record)) sent.delete(h.flight.id);
       if (clock === undefined) return [];
-      const printed = JSON.stringify(Object.fromEntries([...clock].map(([host, n]) => [hostName(host), n])));
-      return [notate(getDescription().text).replaceAll(/\s+/g, ' '), `${hostName(actor)} ${printed}`];
+      const printed = JSON.stringify(Object.fromEntries([...clock].map(([host, n]) => [formatAddress(host), n])));
+      return [getDescription().text.replaceAll(/\s+/g, ' '), `${formatAddress(actor)} ${printed}`];
     },
   };
 }

@@ -1,6 +1,6 @@
 // Gives the words of a caption the colors of the things that they name. The things come from the step's claims, and their names from the
 // functions that word those claims, so a caption is only searched for names that are already known.
-import { nodeName, notate } from '../../../base/index.ts';
+import { nodeName } from '../../../base/index.ts';
 import {
   compareBallots,
   formatEntry,
@@ -21,7 +21,7 @@ import { isNodeDown } from './board-scene.ts';
 import { boardLogOf, cellAt } from './log-content.ts';
 import type { ColoredRange } from '../drawing/shapes.ts';
 
-/** Colors by name, in the default notation. */
+/** Colors by name. */
 export type NameColors = ReadonlyMap<string, string>;
 
 /** Something that a claim mentions, with the ballot under which it does so. */
@@ -111,19 +111,14 @@ function findWord(text: string, name: string): readonly number[] {
   return offsets;
 }
 
-/**
- * Returns the colored parts of `notate(text)`, in order. Names are located in the default notation, because in another one a node called
- * “A” or the value “1” would look like an article or a slot's number.
- */
+/** In a notation, a node called “A” or the value “1” cannot be told from an article or a slot's number, so it gets no color. */
+const AMBIGUOUS_NAME = /^([Aa]|[\d.]+)$/;
+
+/** Returns the colored parts of `text`, in order. */
 export function findColoredRanges(text: string, names: NameColors): readonly ColoredRange[] {
-  const displayed = notate(text);
-  const found = [...names].flatMap(([name, color]) =>
-    findWord(text, name).flatMap((at) => {
-      const end = notate(text.slice(0, at + name.length)).length;
-      const displayedName = notate(name);
-      return displayed.endsWith(displayedName, end) ? { start: end - displayedName.length, end, color } : [];
-    }),
-  );
+  const found = [...names]
+    .filter(([name]) => !AMBIGUOUS_NAME.test(name))
+    .flatMap(([name, color]) => findWord(text, name).map((start) => ({ start, end: start + name.length, color })));
   const ranges: ColoredRange[] = [];
   for (const range of found.sort((a, b) => a.start - b.start || b.end - a.end))
     if (range.start >= (ranges.at(-1)?.end ?? 0)) ranges.push(range);

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { eachByTier } from '../../../base/tier-testing.ts';
-import { notate, withNotation } from '../../../base/index.ts';
+import { withNotation } from '../../../base/index.ts';
 import { COURSE_NOTATION } from '../../../base/notation/testing.ts';
 import { openSteppedScenario } from '../../steps/testing.ts';
 import { ballotColor, THEME_COLORS } from '../drawing/colors.ts';
@@ -61,9 +61,7 @@ eachByTier(
           const cells = wanted.flatMap((slot) => log.rows.map(({ node }) => shownCellAt(scene, log, node, slot)));
           const contents = cells.flatMap((cell) => [cellValueOf(cell), cell.ballot?.text ?? '']).filter(Boolean);
           expect(slots, scene.step!.headline).toEqual(expect.arrayContaining(wanted));
-          expect(textsOf(scene, area), scene.step!.headline).toEqual(
-            expect.arrayContaining(['fsync', ...contents.map((text) => notate(text))]),
-          );
+          expect(textsOf(scene, area), scene.step!.headline).toEqual(expect.arrayContaining(['fsync', ...contents.map((text) => text)]));
           expect(height).toBeLessThanOrEqual(area.height + 0.01);
         }
       });

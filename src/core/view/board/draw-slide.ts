@@ -1,6 +1,6 @@
 // Draws a slide in large type: a headline with its reason, the board, a question and, once revealed, the answer. The page, the workers and
 // the CLI produce the same image.
-import { formatTime, notate, pluralize, type Micros } from '../../../base/index.ts';
+import { formatTime, notateProse, pluralize, type Micros } from '../../../base/index.ts';
 import type { BoardView, Bookmark, BookmarkQuestion } from '../../history/run-annotations.ts';
 import { describeLeadership } from '../describe-cluster.ts';
 import { imageColorsOf, type ImageTheme, type ThemeColors } from '../drawing/colors.ts';
@@ -62,12 +62,12 @@ export function composeSlide(
   revealed: boolean,
 ): LectureSlideContent {
   const sentence = captionOf(step, bookmark);
-  const isRepeated = (text: string): boolean => text === bookmark?.title || notate(text) === notate(sentence);
+  const isRepeated = (text: string): boolean => text === bookmark?.title || text === sentence;
   const reasons = step === null ? [] : [step.headline, ...step.sentences].filter((text) => !isRepeated(text));
-  const reason = bookmark?.explanation === undefined ? reasons.join(' ') : bookmark.explanation;
+  const reason = bookmark?.explanation ?? reasons.join(' ');
   const isReasonEdited = bookmark?.explanation !== undefined;
   const isSentenceGenerated = bookmark?.generatedTitle === true;
-  return { sentence, isSentenceGenerated, reason, isReasonEdited, question: verbatimQuestion(bookmark?.question) ?? null, revealed };
+  return { sentence, isSentenceGenerated, reason, isReasonEdited, question: bookmark?.question ?? null, revealed };
 }
 
 /**
@@ -78,15 +78,6 @@ export function explainAnswer({ question, reason = '', isReasonEdited = false }:
   const why = question?.why ?? '';
   return isReasonEdited ? [why, reason].filter(Boolean).join(' ') : why || reason;
 }
-
-/** Protects the texts of a bookmark's question from the notation. */
-export const verbatimQuestion = (question: BookmarkQuestion | undefined): BookmarkQuestion | undefined =>
-  question && {
-    ...question,
-    ask: question.ask,
-    answers: question.answers.map(({ text, right }) => ({ text: text, right })),
-    why: question.why,
-  };
 
 const isQuestionSlide = ({ question, revealed }: LectureSlideContent): boolean => question !== null && !revealed;
 
@@ -175,7 +166,7 @@ export function drawLectureSlide(
   const questionTexts = question === null ? [] : [question.ask, ...question.answers.map((a, i) => `${answerOptionLetter(i)}: ${a.text}`)];
   const answer = question === null || !revealed ? [] : [...question.answers.filter((a) => a.right).map((a) => a.text), question.why];
   const altText = [sentence, reason, ...questionTexts, ...answer, ...boardText].filter(Boolean).join(' ');
-  return { width, height, title: notate(sentence), description: notate(altText), shapes };
+  return { width, height, title: sentence, description: altText, shapes };
 }
 
 const drawCard = (x: number, y: number, w: number, h: number, c: ThemeColors): ImageShape =>
@@ -199,13 +190,15 @@ const MIN_CAPTION_PREFIX = 20;
  */
 export function hasGeneratedCaption(shown: LectureSlideContent, { board, sentence }: CaptionSource): boolean {
   if (shown.isSentenceGenerated === true) return true;
-  const title = notate(shown.sentence);
   // Those releases had another headline for an election.
-  if (board?.step?.kind === 'elected' && /^\S+ (becomes the leader: |wins the next election, )/.test(title)) return true;
-  const start = title.replace(/…$/, '');
-  return [board?.step?.headline ?? sentence, board?.headlineInOtherVocabulary ?? sentence, sentence]
-    .flatMap((caption) => [caption, notate(caption)])
-    .some((caption) => caption === title || (start.length >= MIN_CAPTION_PREFIX && caption.startsWith(start)));
+  if (board?.step?.kind === 'elected' && /^\S+ (becomes the leader: |wins the next election, )/.test(shown.sentence)) return true;
+  const captions = [board?.step?.headline ?? sentence, board?.headlineInOtherVocabulary ?? sentence, sentence];
+  const isCaption = (title: string): boolean => {
+    const start = title.replace(/…$/, '');
+    return captions.some((caption) => caption === title || (start.length >= MIN_CAPTION_PREFIX && caption.startsWith(start)));
+  };
+  // The title may have been stored before the notation was chosen.
+  return isCaption(shown.sentence) || isCaption(notateProse(shown.sentence));
 }
 
 const drawFooter = ({ title, page }: NonNullable<LectureSlideOptions['footer']>, c: ThemeColors): ImageShape[] => [
@@ -222,11 +215,10 @@ function drawCaption({ headline, reason }: SlideTexts, names: NameColors, c: The
 function colorLines(lines: readonly TextShape[], text: string, names: NameColors): TextShape[] {
   // Parts of a line are drawn from left to right, which would reorder the words of a right-to-left script.
   const ranges = RIGHT_TO_LEFT.test(text) ? [] : findColoredRanges(text, names);
-  const displayed = notate(text);
   let lineEnd = 0;
   return lines.map((line) => {
     const content = line.text.replace(/…$/, '');
-    const lineStart = displayed.indexOf(content, lineEnd);
+    const lineStart = text.indexOf(content, lineEnd);
     if (lineStart < 0) return line;
     lineEnd = lineStart + content.length;
     const coloredRanges = ranges

@@ -1,7 +1,7 @@
 // Draws every step of a failover at each screen size, and checks that the picture can be read.
 import { beforeAll, describe, expect, it } from 'vitest';
 import { eachByTier } from '../../../base/tier-testing.ts';
-import { notate, withNotation, type Notation } from '../../../base/index.ts';
+import { withNotation, type Notation } from '../../../base/index.ts';
 import { formatBallot } from '../../../consensus/index.ts';
 import { openSteppedScenario } from '../../steps/testing.ts';
 import { makeLogCell, spellOutCell } from '../labels.ts';
@@ -37,8 +37,7 @@ function factsOfMessage({ name, ballot, detail }: StepMessage): string[] {
   ];
 }
 
-const hasFact = (texts: readonly DrawnText[], fact: string): boolean =>
-  texts.some(({ text }) => text.split(/[\s:,()–]/).includes(notate(fact)));
+const hasFact = (texts: readonly DrawnText[], fact: string): boolean => texts.some(({ text }) => text.split(/[\s:,()–]/).includes(fact));
 
 function findProblems(scene: BoardScene, area: BoardArea): string[] {
   const { shapes, cluster } = drawBoard({ ...scene, repairs: { canRestart: true, canHeal: true } }, 'both', area);
@@ -72,7 +71,7 @@ function findProblems(scene: BoardScene, area: BoardArea): string[] {
     if (size < (area.minFontSize ?? MIN_TEXT_PIXELS)) problems.push(`${text} is too small`);
     if (words.some((other) => other !== drawn && overlapArea(other, drawn) > 0)) problems.push(`${text} overlaps other text`);
     for (const [id, node] of layout.nodes)
-      if (text !== notate(`n${id}`) && distanceToBox(node, drawn) < layout.radius) problems.push(`${text} covers n${id}`);
+      if (text !== `n${id}` && distanceToBox(node, drawn) < layout.radius) problems.push(`${text} covers n${id}`);
   }
   return problems.map((problem) => `${scene.step!.kind} at ${scene.frame.event}: ${problem}`);
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { notate, setCurrentNotation } from '../../../base/index.ts';
+import { setCurrentNotation } from '../../../base/index.ts';
 import { listTexts, sceneAtEnd, SCREENS } from './cluster-testing.ts';
 import { drawBoardLog } from './draw-log.ts';
 
@@ -7,5 +7,5 @@ it.each(['1366×650', '390×664'])('writes long node names in full in the log at
   const names = ['Acceptor1', 'Acceptor2', 'Oslo'];
   setCurrentNotation({ names: names.join(',') });
   const { shapes } = drawBoardLog(sceneAtEnd('cluster 3\nrun until leader'), SCREENS[screen]!);
-  expect(listTexts(shapes).map(({ text }) => notate(text))).toEqual(expect.arrayContaining(names));
+  expect(listTexts(shapes).map(({ text }) => text)).toEqual(expect.arrayContaining(names));
 });

@@ -1,6 +1,6 @@
 // Decides which slots the board's log shows, and where its rows and columns are. When room is short, words and the applied state give way
 // before a ballot, slot or value does. The layout depends neither on the time nor on what a question hides.
-import { nodeName, notate, type NodeId, type Slot } from '../../../base/index.ts';
+import { nodeName, type NodeId, type Slot } from '../../../base/index.ts';
 import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import type { DiskContents } from '../disk-contents.ts';
 import type { LogViewModel } from '../frame.ts';
@@ -141,7 +141,7 @@ export function measureNodeName(
   node: NodeId,
 ): number {
   const name = nodeName(node);
-  return notate(name).length <= SHORT_NAME_LENGTH ? 0 : minCellWidth({ h: cellHeight, minFontSize }, name, '') + cellGap;
+  return name.length <= SHORT_NAME_LENGTH ? 0 : minCellWidth({ h: cellHeight, minFontSize }, name, '') + cellGap;
 }
 
 export function layOutLog(scene: BoardScene, area: BoardArea): LogLayout {

@@ -1,6 +1,5 @@
 // Scene graph of paths, rectangles, text and groups as plain data. `SvgShapes` renders it on the page, `toSvg` writes it to a file and
 // `paintImage` draws it on a canvas. Coordinates are relative to the enclosing group.
-import { notate } from '../../../base/index.ts';
 
 export interface Point {
   readonly x: number;
@@ -95,7 +94,7 @@ export function makeGroupShape(x: number, y: number, shapes: readonly ImageShape
 
 /** Converts the text to the current notation. */
 export function textShape(x: number, y: number, text: string, size: number, fill: string, more: Partial<TextShape> = {}): TextShape {
-  return { ...more, kind: 'text', x, y, text: notate(text), size, fill };
+  return { ...more, kind: 'text', x, y, text: text, size, fill };
 }
 
 /** Splits a text into consecutive parts of one color. */

@@ -1,6 +1,4 @@
 // Fits text to a width, and keeps texts apart. Text cannot be measured before the image is rendered, so widths are conservative estimates.
-// Text is measured in the current notation, as `textShape` displays it.
-import { notate } from '../../../base/index.ts';
 
 const NARROW_CHARACTERS = /[iljtfrI.,:;'’|!()[\]/ ]/;
 const WIDE_CHARACTERS = /[mwMWQOGD@—…жфшщыюЖМФШЩЫЮ]/;
@@ -25,7 +23,7 @@ const characterWidth = (c: string): number => ASCII_WIDTHS[c.charCodeAt(0)] ?? e
 
 export function estimateTextWidth(content: string, size: number): number {
   let width = 0;
-  for (const c of notate(content)) width += characterWidth(c);
+  for (const c of content) width += characterWidth(c);
   return width * size;
 }
 
@@ -33,7 +31,7 @@ export function estimateTextWidth(content: string, size: number): number {
 function splitToWidth(content: string, size: number, width: number): string[] {
   const pieces = [''];
   let used = 0;
-  for (const c of notate(content)) {
+  for (const c of content) {
     if (used > 0 && (used + characterWidth(c)) * size > width) {
       pieces.push('');
       used = 0;
@@ -48,7 +46,7 @@ function splitToWidth(content: string, size: number, width: number): string[] {
 export function wrapToWidth(content: string, size: number, width: number, lines: number): string[] {
   const wrapped: string[] = [];
   let currentLine = '';
-  for (const word of notate(content).split(' ')) {
+  for (const word of content.split(' ')) {
     const longer = currentLine === '' ? word : `${currentLine} ${word}`;
     if (estimateTextWidth(longer, size) <= width) currentLine = longer;
     else {

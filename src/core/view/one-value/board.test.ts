@@ -1,7 +1,7 @@
 // Draws runs of Paxos for one value at each screen size, and checks that the picture is complete, readable and true.
 import { describe, expect, it } from 'vitest';
 import { eachByTier } from '../../../base/tier-testing.ts';
-import { notate, withNotation } from '../../../base/index.ts';
+import { withNotation } from '../../../base/index.ts';
 import { BOARD_VIEWS } from '../../history/run-annotations.ts';
 import { drawRunFigure } from '../../print/run-figure.ts';
 import { openSteppedScenario } from '../../steps/testing.ts';
@@ -35,7 +35,7 @@ const listNames = (prefix: string, count: number): string[] => Array.from({ leng
 const allTextOf = (scene: BoardScene): string =>
   BOARD_VIEWS.flatMap((view) => [
     ...listTexts(drawBoardView(scene, view, SCREENS['1920×1080']!).shapes).map(({ text }) => text),
-    ...describeBoardView(scene, view).map((sentence) => notate(sentence)),
+    ...describeBoardView(scene, view).map((sentence) => sentence),
   ]).join('\n');
 
 function findProblems(scene: BoardScene, area: BoardArea): string[] {
@@ -57,7 +57,7 @@ function findProblems(scene: BoardScene, area: BoardArea): string[] {
     const { role, wanted, decision } = oneValue!;
     const isStatusFree = disk.sync === null && decision === null;
     const facts = [`n${id}`, role === 'acceptor' && promised?.text, isStatusFree && wanted && `wants ${wanted}`];
-    for (const fact of facts) if (fact && !ofCluster.includes(notate(fact))) problems.push(`${fact} is missing`);
+    for (const fact of facts) if (fact && !ofCluster.includes(fact)) problems.push(`${fact} is missing`);
   }
   return problems;
 }
@@ -118,7 +118,7 @@ run 1s`);
 it('marks an Accept as sent before the promise that it did not wait for', () => {
   const scene = sceneAtEnd('cluster 3 exact one-value=yes proposers=1\npropose n4 tea\nrun 25ms');
   const rows = listDiagramRows(scene);
-  const describeRow = (index: number): string => notate(describeDiagramRow(scene, rows[index]!));
+  const describeRow = (index: number): string => describeDiagramRow(scene, rows[index]!);
   expect(describeRow(6)).toBe('Accept 1.n4: v=tea from n4 to n1 is in flight');
   expect(describeRow(findOvertakingRow(rows, 6))).toBe('Promise 1.n4 from n3 to n4 arrived');
   expect(findOvertakingRow(rows, 5)).toBe(-1);

@@ -1,5 +1,4 @@
 // Creates the bookmark of a step, and applies a teacher's edits to it.
-import { notate } from '../../../base/index.ts';
 import {
   ANNOTATION_LIMITS,
   pickBookmarkFields,
@@ -13,7 +12,7 @@ import { toStopPosition } from '../../../core/view/board/sequence.ts';
 export const makeStepBookmark = (branch: number, step: StepMarker): Bookmark => ({
   branch,
   ...toStopPosition(step),
-  title: suggestBookmarkTitle(notate(step.headline)),
+  title: suggestBookmarkTitle(step.headline),
   text: '',
   generatedTitle: true,
 });

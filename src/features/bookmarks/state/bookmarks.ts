@@ -1,7 +1,7 @@
 // Navigates and edits bookmarks and run notes. Edits are saved as the user types, and a removal can be undone from its notification. Loaded
 // lazily.
 import { create } from 'zustand';
-import { formatInteger, notate, sameJson } from '../../../base/index.ts';
+import { formatInteger, sameJson } from '../../../base/index.ts';
 import {
   bookmarkKeyOf,
   pickBookmarkFields,
@@ -64,7 +64,7 @@ export function makeDisplayedBookmark(run: RunViewModel, { event, board, sentenc
   const position = missing === undefined || isSamePosition(missing, { event, index: 0 }) ? { event } : toStopPosition(missing);
   const bookmark = board?.step
     ? makeStepBookmark(branch, board.step)
-    : { branch, ...position, title: suggestBookmarkTitle(notate(sentence)), text: '' };
+    : { branch, ...position, title: suggestBookmarkTitle(sentence), text: '' };
   return { ...bookmark, ...(board && board.view !== 'both' && { view: board.view }) };
 }
 

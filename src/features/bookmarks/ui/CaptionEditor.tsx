@@ -1,7 +1,6 @@
 // Edits the displayed step's caption, explanation, private note and question, in the caption's place. Changes are saved as the user types.
 import { useLayoutEffect, useRef, useState, type KeyboardEvent, type ReactNode, type RefObject } from 'react';
 import { Eye, Lock, MessageCircleQuestionMark, Trash2 } from 'lucide-react';
-import { notate } from '../../../base/index.ts';
 import { ANNOTATION_LIMITS, bookmarkKeyOf, type Bookmark } from '../../../core/history/run-annotations.ts';
 import { composeSlide, explainAnswer } from '../../../core/view/board/draw-slide.ts';
 import type { Step } from '../../../core/view/board/step.ts';
@@ -86,13 +85,13 @@ function CaptionForm({ session, blank, stored, step }: CaptionFormProps): ReactN
   const slide = composeSlide(step, edited, true);
   const { sentence, reason = '' } = slide;
   const { question = null, text, view = 'both' } = { ...bookmark, ...edits };
-  const wholeExplanation = notate(explainAnswer(slide));
+  const wholeExplanation = explainAnswer(slide);
   const [editsWhy] = useState(Boolean(question?.why) && wholeExplanation.length > ANNOTATION_LIMITS.explanation);
   const editExplanation = (explanation: string): void =>
     edit({ explanation, ...(question?.why && !editsWhy && { question: { ...question, why: '' } }) });
   // Without a stored explanation, the step's headline would move below the new caption.
   const editTitle = (title: string): void => {
-    const explanation = edits.explanation ?? notate(reason);
+    const explanation = edits.explanation ?? reason;
     edit({
       title,
       ...(bookmark.generatedTitle && !question?.why && explanation.length <= ANNOTATION_LIMITS.explanation && { explanation }),
@@ -113,7 +112,7 @@ function CaptionForm({ session, blank, stored, step }: CaptionFormProps): ReactN
           rows={1}
           maxLength={ANNOTATION_LIMITS.bookmarkTitle}
           placeholder="Leave empty for the step’s own caption"
-          value={edits.title ?? notate(sentence)}
+          value={edits.title ?? sentence}
           onChange={(e) => editTitle(e.target.value)}
           onKeyDown={finishOnEnter}
         />
@@ -123,7 +122,7 @@ function CaptionForm({ session, blank, stored, step }: CaptionFormProps): ReactN
           rows={1}
           maxLength={ANNOTATION_LIMITS.explanation}
           placeholder="Explanation for the class"
-          value={edits.explanation ?? (editsWhy ? notate(reason) : wholeExplanation)}
+          value={edits.explanation ?? (editsWhy ? reason : wholeExplanation)}
           onChange={(e) => editExplanation(e.target.value)}
           onKeyDown={finishOnEnter}
         />

@@ -19,7 +19,7 @@ import {
   findRowForNavigationKey,
   type BranchTreeRow,
 } from './tree-layout.ts';
-import { formatTime, pluralize, notate } from '../../../base/index.ts';
+import { formatTime, pluralize } from '../../../base/index.ts';
 import { RenameField } from '../../../ui/panels/timeline/RenameField.tsx';
 import './branches.css';
 
@@ -219,7 +219,7 @@ function BranchRow({ row: { branch, depth }, range, selected, onSelect, onRename
       onDoubleClick={() => void switchBranch(branch.id)}
     >
       <span className="tree-words">
-        {onRenamed !== null ? <RenameField name={notate(branch.name)} onDone={onRenamed} /> : <BranchLabel branch={branch} />}
+        {onRenamed !== null ? <RenameField name={branch.name} onDone={onRenamed} /> : <BranchLabel branch={branch} />}
         <span className="kit-fine-print tree-note">{range}</span>
       </span>
     </div>

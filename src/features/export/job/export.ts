@@ -20,7 +20,6 @@ import { traceToLessonText } from './lesson.ts';
 import { exportMessagePictures } from './message-pictures-job.ts';
 import { exportLectureSlides } from './slides-job.ts';
 import { exportVideo } from './video-job.ts';
-import { toOutputBlob } from '../../../runtime/files/write-text.ts';
 import { LAST_STEP_INDEX } from '../../../core/view/board/step.ts';
 
 /**
@@ -51,7 +50,7 @@ async function createFile({ job, title, trace, fonts }: ExportRequest, report: P
   if (job.kind === 'text') return exportTextFile(job, writeRunExport(source, job), report);
   if (job.kind === 'lesson') {
     const note = 'Open the file in Synod to take the lesson or to add questions.';
-    return { file: toOutputBlob(traceToLessonText(source, job.range), 'text/markdown'), extension: '.md', note };
+    return { file: new Blob([traceToLessonText(source, job.range)], { type: 'text/markdown' }), extension: '.md', note };
   }
   if (job.as === 'png' || job.kind === 'video') await loadFonts(fonts);
   if (job.kind === 'image') return exportImageFile(job);
@@ -89,10 +88,10 @@ export function exportTextFile({ format }: TextExportJob, parts: Iterable<Export
     text += part.text;
     note = part.warning ?? note;
     if (text.length >= CHUNK_CHARS) {
-      chunks.push(toOutputBlob(text));
+      chunks.push(new Blob([text]));
       text = '';
     }
     report('Executing the run again, and writing it', part.done, part.total);
   }
-  return { file: new Blob([...chunks, toOutputBlob(text)], { type: mime }), extension, note };
+  return { file: new Blob([...chunks, text], { type: mime }), extension, note };
 }

@@ -4,7 +4,6 @@ import { toSvg } from '../../../core/view/drawing/to-svg.ts';
 import type { ExportedFile, ImageExportJob } from './export-types.ts';
 import { makeCanvas, paintImage } from '../../../runtime/paint-shapes.ts';
 import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
-import { toOutputBlob } from '../../../runtime/files/write-text.ts';
 
 /** Browsers limit the size of a canvas, so a long diagram gets a lower resolution. */
 const MAX_PNG_HEIGHT_PIXELS = 16_000;
@@ -15,14 +14,14 @@ export async function exportImageFile({ as, scale: wantedScale, pages }: ImageEx
   if (as === 'pdf') return { file: await encodePdf(picture.title, pages), extension: '.pdf', note: '' };
   if (as !== 'tikz') return { file: await encodeImage(picture, as, scale), extension: `.${as}`, note: '' };
   const { toTikz } = await import('../../../core/print/to-tikz.ts');
-  return { file: toOutputBlob(toTikz(...pages), 'application/x-tex'), extension: '.tex', note: '' };
+  return { file: new Blob([toTikz(...pages)], { type: 'application/x-tex' }), extension: '.tex', note: '' };
 }
 
 export const encodePdf = async (title: string, pages: Iterable<VectorImage>, showsAnswers = false): Promise<Blob> =>
   (await import('../../../runtime/pdf/browser-pdf.ts')).createImagesPdf(title, pages, showsAnswers);
 
 async function encodeImage(picture: VectorImage, as: 'svg' | 'png', scale: number): Promise<Blob> {
-  if (as === 'svg') return toOutputBlob(toSvg(picture), 'image/svg+xml');
+  if (as === 'svg') return new Blob([toSvg(picture)], { type: 'image/svg+xml' });
   const { canvas, context } = makeCanvas(Math.round(picture.width * scale), Math.round(picture.height * scale));
   paintImage(context, picture, scale);
   return canvas.convertToBlob({ type: 'image/png' });

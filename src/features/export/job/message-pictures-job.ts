@@ -1,6 +1,6 @@
 // Exports a ZIP with one numbered, captioned image per message in an event range, plus two index pages, in which all user-written text is
 // escaped. Pictures are counted first so that an oversized export is rejected before drawing.
-import { formatInteger, formatTime, notate, type EventNumber } from '../../../base/index.ts';
+import { formatInteger, formatTime, type EventNumber } from '../../../base/index.ts';
 import { isHeartbeat, type AnyEventRecord, type AnyInFlightMessage } from '../../../core/sim/index.ts';
 import { drawPicture } from '../../../core/view/board/draw-slide.ts';
 import { THEME_COLORS, type ImageTheme } from '../../../core/view/drawing/colors.ts';
@@ -11,7 +11,6 @@ import { MAX_SLIDE_IMAGES } from '../model/video-timing.ts';
 import type { ExportedFile, MessagePicturesJob } from './export-types.ts';
 import { ImageZipWriter } from './image-job.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { toOutputBytes } from '../../../runtime/files/write-text.ts';
 import { isHandled } from '../../../core/sim/event-facts.ts';
 
 export async function exportMessagePictures(
@@ -42,11 +41,11 @@ export async function exportMessagePictures(
     const frame = cursor.frame();
     const picture = drawPicture(frame, { title, theme: job.theme, view: job.showsLog ? 'both' : 'cluster' });
     const name = await zip.addImage(picture, `-event-${frame.event}`);
-    entries.push({ name, event: frame.event, at: frame.at, sentence: notate(frame.sentence) });
+    entries.push({ name, event: frame.event, at: frame.at, sentence: frame.sentence });
     report('Drawing', entries.length, count);
   }
-  zip.add('index.md', toOutputBytes(renderMarkdownIndex(title, entries)), true);
-  zip.add('index.html', toOutputBytes(renderHtmlIndex(title, job.theme, entries)), true);
+  zip.add('index.md', new TextEncoder().encode(renderMarkdownIndex(title, entries)), true);
+  zip.add('index.html', new TextEncoder().encode(renderHtmlIndex(title, job.theme, entries)), true);
   return { file: zip.end(), extension: '.zip', note: `${formatInteger(count)} pictures, listed in index.html.` };
 }
 

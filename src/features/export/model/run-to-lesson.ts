@@ -1,7 +1,7 @@
 // Exports a run with bookmarks as lesson text. Each bookmark becomes a lesson stop with the same text and question, and the inputs between
 // bookmarks become scenario lines.
 import { listPathBookmarks } from '../../../core/history/lecture.ts';
-import { notate, ok, errorResult, titleToLessonId, type Result, type Micros } from '../../../base/index.ts';
+import { ok, errorResult, titleToLessonId, type Result, type Micros } from '../../../base/index.ts';
 import { type Bookmark, type BookmarkQuestion } from '../../../core/history/run-annotations.ts';
 import type { Run } from '../../../core/history/run.ts';
 import { printRunHeader } from '../../../core/scenario/print-directive.ts';
@@ -67,8 +67,8 @@ export function convertRunToLessonText(
 /** Gives a bookmark the texts that the board shows for it. As there, whatever could answer its question comes after the answer. */
 function withCaptionAsText(bookmark: Bookmark, frame: CaptionSource): Bookmark {
   const slide = composeSlide(frame.board?.step ?? null, bookmark, false);
-  const [sentence, reason] = [notate(slide.sentence), notate(slide.reason ?? '')];
-  const title = notate(slideTexts(slide, frame).headline);
+  const [sentence, reason] = [slide.sentence, slide.reason ?? ''];
+  const title = slideTexts(slide, frame).headline;
   const { question, text } = bookmark;
   if (question === undefined) return { ...bookmark, title, text: [reason, text].filter(Boolean).join('\n') };
   const why = [question.why, sentence !== title && sentence, reason].filter(Boolean).join(' ');

@@ -1,6 +1,6 @@
 // Writes the text that a worksheet prints before a lecture's first question, from the teacher's captions and those of faults and
 // elections. This happens during the export, because a lesson file does not record a caption's author or its kind of step.
-import { endSentence, notate } from '../../../base/index.ts';
+import { endSentence } from '../../../base/index.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import { composeSlide, hasGeneratedCaption, type CaptionSource } from '../../../core/view/board/draw-slide.ts';
 import { roleTraitsOf } from '../../../core/claims/claim-roles.ts';
@@ -23,5 +23,5 @@ function selectCaption({ bookmark, frame }: BookmarkWithFrame): string[] {
   const step = frame.board?.step ?? null;
   const slide = composeSlide(step, bookmark, false);
   const isSituation = bookmark.question === undefined && step !== null && roleTraitsOf(step).setsSituation;
-  return isSituation || !hasGeneratedCaption(slide, frame) ? [notate(slide.sentence)] : [];
+  return isSituation || !hasGeneratedCaption(slide, frame) ? [slide.sentence] : [];
 }

@@ -1,8 +1,8 @@
 // Rule switches: each disables one Paxos rule. Correct Paxos has all switches off.
-import { phrase, byVocabulary, perVocabulary } from '../../../base/index.ts';
+import { phrase, byVocabulary, perNotation } from '../../../base/index.ts';
 
 /** Maps each switch name to a one-sentence description of the broken rule. */
-export const paxosRuleSwitches = perVocabulary(() => ({
+export const paxosRuleSwitches = perNotation(() => ({
   'promise-before-sync': 'An acceptor sends its promise before syncing it to disk (rule D2 off).',
   'vote-before-sync': `${phrase('Votes:counted')} are sent and counted before they are on disk (rule D3 off).`,
   'own-value': `A new leader proposes its own values in slots for which its quorum reported ${phrase('votes')} (rule L3 off).`,

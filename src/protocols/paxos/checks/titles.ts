@@ -1,8 +1,8 @@
 import { READ_INVARIANT_TITLE, type InvariantCheckCounts } from '../../../core/checks/findings.ts';
-import { phrase, byVocabulary, perVocabulary } from '../../../base/index.ts';
+import { phrase, byVocabulary, perNotation } from '../../../base/index.ts';
 
 /** Titles of the Multi-Paxos invariants I1–I14, which must hold after every event. */
-export const paxosCheckTitles = perVocabulary((): Readonly<Record<string, string>> => ({
+export const paxosCheckTitles = perNotation((): Readonly<Record<string, string>> => ({
   I1: 'Agreement: at most one entry is ever chosen in a slot.',
   I2: `Unique proposals: a ${phrase('ballot')} ${byVocabulary('proposes', 'is used for')} at most one entry per slot, belongs to one node, and is not reused after a restart.`,
   I3: `Promises are kept: a node never sends or counts its own ${phrase('vote:counted')} or promise ${phrase('in:ballot')} a ${phrase('ballot')} lower than a promise that it has sent.`,

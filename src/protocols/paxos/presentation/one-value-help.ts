@@ -1,5 +1,5 @@
 // The long texts of Paxos for one value, where they differ from those of Multi-Paxos.
-import { byVocabulary, perVocabulary, phrase } from '../../../base/index.ts';
+import { byVocabulary, perNotation, phrase } from '../../../base/index.ts';
 import { noEffectIf, type LimitationRule } from '../../../core/sim/config/limitation.ts';
 import type { ProtocolHelp } from '../../../core/sim/protocol/protocol-texts.ts';
 import { ONE_VALUE_SWITCHES } from '../algorithm/switches.ts';
@@ -7,7 +7,7 @@ import { paxosHelp } from './paxos-help.ts';
 
 const needsTimers: LimitationRule = (c) => noEffectIf(c.byHand, 'proposers set no timers while messages are delivered by hand');
 
-export const oneValueHelp = perVocabulary((): ProtocolHelp => {
+export const oneValueHelp = perNotation((): ProtocolHelp => {
   const help = paxosHelp();
   const limitations = help.limitations!;
   return {

@@ -1,9 +1,9 @@
 // The rules of Paxos for one value as pseudocode, for "Show the rule". The acceptor's lines are those of Multi-Paxos, without a slot.
-import { byVocabulary, perVocabulary, phrase } from '../../../base/index.ts';
+import { byVocabulary, perNotation, phrase } from '../../../base/index.ts';
 import { SHARED_RULES, type RuleCatalog } from '../../../core/rules/rule.ts';
 import { paxosRules } from './paxos-rules.ts';
 
-export const oneValueRules = perVocabulary((): Partial<RuleCatalog> => {
+export const oneValueRules = perNotation((): Partial<RuleCatalog> => {
   const { campaign, vote, elect, accept, commit, restart } = paxosRules();
   const { faults, check } = SHARED_RULES;
   const ballot = phrase('ballot:variable');

@@ -12,7 +12,7 @@ import { isWitness } from '../../../consensus/index.ts';
 import { usesCoordinatedCheckpoints } from '../algorithm/settings.ts';
 import { paxosRuleSwitches, type PaxosRuleSwitch } from '../algorithm/switches.ts';
 import { paxosCheckTitles } from '../checks/titles.ts';
-import { nodeName, phrase, perVocabulary, byVocabulary } from '../../../base/index.ts';
+import { nodeName, phrase, perNotation, byVocabulary } from '../../../base/index.ts';
 
 // Basic Paxos keeps no leader between commands (rule E4).
 const needsStableLeader: LimitationRule = (c) => noEffectIf(c.election === 'basic', 'election=basic has no stable leader');
@@ -42,7 +42,7 @@ const PAXOS_LIMITATIONS: ProtocolLimitations = {
     thrifty: (c) => partialEffectIf(c.election === 'basic', 'election=basic sends every Accept to all members'),
     quorum1: cappedQuorum('quorum1'),
     quorum2: cappedQuorum('quorum2'),
-    witnesses: (c) => partialEffectIf(c.witnesses >= c.nodes, 'n1 is never a witness'),
+    witnesses: (c) => partialEffectIf(c.witnesses >= c.nodes, `${nodeName(1)} is never a witness`),
     // Rule M3: α is fixed when the cluster starts, and is at least the initial window.
     window(c) {
       const alpha = Math.max(c.alpha, c.initialWindow);
@@ -101,7 +101,7 @@ const PAXOS_LIMITATIONS: ProtocolLimitations = {
 };
 
 /** For each rule switch, a real system that had the bug, or a way in which it arises. Claims about systems need a published source. */
-const paxosRealWorldBugs = perVocabulary((): Readonly<Record<PaxosRuleSwitch, string>> => ({
+const paxosRealWorldBugs = perNotation((): Readonly<Record<PaxosRuleSwitch, string>> => ({
   'promise-before-sync':
     'etcd has a flag, --unsafe-no-fsync, that disables fsync for its log. With that flag, a crash can make a node forget its vote in a Raft election.',
   'vote-before-sync':
@@ -158,7 +158,7 @@ const paxosRealWorldBugs = perVocabulary((): Readonly<Record<PaxosRuleSwitch, st
   'count-old-promise': `Any implementation can have this bug if a reply does not name the ${phrase('ballot')} that it answers, or if the candidate does not compare it with its own.`,
 }));
 
-export const paxosHelp = perVocabulary((): ProtocolHelp => ({
+export const paxosHelp = perNotation((): ProtocolHelp => ({
   specFile: 'paxos/SPEC.md',
   linkedTerms: `Accept:Accept(?:s|ed)?,${phrase('ballot')},checkpoint,chosen,gap,Prepare,promise:[Pp]romise[sd]?,slot,${phrase('vote')},witness`,
   colorLegend: `color: ${byVocabulary('ballot owner', 'proposer')}`,

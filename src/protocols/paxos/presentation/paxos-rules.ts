@@ -1,6 +1,6 @@
 // The rules of Multi-Paxos as pseudocode, for "Show the rule". Each rule switch removes one line.
 import { SHARED_RULES, type RuleCatalog } from '../../../core/rules/rule.ts';
-import { phrase, byVocabulary, perVocabulary } from '../../../base/index.ts';
+import { phrase, byVocabulary, perNotation } from '../../../base/index.ts';
 
 const electionRules = (): Pick<RuleCatalog, 'pre-vote' | 'campaign' | 'vote' | 'elect' | 'step-down' | 'take-over'> => ({
   'pre-vote': {
@@ -212,7 +212,7 @@ const nodeRules = (): Pick<
   },
 });
 
-export const paxosRules = perVocabulary((): RuleCatalog => ({
+export const paxosRules = perNotation((): RuleCatalog => ({
   ...SHARED_RULES,
   ...electionRules(),
   ...replicationRules(),

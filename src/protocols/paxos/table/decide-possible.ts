@@ -68,7 +68,7 @@ function findAmbiguousBallot({ ambiguousBallot }: TableModel): TableDecision | n
   if (ambiguousBallot === null) return null;
   const round = formatTableBallot(ambiguousBallot);
   return undecided(
-    `The table has several ${phrase('ballots')} in round ${round}, so ${phrase('ballot')} ${round} needs an owner, as in ${round}.n1.`,
+    `The table has several ${phrase('ballots')} in round ${round}, so ${phrase('ballot')} ${round} needs an owner, as in ${formatTableBallot({ ...ambiguousBallot, node: 1 })}.`,
   );
 }
 

@@ -1,8 +1,8 @@
 // Writes scenarios that reach a table from empty disks. The times assume the default delays: 1 ms for an fsync, 10 ms for a message.
-import { formatAddress, nodeName, type NodeId, type Slot } from '../../../base/index.ts';
+import { spellAddress, spellNode, type NodeId, type Slot } from '../../../base/index.ts';
 import { quorumOptionsOf, type LogTable } from '../../../core/table/log-table.ts';
 import { entryCommandText } from '../../../core/table/table-value.ts';
-import { formatBallot, NO_BALLOT, spellBallot, type Ballot } from '../../../consensus/index.ts';
+import { NO_BALLOT, spellBallot, type Ballot } from '../../../consensus/index.ts';
 import { lastReportedSlot, nextRound, reportedValue } from './decide-future.ts';
 import { planEngineRun, type PlannedBallot } from './engine-run.ts';
 import { nodeIds, votesInSlot, type TableModel } from './table-model.ts';
@@ -21,7 +21,7 @@ export function historyLines(model: TableModel): string[] | null {
   const window = model.slots.length > DEFAULT_WINDOW ? ` window=${model.slots.length}` : '';
   const lines = [`cluster ${model.nodes} exact ${clusterOptions(model)} resend=10s client-timeout=60s${window}`];
   if (plan.some(({ ballot }) => ballot.node > model.nodes))
-    lines.push(`# ${nodeName(model.nodes + 1)} is a proposer, but not an acceptor.`, 'add-node');
+    lines.push(`# ${spellNode(model.nodes + 1)} is a proposer, but not an acceptor.`, 'add-node');
   plan.forEach((planned, i) => lines.push(...ballotLines(model.nodes, planned, i === plan.length - 1)));
   const withOwner = (ballot: Ballot): Ballot =>
     ballot.node > 0 ? ballot : (plan.find((p) => p.ballot.round === ballot.round)?.ballot ?? ballot);
@@ -32,32 +32,32 @@ export function historyLines(model: TableModel): string[] | null {
 /** Returns the `expect` lines for a table's known promises and the votes in its first slots. */
 export function expectTableLines({ rows, chosenPrefix = 0 }: LogTable, withOwner = (ballot: Ballot): Ballot => ballot): string[] {
   return rows.map(({ promised, entries }, i) => {
-    const on = `on ${nodeName(i + 1)}`;
-    const promise = promised === null || promised.round === 0 ? [] : [`promised ${formatBallot(withOwner(promised))} ${on}`];
+    const on = `on ${spellNode(i + 1)}`;
+    const promise = promised === null || promised.round === 0 ? [] : [`promised ${spellBallot(withOwner(promised))} ${on}`];
     const votes = entries
       .slice(0, chosenPrefix + MAX_EXPECTED_SLOTS)
-      .flatMap((e, s) => (e === null ? [] : [`synced ${s + 1} ${formatBallot(withOwner(e.ballot))} ${entryCommandText(e)} ${on}`]));
+      .flatMap((e, s) => (e === null ? [] : [`synced ${s + 1} ${spellBallot(withOwner(e.ballot))} ${entryCommandText(e)} ${on}`]));
     const conditions = [...promise, ...votes];
-    return `expect ${conditions.length === 0 ? `up ${nodeName(i + 1)}` : conditions.join(' and ')}`;
+    return `expect ${conditions.length === 0 ? `up ${spellNode(i + 1)}` : conditions.join(' and ')}`;
   });
 }
 
 function ballotLines(nodes: number, planned: PlannedBallot, isLast: boolean): string[] {
   const { ballot, quorum, promisers, proposals, commitIndex } = planned;
-  const leader = nodeName(ballot.node);
+  const leader = spellNode(ballot.node);
   const others = nodeIds(nodes).filter((node) => node !== ballot.node);
   const lines = [
-    `# Ballot ${formatBallot(ballot)}`,
+    `# Ballot ${spellBallot(ballot)}`,
     `timeout ${leader} ballot ${ballot.round}${ballot.node > nodes ? ' as proposer' : ''}`,
     ...proposals.filter((p) => p.isNew).map((p) => `command ${commandText(p.value)} to ${leader}`),
     'run 2ms',
-    ...others.filter((node) => !hasNode(promisers, node)).map((node) => `drop Prepare ${leader} -> ${nodeName(node)}`),
+    ...others.filter((node) => !hasNode(promisers, node)).map((node) => `drop Prepare ${leader} -> ${spellNode(node)}`),
   ];
   // After the restart, every message of this ballot has arrived or is lost.
   const restart = ['run 25ms', `restart ${leader}`, 'run 1ms'];
   if (quorum === 0) return [...lines, `crash ${leader}`, ...restart];
   const late = others.filter((node) => hasNode(promisers & ~quorum, node));
-  if (late.length > 0) lines.push('run 12ms', ...late.map((node) => `drop Promise ${nodeName(node)} -> ${leader}`));
+  if (late.length > 0) lines.push('run 12ms', ...late.map((node) => `drop Promise ${spellNode(node)} -> ${leader}`));
   lines.push(`run until leader ${leader}`, ...others.flatMap((node) => dropAcceptLines(planned, node)));
   if (commitIndex > 0) return [...lines, 'run 190ms', `expect applied ${commitIndex} on ${leader}`, `crash ${leader}`, ...restart];
   lines.push('drop all Heartbeat');
@@ -71,7 +71,7 @@ function dropAcceptLines({ ballot, proposals }: PlannedBallot, node: NodeId): st
     if (dropped.has(first - 1)) return [];
     let last = first;
     while (dropped.has(last + 1)) last++;
-    return [`drop ${last === first ? `Accept ${first}` : `all Accept ${first}..${last}`} ${nodeName(ballot.node)} -> ${nodeName(node)}`];
+    return [`drop ${last === first ? `Accept ${first}` : `all Accept ${first}..${last}`} ${spellNode(ballot.node)} -> ${spellNode(node)}`];
   });
 }
 
@@ -85,11 +85,11 @@ export const clusterOptions = ({ table }: TableModel): string => ['election=lazy
 
 export function electionLines(model: TableModel, leader: NodeId, quorum: NodeSet, round = nextRound(model)): string[] {
   const others = nodeIds(model.nodes).filter((node) => !hasNode(quorum, node));
-  const groups = [listNodes(quorum), others].map((group) => group.map(formatAddress).join(' '));
+  const groups = [listNodes(quorum), others].map((group) => group.map(spellAddress).join(' '));
   return [
     ...(others.length === 0 ? [] : [`partition ${groups.join(' | ')}`]),
-    `timeout ${nodeName(leader)} ballot ${round}`,
-    `run until leader ${nodeName(leader)}`,
+    `timeout ${spellNode(leader)} ballot ${round}`,
+    `run until leader ${spellNode(leader)}`,
   ];
 }
 
@@ -105,12 +105,12 @@ export function proposalLines(
   if (countNodes(quorum) < model.quorum2) lines.push('heal');
   const commands = slot - Math.max(lastReportedSlot(model, quorum), model.table.chosenPrefix ?? 0);
   const newValue = avoided === 'new' ? 'other' : 'new';
-  if (commands > 0) lines.push(`command ${commandText(newValue)} to ${nodeName(leader)}${commands > 1 ? ` ${commands} times` : ''}`);
+  if (commands > 0) lines.push(`command ${commandText(newValue)} to ${spellNode(leader)}${commands > 1 ? ` ${commands} times` : ''}`);
   const proposed = commandText(reportedValue(votesInSlot(model, slot), quorum) ?? (commands > 0 ? newValue : 'no-op'));
   return [
     ...lines,
-    `run until chosen ${slot} on ${nodeName(leader)}`,
-    `expect voted ${slot} ${spellBallot({ round: nextRound(model), node: leader })} ${proposed} on ${nodeName(leader)}`,
+    `run until chosen ${slot} on ${spellNode(leader)}`,
+    `expect voted ${slot} ${spellBallot({ round: nextRound(model), node: leader })} ${proposed} on ${spellNode(leader)}`,
     `expect chosen ${slot} ${proposed} in fact`,
   ];
 }

@@ -1,7 +1,7 @@
 // The table solver of Multi-Paxos.
-import { memoizeByObject, nodeName, phrase, type NodeId } from '../../../base/index.ts';
+import { memoizeByObject, nodeName, phrase, spellNode, type NodeId } from '../../../base/index.ts';
 import { MAX_TABLE_NODES, tableToScenario, type LogTable } from '../../../core/table/log-table.ts';
-import { formatTableBallot } from '../../../core/table/table-value.ts';
+import { spellTableBallot } from '../../../core/table/table-value.ts';
 import { no, undecided, type TableClaim, type TableDecision, type TableSolver } from '../../../core/table/table-solver.ts';
 import { NO_BALLOT, type Ballot } from '../../../consensus/index.ts';
 import { decideChosen, findVisibleChoice } from './decide-chosen.ts';
@@ -63,7 +63,7 @@ function demonstrateRenumbered(model: TableModel, claim: TableClaim): string | n
   const scenario = claim.kind === 'elected' && claim.round !== undefined ? null : demonstrate(withPlainBallots(model), claim);
   if (scenario === null) return null;
   const rounds = model.ballots.flatMap(({ ballot, isListed }, rank) =>
-    isListed ? [`${formatTableBallot(ballot)} is round ${rank + 1}`] : [],
+    isListed ? [`${spellTableBallot(ballot)} is round ${rank + 1}`] : [],
   );
   const about =
     'about This run renumbers the ballots of the table in the same order, because a candidate in Synod promises its own ballot.';
@@ -83,7 +83,7 @@ function demonstrationLines(model: TableModel, completed: LogTable, claim: Table
   const quorum = setOfNodes(decision.quorum);
   if (claim.kind === 'noOp') return [start, ...proposalLines(model, quorum, claim.slot, null, claim.election?.leader)];
   if (claim.kind === 'elected')
-    return [start, ...electionLines(model, claim.node, quorum, claim.round), `expect leader ${nodeName(claim.node)}`];
+    return [start, ...electionLines(model, claim.node, quorum, claim.round), `expect leader ${spellNode(claim.node)}`];
   const votes = votesInSlot(model, claim.slot);
   const value = claim.node === null ? null : votes.values[claim.node - 1]!;
   if (claim.kind !== 'chosen') return [start, ...proposalLines(model, quorum, claim.slot, value)];

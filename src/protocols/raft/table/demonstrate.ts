@@ -1,5 +1,5 @@
 // Writes the scenarios that show a "yes" verdict. Each scenario ends with `expect` lines that check the claim on the engine.
-import { formatAddress, formatNodeList, nodeName, type NodeId, type Slot } from '../../../base/index.ts';
+import { formatWordList, spellAddress, spellNode, type NodeId, type Slot } from '../../../base/index.ts';
 import { tableToScenario, type LogTable } from '../../../core/table/log-table.ts';
 import { entryCommandText, tableEntryToOperation } from '../../../core/table/table-value.ts';
 import type { TableClaim } from '../../../core/table/table-solver.ts';
@@ -39,11 +39,12 @@ export function writeDemonstration(
   return `title ${title!}\n${lines.join('\n')}\n`;
 }
 
-const expectLog = ({ id, log }: TableServer): string => `expect log ${log.length === 0 ? 'empty' : log.terms.join(' ')} on ${nodeName(id)}`;
+const expectLog = ({ id, log }: TableServer): string =>
+  `expect log ${log.length === 0 ? 'empty' : log.terms.join(' ')} on ${spellNode(id)}`;
 
 function showPossible(table: LogTable, servers: readonly TableServer[], { leaderships }: History): string[] {
   const withTerm = servers.filter((s) => s.term !== null && s.term > 0);
-  const expectations = [...servers.map(expectLog), ...withTerm.map((s) => `expect term t${s.term!} on ${nodeName(s.id)}`)];
+  const expectations = [...servers.map(expectLog), ...withTerm.map((s) => `expect term t${s.term!} on ${spellNode(s.id)}`)];
   const entries = leaderships.reduce((sum, { log, term }) => sum + log.length - prefixBeforeTerm(log, term).length, 0);
   if (entries > MAX_SCRIPTED_ENTRIES || leaderships.length > MAX_SCRIPTED_LEADERSHIPS)
     return [
@@ -51,7 +52,7 @@ function showPossible(table: LogTable, servers: readonly TableServer[], { leader
       'about The table is too large to rebuild from empty disks, so this run starts from it.',
       tableToScenario(table),
       ...servers.map(
-        ({ id, log }) => `expect ${log.length === 0 ? 'log empty' : `stored ${log.length} t${lastTerm(log)}`} on ${nodeName(id)}`,
+        ({ id, log }) => `expect ${log.length === 0 ? 'log empty' : `stored ${log.length} t${lastTerm(log)}`} on ${spellNode(id)}`,
       ),
     ];
 
@@ -59,7 +60,7 @@ function showPossible(table: LogTable, servers: readonly TableServer[], { leader
   const lines = leaderships.flatMap((l) => leadershipLines(logs, l, (index) => commandOf(table, index, l.term)));
   const tookPart = (s: TableServer): boolean =>
     leaderships.some((l) => l.term === s.term && [...l.voters, ...l.copies.map(({ id }) => id)].includes(s.id));
-  const timeouts = withTerm.filter((s) => !tookPart(s)).map((s) => `timeout ${nodeName(s.id)} term ${s.term!}`);
+  const timeouts = withTerm.filter((s) => !tookPart(s)).map((s) => `timeout ${spellNode(s.id)} term ${s.term!}`);
   if (timeouts.length > 0)
     lines.push('', '# Elections without a winner raise the remaining terms.', disconnectAll(logs), ...timeouts, 'run until synced');
   return [
@@ -90,12 +91,12 @@ function showFuture(
   const start = tableToScenario(table, SCRIPTED_CLUSTER_OPTIONS);
   const term = (history === null ? highestTermOf(servers) : finalTermOf(history)) + 1;
   if (claim.kind === 'elected')
-    return [`${nodeName(claim.node)} is elected`, start, '', ...electionLines(claim.node, term), `expect leader ${nodeName(claim.node)}`];
+    return [`${spellNode(claim.node)} is elected`, start, '', ...electionLines(claim.node, term), `expect leader ${spellNode(claim.node)}`];
 
   const { slot } = claim;
   if (claim.node === null) {
     const leader = electableServersWith(logs, null, slot)[0]!;
-    return [`${nodeName(leader)} appends a new entry at index ${slot}`, start, ...commitThrough(leader, logs[leader - 1]!, term, slot)];
+    return [`${spellNode(leader)} appends a new entry at index ${slot}`, start, ...commitThrough(leader, logs[leader - 1]!, term, slot)];
   }
   const entry = prefixOf(logs[claim.node - 1]!, slot);
   if (claim.kind === 'lost') {
@@ -105,7 +106,7 @@ function showFuture(
     );
     if (lines.length > 0) lines.push('heal');
     return [
-      `${nodeName(leader)} replaces ${formatEntry(entry)}`,
+      `${spellNode(leader)} replaces ${formatEntry(entry)}`,
       start,
       ...lines,
       ...commitThrough(leader, logs[leader - 1]!, term + overwrites.length, slot),
@@ -117,7 +118,7 @@ function showFuture(
     claim.kind === 'proposed'
       ? electableServersWith(logs, entry, slot)[0]!
       : electableServers(logs).toSorted((a, b) => compareLogs(logs[a - 1]!, logs[b - 1]!))[0]!;
-  return [`${nodeName(leader)} keeps ${formatEntry(entry)}`, start, ...before, ...commitThrough(leader, logs[leader - 1]!, term, slot)];
+  return [`${spellNode(leader)} keeps ${formatEntry(entry)}`, start, ...before, ...commitThrough(leader, logs[leader - 1]!, term, slot)];
 }
 
 /** Elects the leader, extends its log to `index` if needed, and expects its entry at that index to be committed on every server. */
@@ -148,14 +149,14 @@ const SCRIPTED_CLUSTER_OPTIONS = 'timeout=10s resend=30ms window=64 checkpoint=0
 const connectOnly = (logs: readonly TermLog[], group: readonly NodeId[]): string => {
   const alone = otherServers(logs, group);
   const groups = [group.toSorted((a, b) => a - b), ...alone.map((id) => [id])].filter((ids) => ids.length > 0);
-  return groups.length === 1 ? 'heal' : `partition ${groups.map((ids) => ids.map(formatAddress).join(' ')).join(' | ')}`;
+  return groups.length === 1 ? 'heal' : `partition ${groups.map((ids) => ids.map(spellAddress).join(' ')).join(' | ')}`;
 };
 
 const disconnectAll = (logs: readonly TermLog[]): string => connectOnly(logs, []);
 
 const electionLines = (leader: NodeId, term: number): string[] => [
-  `timeout ${nodeName(leader)} term ${term}`,
-  `run until leader ${nodeName(leader)}`,
+  `timeout ${spellNode(leader)} term ${term}`,
+  `run until leader ${spellNode(leader)}`,
 ];
 
 /** Returns one `command` line for each run of equal commands. */
@@ -163,7 +164,7 @@ function commandLines(leader: NodeId, commands: readonly string[]): string[] {
   const starts = commands.flatMap((command, i) => (command === commands[i - 1] ? [] : [i]));
   return starts.map((start, i) => {
     const times = (starts[i + 1] ?? commands.length) - start;
-    return `command ${commands[start]!} to ${nodeName(leader)}${times > 1 ? ` ${times} times` : ''}`;
+    return `command ${commands[start]!} to ${spellNode(leader)}${times > 1 ? ` ${times} times` : ''}`;
   });
 }
 
@@ -177,20 +178,20 @@ function leadershipLines(logs: TermLog[], leadership: ElectedLeadership, command
   const appends = log.length > inherited;
   const lines = [
     '',
-    `# Term ${term}: ${nodeName(leader)} is elected by ${formatNodeList(voters)}.`,
+    `# Term ${term}: ${spellNode(leader)} is elected by ${formatWordList(voters.map(spellNode))}.`,
     connectOnly(logs, voters),
     ...electionLines(leader, term),
   ];
-  if (!appends) lines.push(`# ${nodeName(leader)}’s no-op never reaches its disk.`, `stall ${nodeName(leader)} 10s`);
+  if (!appends) lines.push(`# ${spellNode(leader)}’s no-op never reaches its disk.`, `stall ${spellNode(leader)} 10s`);
 
   for (const { id, log: copy } of copies.filter((c) => c.log.length <= inherited))
     lines.push(
-      `# ${nodeName(id)} crashes before the entries after index ${copy.length} reach its disk.`,
+      `# ${spellNode(id)} crashes before the entries after index ${copy.length} reach its disk.`,
       connectOnly(logs, [leader, id]),
-      `run until stored ${copy.length} t${lastTerm(copy)} on ${nodeName(id)}`,
-      `crash ${nodeName(id)} keeping ${copy.length - commonPrefix(logs[id - 1]!, copy).length}`,
+      `run until stored ${copy.length} t${lastTerm(copy)} on ${spellNode(id)}`,
+      `crash ${spellNode(id)} keeping ${copy.length - commonPrefix(logs[id - 1]!, copy).length}`,
       disconnectAll(logs),
-      `restart ${nodeName(id)}`,
+      `restart ${spellNode(id)}`,
     );
 
   const receivers = [{ id: leader, log }, ...copies].filter((c) => c.log.length > inherited);
@@ -201,14 +202,14 @@ function leadershipLines(logs: TermLog[], leadership: ElectedLeadership, command
     lines.push(
       connectOnly(logs, group),
       ...commandLines(leader, commands),
-      `run until ${group.map((id) => `synced ${length} t${term} on ${nodeName(id)}`).join(' and ')}`,
+      `run until ${group.map((id) => `synced ${length} t${term} on ${spellNode(id)}`).join(' and ')}`,
     );
     appended = length;
   }
 
   logs[leader - 1] = log;
   for (const copy of copies) logs[copy.id - 1] = copy.log;
-  lines.push(disconnectAll(logs), `crash ${nodeName(leader)} keeping 0`, `restart ${nodeName(leader)}`, 'run 10ms');
+  lines.push(disconnectAll(logs), `crash ${spellNode(leader)} keeping 0`, `restart ${spellNode(leader)}`, 'run 10ms');
   return withoutRepeatedPartitions(lines);
 }
 

@@ -5,7 +5,7 @@ import { findBuiltInScenario } from '../../../core/scenario/built-in-scenarios.t
 import type { Step } from '../../../core/view/board/step.ts';
 import { continueWithConsent, finishStory, openStory, pressNextUntil, stepOf, storyOf } from './story-testing.ts';
 import type { HostTestPage } from '../testing.ts';
-import { notate, setCurrentNotation } from '../../../base/index.ts';
+import { setCurrentNotation } from '../../../base/index.ts';
 
 const textOf = ({ headline, sentences }: Step): string => [headline, ...sentences].join(' ');
 const readAll = async (page: HostTestPage): Promise<Step[]> => [stepOf(page), ...(await pressNextUntil(page))];
@@ -42,7 +42,7 @@ describe.each([
     const page = await openStory(id);
     onTestFinished(() => setCurrentNotation({}));
     await page.request('display-notation', { notation: 'values=plain' });
-    const text = notate((await readAll(page)).map(textOf).join('\n'));
+    const text = (await readAll(page)).map(textOf).join('\n');
     expect(storyOf(page).status).toBe('finished');
     expect(text).toContain('its own variable to add');
     expect(text).not.toMatch(/\b[vxyz]\b/);

@@ -1,18 +1,9 @@
 // Collects each branch's timeline markers and leader spans as events occur. Both are bounded: the least important markers are dropped
 // first, and their number is reported.
-import {
-  isDefaultNotation,
-  byVocabulary,
-  currentNotation,
-  withNotation,
-  type EventNumber,
-  type Micros,
-  type NodeId,
-  type Notation,
-} from '../../../base/index.ts';
+import type { EventNumber, Micros, NodeId, Terms } from '../../../base/index.ts';
 import type { Branch } from '../../../core/history/branch.ts';
 import type { Moment } from '../../../core/history/moment.ts';
-import { formatBallot } from '../../../consensus/ballot.ts';
+import { formatBallot, type Ballot } from '../../../consensus/ballot.ts';
 import {
   nodeStateReaderOf,
   type Violation,
@@ -21,7 +12,7 @@ import {
   type NormalizedEventRecord,
 } from '../../../core/sim/index.ts';
 import type { TimelineMarker } from '../../../core/narration/described-event.ts';
-import { timelineMarkersOf } from '../../../core/narration/timeline-markers.ts';
+import { findTimelineMarkers, wordMarker, type UnwordedMarker } from '../../../core/narration/timeline-markers.ts';
 import type { LeaderSpan, RunViewModel } from '../protocol.ts';
 import type { TimelineObserver } from '../../../core/history/timeline-options.ts';
 import { invariantNameOf } from '../../../core/view/labels.ts';
@@ -46,16 +37,14 @@ const MARKER_PRIORITY: readonly TimelineMarker['kind'][] = [
   'lost',
 ];
 
-interface OpenLeaderSpan extends LeaderSpan {
+interface OpenLeaderSpan extends Omit<LeaderSpan, 'ballot'> {
+  readonly ballot: Ballot;
   readonly fromEvent: EventNumber;
   readonly toEvent: EventNumber | null;
 }
 
-/** A marker outlives the current notation, so it has both wordings, and its keys and values are protected. */
-interface StoredMarker extends TimelineMarker {
-  /** Absent if `text` serves both vocabularies. */
-  readonly proposalText?: string;
-}
+/** A violation is worded when its event executes. */
+type StoredMarker = UnwordedMarker | TimelineMarker;
 
 interface BranchTimelineMarkers {
   marks: StoredMarker[];
@@ -71,7 +60,7 @@ export class TimelineMarkerCollector implements TimelineObserver {
     const violated = moment.violation !== null && moment.violation.event === record.number;
     if (!violated && !mayMark(record)) return;
     const track = this.of(branch);
-    track.marks.push(...makeStoredMarkers(event, moment));
+    track.marks.push(...findTimelineMarkers(event, moment.world));
     if (violated) track.marks.push(violationMark(event, moment));
     if (track.marks.length > MAX_MARKS) dropMarkers(track);
     if (!moment.world.config.oneValue) updateLeaderSpans(track, record);
@@ -105,12 +94,12 @@ export class TimelineMarkerCollector implements TimelineObserver {
   }
 
   /** `violation` is the branch's violation in the current notation. */
-  frameOf(branch: Branch, violation: Violation | null = null): Pick<RunViewModel, 'marks' | 'marksOmitted' | 'leaderSpans'> {
+  frameOf(branch: Branch, terms: Terms, violation: Violation | null = null): Pick<RunViewModel, 'marks' | 'marksOmitted' | 'leaderSpans'> {
     const { marks, omitted, leaderSpans } = this.of(branch);
     return {
-      marks: marks.map((mark) => toDisplayedMarker(mark, violation)),
+      marks: marks.map((mark) => toDisplayedMarker(mark, terms, violation)),
       marksOmitted: omitted,
-      leaderSpans: leaderSpans.map(({ from, to, node, ballot }) => ({ from, to, node, ballot })),
+      leaderSpans: leaderSpans.map(({ from, to, node, ballot }) => ({ from, to, node, ballot: formatBallot(ballot) })),
     };
   }
 }
@@ -132,18 +121,9 @@ function mayMark({ happening, notes, worldNotes }: NormalizedEventRecord): boole
   return worldNotes.some((n) => n.kind === 'crashed' || n.kind === 'dropped');
 }
 
-function makeStoredMarkers(event: AnyEventRecord, { world }: Moment): StoredMarker[] {
-  // Any notation but the default protects keys and values.
-  const writeWith = (words: Required<Notation>['words']): readonly TimelineMarker[] =>
-    withNotation({ names: 'S1', words }, () => timelineMarkersOf(event, world));
-  const proposalTexts = writeWith('proposal').map(({ text }) => text);
-  return writeWith('ballot').map((mark, i) => (mark.text === proposalTexts[i] ? mark : { ...mark, proposalText: proposalTexts[i]! }));
-}
-
-function toDisplayedMarker({ proposalText, ...mark }: StoredMarker, violation: Violation | null): TimelineMarker {
-  if (mark.kind === 'violation' && violation !== null) return { ...mark, text: describeViolation(violation) };
-  const text = byVocabulary(mark.text, proposalText ?? mark.text);
-  return { ...mark, text: isDefaultNotation(currentNotation()) ? text : text };
+function toDisplayedMarker(mark: StoredMarker, terms: Terms, violation: Violation | null): TimelineMarker {
+  if ('subject' in mark) return wordMarker(mark, terms);
+  return violation === null ? mark : { ...mark, text: describeViolation(violation) };
 }
 
 const describeViolation = ({ invariant, says }: Violation): string => `${invariantNameOf(invariant)} is violated: ${says}`;
@@ -167,7 +147,7 @@ function updateLeaderSpans(track: BranchTimelineMarkers, record: NormalizedEvent
   for (const n of notes) {
     if (n.kind === 'elected') {
       endLeaderSpan(track, 0, number, at);
-      const leaderSpan = { from: at, to: null, fromEvent: number, toEvent: null, node: actor, ballot: formatBallot(n.ballot) };
+      const leaderSpan = { from: at, to: null, fromEvent: number, toEvent: null, node: actor, ballot: n.ballot };
       track.leaderSpans.push(leaderSpan);
       if (track.leaderSpans.length > MAX_LEADER_SPANS) track.leaderSpans.shift();
     } else if (endsLeadership(n)) endLeaderSpan(track, actor, number, at);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { notate, withNotation } from '../../../base/index.ts';
+import { withNotation } from '../../../base/index.ts';
 import { COURSE_NOTATION } from '../../../base/notation/testing.ts';
 import { advanceTimeline, makeTestTimeline } from '../../../core/history/testing.ts';
 import type { Timeline } from '../../../core/history/timeline.ts';
@@ -19,7 +19,7 @@ function readKeyAt(timeline: Timeline, event: number): void {
 }
 
 const displayedName = ({ current, header }: Timeline): string =>
-  withNotation(COURSE_NOTATION, () => notate(formatBranchName(current, header.config)));
+  withNotation(COURSE_NOTATION, () => formatBranchName(current, header.config));
 
 it('converts the node in a suggested name, but not the key', () => {
   const timeline = startTimeline();

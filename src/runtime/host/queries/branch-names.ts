@@ -24,7 +24,7 @@ function listNamingInputs({ journal, inherited, parent }: Branch): DivergingInpu
   return [...(own ? [{ entry: own, without: false }] : []), ...(undone ? [{ entry: undone, without: true }] : [])];
 }
 
-/** A suggested name is written again from its input, so that a notation converts only its nodes. Any other name stays as it is. */
+/** A suggested name is written again from its input, in the current notation. Any other name stays as it is. */
 export function formatBranchName(branch: Branch, config: HasProtocolName): string {
   const { name } = branch;
   if (isDefaultNotation(currentNotation())) return name;

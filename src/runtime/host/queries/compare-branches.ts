@@ -15,6 +15,7 @@ import { describeEventWithViolation } from './describe-checked-event.ts';
 import type { RestoreProgress } from '../../../core/history/restore.ts';
 import { invariantNameOf } from '../../../core/view/labels.ts';
 import { formatBranchName } from './branch-names.ts';
+import { rewordViolation } from './reword-violations.ts';
 import { ONE_VALUE_SLOT } from '../../../consensus/one-value.ts';
 
 function summarizeOutcome({ event, at, world, checks, counters, violation }: Moment): RunOutcomeSummary {
@@ -75,6 +76,12 @@ interface BranchCursor {
   readonly meanwhile: Moment;
 }
 
+/** `moment` must be a copy. */
+function withRewordedViolation(t: Timeline, branch: Branch, moment: Moment): Moment {
+  moment.violation = rewordViolation(t, moment, { journal: branch.journal, momentAt: (event) => t.momentOf(branch, event) });
+  return moment;
+}
+
 /** Copies the required state from the timeline, so the returned generator is independent of it. */
 export function beginBranchComparison(t: Timeline, a: Branch, b: Branch): Generator<RestoreProgress, BranchComparison> {
   const divergence = findDivergenceEvent(a, b);
@@ -86,8 +93,8 @@ export function beginBranchComparison(t: Timeline, a: Branch, b: Branch): Genera
     moment: t.momentOf(branch, Math.max(0, divergence - EVENTS_BEFORE_FORK)),
     events: [],
     recent: [],
-    end: t.momentOf(branch, branch.tipEvent),
-    meanwhile: t.momentOfTime(branch, until),
+    end: withRewordedViolation(t, branch, t.momentOf(branch, branch.tipEvent)),
+    meanwhile: withRewordedViolation(t, branch, t.momentOfTime(branch, until)),
   });
   return compare(makeCursor(a), makeCursor(b), divergence, until);
 }

@@ -1,5 +1,4 @@
 // Queries about past events and messages, which are recovered by replay.
-import { notate } from '../../../base/index.ts';
 import type { Moment } from '../../../core/history/moment.ts';
 import { replayEventRange } from '../../../core/history/searching.ts';
 import type { DescribedEvent } from '../../../core/narration/described-event.ts';
@@ -64,7 +63,7 @@ function makeEventMatcher(filter: EventFilter): (record: AnyEventRecord, moment:
     const d = describeEventWithViolation(record, moment);
     if (filter.notableOnly && d.interest === 'routine') return null;
     if (filter.topics.length > 0 && !d.topics.some((t) => filter.topics.includes(t))) return null;
-    if (text !== '' && !contains(d.text) && !contains(notate(d.text)) && d.command.toLowerCase() !== text) return null;
+    if (text !== '' && !contains(d.text) && d.command.toLowerCase() !== text) return null;
     return d;
   };
 }

@@ -1,5 +1,5 @@
 // A scenario's description and suggestions, as a run stores them and as the page shows them.
-import { currentNotation, truncateText, type EventNumber } from '../../../base/index.ts';
+import { currentNotation, notateProse, truncateText, type EventNumber } from '../../../base/index.ts';
 import { findForkParent } from '../../../core/history/branch.ts';
 import { ANNOTATION_LIMITS, type Introduction } from '../../../core/history/run-annotations.ts';
 import type { LoadedScenario } from '../../../core/scenario/execute-scenario.ts';
@@ -28,11 +28,12 @@ export async function loadIntroductionWording(): Promise<void> {
   ({ rewordBuiltInProse } = await import('../../../core/scenario/built-in-scenarios.ts'));
 }
 
-/** Returns the run's title and introduction in the current vocabulary. */
+/** Returns the run's title and introduction in the current notation. */
 export function wordIntroduction({ timeline: { annotations } }: LiveRun): ScenarioProse | undefined {
   if (annotations.introduction === undefined) return undefined;
   const stored = { ...annotations.introduction, title: annotations.title };
-  return rewordBuiltInProse?.(stored) ?? stored;
+  const { title, description, suggestions } = rewordBuiltInProse?.(stored) ?? stored;
+  return { title, description: notateProse(description), suggestions: suggestions.map((text) => notateProse(text)) };
 }
 
 /** Whether the zoomed-out board has moved on from `opening`, and has had no step since but the first election. */

@@ -1,6 +1,6 @@
 // Display units, scales and steps of config fields. The fields and their ranges are defined in core/sim/config/config.ts, and values keep that
 // table's units.
-import { capitalize, formatDuration, formatInteger, groupBy, nodeName } from '../../../base/index.ts';
+import { capitalize, formatDuration, formatInteger, groupBy, nodeName, notateProse } from '../../../base/index.ts';
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/types.ts';
 import type { ConfigFieldSpec } from '../../../core/sim/config/field-spec.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/config/fields.ts';
@@ -109,7 +109,7 @@ export const isConfigOptionAvailable = (choice: string, current: string, protoco
   choice === current || choice !== 'follower-lease' || protocolUsesSetting({ protocol }, 'followerLeaseMicros');
 
 export const describeSetting = (name: ConfigFieldName, config: HasProtocolName): string =>
-  protocolHelpOf(config).settings[name] ?? CONFIG_FIELDS[name].description;
+  protocolHelpOf(config).settings[name] ?? notateProse(CONFIG_FIELDS[name].description);
 
 interface FieldSliderRange {
   readonly min: number;

@@ -1,6 +1,7 @@
 // A bookmark's caption, text and question, in place of the step's caption. Choosing an answer reveals the right one.
 import { Eye, Lock, Pencil } from 'lucide-react';
-import { composeSlide, slideTexts, verbatimQuestion } from '../../../core/view/board/draw-slide.ts';
+import { notateProse } from '../../../base/index.ts';
+import { composeSlide, slideTexts } from '../../../core/view/board/draw-slide.ts';
 import { AnswerList } from '../../kit/AnswerList.tsx';
 import { Button } from '../../kit/Button.tsx';
 import { CommandIconButton } from '../../kit/CommandButton.tsx';
@@ -18,9 +19,8 @@ export function BookmarkText({ bookmark, response, isOpen }: CurrentBookmark) {
   const isReadOnly = useRunState((s) => s.run?.readOnly);
   const embed = useUiState((c) => c.embed);
   const { headline, reason } = slideTexts(composeSlide(frame.board?.step ?? null, bookmark, !isOpen), frame);
-  const question = verbatimQuestion(bookmark.question);
   // An assignment's goals are stored in the bookmark's text as scenario syntax, which is not for display.
-  const { assignment } = bookmark;
+  const { question, assignment } = bookmark;
   // A color could give away the answer to an open question.
   const colors = isOpen ? undefined : explainFrame(frame, false).colors;
   const answers = (question?.answers ?? []).map(({ text: content, right }, i) => ({
@@ -63,7 +63,7 @@ export function BookmarkText({ bookmark, response, isOpen }: CurrentBookmark) {
           </Status>
         </>
       )}
-      {assignment !== undefined && <p>{assignment.question}</p>}
+      {assignment !== undefined && <p>{notateProse(assignment.question)}</p>}
       {reason !== '' && (
         <p>
           <ColoredText text={reason} colors={colors} />

@@ -1,15 +1,13 @@
 // Prose in which names have the colors of their things on the board.
-import { notate } from '../../../base/index.ts';
 import { findColoredRanges, type NameColors } from '../../../core/view/board/caption-colors.ts';
 import type { ColoredRange } from '../../../core/view/drawing/shapes.ts';
 import { TranslatableText } from '../../kit/TranslatableText.tsx';
 
 export function ColoredText({ text, colors = new Map() }: { readonly text: string; readonly colors?: NameColors | undefined }) {
-  return <ColoredSlice key={text} text={notate(text)} ranges={findColoredRanges(text, colors)} />;
+  return <ColoredSlice key={text} text={text} ranges={findColoredRanges(text, colors)} />;
 }
 
 interface ColoredSliceProps {
-  /** The whole text, already converted to the notation. */
   readonly text: string;
   readonly ranges: readonly ColoredRange[];
   readonly from?: number;

@@ -1,6 +1,6 @@
 // The bar of episodes. Each step has a cell that lasts until the next step. A click goes to the step, and a drag moves through time.
 import { useLayoutEffect, useRef, useState, type MouseEvent, type PointerEvent, type ReactNode } from 'react';
-import { notate, type Micros } from '../../../base/index.ts';
+import type { Micros } from '../../../base/index.ts';
 import { captionOf, type NearbySequence, type SequenceItem } from '../../../core/view/board/sequence.ts';
 import { useElementMetrics } from '../../kit/observe-size.ts';
 import { seekTime } from '../../state/controls/actions.ts';
@@ -77,7 +77,7 @@ export function EpisodeBar({ sequence, chapters, isTimed, isOpenEnded }: Episode
       ref={ref}
       className="step-markers"
       aria-label="Steps"
-      data-title={notate(shown[currentIndex]?.title ?? '')}
+      data-title={shown[currentIndex]?.title ?? ''}
       data-one-title={sharesOneTitle(shown, width / rem) || undefined}
       onPointerDown={({ clientX }) => (pressedAt.current = clientX)}
       onPointerMove={drag}

@@ -1,6 +1,6 @@
 // Prose in which a technical term opens its definition. The definitions are in the second stage.
 import { useEffect, type KeyboardEvent, type MouseEvent } from 'react';
-import { capitalize, notate, phrase } from '../../../base/index.ts';
+import { capitalize, phrase } from '../../../base/index.ts';
 import { protocolHelpOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import { hideTooltip, showTooltip, useTooltipStore } from '../../kit/Tooltip.tsx';
 import { queueAnnouncement } from '../../state/page/announcements.ts';
@@ -35,13 +35,12 @@ export function GlossaryText(props: {
   readonly linkedElsewhere?: string;
   readonly colors?: NameColors | undefined;
 }) {
-  // The colored ranges refer to the converted text.
-  const [text, linkedElsewhere] = [notate(props.text), notate(props.linkedElsewhere ?? '')];
+  const { text, linkedElsewhere = '', colors = new Map() } = props;
   const protocol = useRunState((s) => s.frame?.config.protocol ?? DEFAULT_PROTOCOL);
   const isExercise = useRunState((s) => s.frame?.config.rules?.isExercise);
   const skipped = findTerms(linkedElsewhere, protocol).map(({ term }) => term);
   const uses = findTerms(text, protocol).filter(({ term }) => !skipped.includes(term) && (!isExercise || isLinkedInExercise(term)));
-  const ranges = findColoredRanges(props.text, props.colors ?? new Map());
+  const ranges = findColoredRanges(text, colors);
   useEffect(() => hideDefinition, [text]);
   // A translator may replace a term's element by a copy, so the parent handles the events.
   const open = (event: MouseEvent | KeyboardEvent): void => {

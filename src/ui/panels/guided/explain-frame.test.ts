@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { eachByTier } from '../../../base/tier-testing.ts';
-import { notate, withNotation } from '../../../base/index.ts';
+import { withNotation } from '../../../base/index.ts';
 import type { ClaimKind } from '../../../core/claims/claim.ts';
 import { buildBoardFrame } from '../../../core/steps/display/project-board.ts';
 import { openSteppedScenario } from '../../../core/steps/testing.ts';
@@ -24,7 +24,7 @@ const failover = framesOf('failover');
 const frameAt = (kind: ClaimKind): Frame => failover.find(({ board }) => board!.step!.kind === kind)!;
 
 const listColored = (text: string, colors: NameColors): string[] =>
-  findColoredRanges(text, colors).map(({ start, end, color }) => `${notate(text).slice(start, end)}: ${color}`);
+  findColoredRanges(text, colors).map(({ start, end, color }) => `${text.slice(start, end)}: ${color}`);
 
 it.each([
   ['crash', 'n5: var(--bad)'],

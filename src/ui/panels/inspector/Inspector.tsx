@@ -101,7 +101,7 @@ function NodeDetails({ id, frame }: { readonly id: number; readonly frame: Frame
     return (
       <InspectorSummary>
         There is no {nodeName(id)} in this cluster, which has{' '}
-        {frame.nodes.length === 1 ? 'one node' : `n1 to ${nodeName(frame.nodes.length)}`}.
+        {frame.nodes.length === 1 ? 'one node' : `${nodeName(1)} to ${nodeName(frame.nodes.length)}`}.
       </InspectorSummary>
     );
   return (

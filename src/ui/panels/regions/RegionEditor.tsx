@@ -1,6 +1,6 @@
 // Places nodes and clients in regions, using a preset, a map or a table.
 import { useState } from 'react';
-import { formatAddress, formatWordList, notate, type Address } from '../../../base/index.ts';
+import { formatAddress, formatWordList, type Address } from '../../../base/index.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config/config.ts';
 import { DEPLOYMENT_PRESETS } from '../../../core/sim/config/deployments.ts';
 import {
@@ -67,7 +67,7 @@ function RegionMap({ config, disabled, onChange, selected }: RegionSettingsProps
             style={{ left: `${((x - VIEW.x) / VIEW.width) * 100}%`, top: `${((y - VIEW.y) / VIEW.height) * 100}%` }}
             aria-label={label}
             title={label}
-            data-names={notate(names.length > MAX_NAMES_SHOWN ? `${names[0]!} +${names.length - 1}` : names.join(' ')) || undefined}
+            data-names={(names.length > MAX_NAMES_SHOWN ? `${names[0]!} +${names.length - 1}` : names.join(' ')) || undefined}
             disabled={disabled}
             onClick={() => onChange(moveToRegion(config, selected, region))}
           />

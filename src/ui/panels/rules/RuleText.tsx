@@ -1,5 +1,5 @@
 // Displays the text of one rule from SPEC.md.
-import { notate, withNotation } from '../../../base/index.ts';
+import { notateProse, withDefaultNotation } from '../../../base/index.ts';
 import { parseInlineMarkdown } from '../../../core/markdown/markup.ts';
 import { Markup } from '../../kit/Markup.tsx';
 import { protocolHelpOf, termsOf } from '../../../core/sim/protocol/protocol-catalog.ts';
@@ -14,14 +14,16 @@ export function RuleText({ code, protocol }: { readonly code: string; readonly p
   const check = protocolHelpOf({ protocol }).checkTitles[code];
   const rule = RULES.get(`./${protocolHelpOf({ protocol }).specFile}`)?.get(code) ?? (check && { code, about: 'Invariant', text: check });
   if (!rule) return null;
-  const hasOtherWords = termsOf({ protocol }) !== withNotation({}, () => termsOf({ protocol })) && /ballot|(?<!-)vote/i.test(rule.text);
+  const hasOtherWords =
+    termsOf({ protocol }).ballot.singular !== withDefaultNotation(() => termsOf({ protocol }).ballot.singular) &&
+    /ballot|(?<!-)vote/i.test(rule.text);
   return (
     <section className="rule">
       <h3>
         <span className="mono">{rule.code}</span> {rule.about}
       </h3>
       <p>
-        <Markup nodes={parseInlineMarkdown(notate(rule.text))} />
+        <Markup nodes={parseInlineMarkdown(notateProse(rule.text))} />
       </p>
       {hasOtherWords && (
         <p className="kit-note">

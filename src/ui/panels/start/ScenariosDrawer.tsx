@@ -1,7 +1,7 @@
 // Lists the built-in scenarios by group. Only search results and the open scenario show their descriptions, to keep the list short.
 import { useState } from 'react';
 import { Play, RotateCcw, Table2 } from 'lucide-react';
-import { pluralize } from '../../../base/index.ts';
+import { notateProse, pluralize } from '../../../base/index.ts';
 import { LISTED_SCENARIOS, describeBuiltInScenario, type BuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
 import { MAX_QUERY_LENGTH } from '../../../core/text-search/parse-query.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';
@@ -79,11 +79,10 @@ function ScenarioRow({ scenario, current, showDescription }: ScenarioRowProps) {
     if (opened.ok) closeDrawerOnPhone();
   };
   const { title, description } = describeBuiltInScenario(scenario);
-  const display = (text: string): string => (current ? text : notateForOtherRun(text));
   return (
     <ListCard
-      title={display(title)}
-      description={display(description)}
+      title={title}
+      description={current ? notateProse(description) : notateForOtherRun(description)}
       status={current && <span className="kit-current-badge">open</span>}
       isCompact={!current && !showDescription}
       isCurrent={current}
@@ -101,7 +100,7 @@ function OpenScenarioDetails({ scenario, onRestart }: { readonly scenario: Built
       {scenario.suggestions.length > 0 && (
         <>
           <h4>Things to try</h4>
-          <TextList as="ol" items={describeBuiltInScenario(scenario).suggestions} />
+          <TextList as="ol" items={describeBuiltInScenario(scenario).suggestions.map((text) => notateProse(text))} />
         </>
       )}
       <div className="scenario-actions">

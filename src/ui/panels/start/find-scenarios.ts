@@ -1,4 +1,4 @@
-import { groupBy, perVocabulary } from '../../../base/index.ts';
+import { groupBy, perNotation } from '../../../base/index.ts';
 import { describeBuiltInScenario, LISTED_SCENARIOS, type BuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
 import { SearchIndex, type SearchDocument } from '../../../core/text-search/search-index.ts';
 
@@ -7,7 +7,7 @@ export function toSearchableScenario(scenario: BuiltInScenario): SearchDocument 
   return { title, keywords: `${scenario.id} ${scenario.group}`, description, details: suggestions.join('\n') };
 }
 
-const scenarioIndex = perVocabulary(() => new SearchIndex(LISTED_SCENARIOS.map(toSearchableScenario)));
+const scenarioIndex = perNotation(() => new SearchIndex(LISTED_SCENARIOS.map(toSearchableScenario)));
 
 /** Returns the listed scenarios that match the query, best first. A blank query matches all. */
 export function searchBuiltInScenarios(query: string): readonly BuiltInScenario[] {

@@ -6,7 +6,7 @@ import { scaleLinear } from 'd3-scale';
 import { useRunState } from '../../state/engine/run-state.ts';
 import { virtualNow } from '../../state/engine/frame-source.ts';
 import type { RunViewModel, BranchViewModel } from '../../../runtime/host/protocol.ts';
-import { formatTime, formatInteger, nodeName, pluralize, notate, type Terms } from '../../../base/index.ts';
+import { formatTime, formatInteger, nodeName, pluralize, type Terms } from '../../../base/index.ts';
 import { goToBookmark } from '../../state/playback/step-playback.ts';
 import { Tooltip } from '../../kit/Tooltip.tsx';
 import {
@@ -265,7 +265,7 @@ function BranchBar({ box, readOnly }: { readonly box: BranchBarLayout; readonly 
   return (
     <li className="branch" style={{ left: x, '--lane': lane }}>
       {renaming ? (
-        <RenameField name={notate(branch.name)} onDone={rename} />
+        <RenameField name={branch.name} onDone={rename} />
       ) : (
         <>
           <Tooltip text={`${describeBranch(box)} Click to switch to it.`}>

@@ -9,7 +9,7 @@ import { useRunState } from '../../state/engine/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { TextField } from '../../kit/Field.tsx';
-import { capitalize, type Slot, type Terms } from '../../../base/index.ts';
+import { capitalize, notateProse, type Slot, type Terms } from '../../../base/index.ts';
 import { protocolInfoOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import './until.css';
 import { ErrorMessage } from '../../kit/Status.tsx';
@@ -60,7 +60,7 @@ export const runUntilTargets = (t: Terms): readonly RunUntilOption[] => [
   {
     name: 'own',
     label: 'Custom condition',
-    description: 'Type a condition, such as “leader n3”. Combine conditions with “and” and “or”.',
+    description: notateProse('Type a condition, such as “leader n3”. Combine conditions with “and” and “or”.'),
   },
 ];
 
@@ -167,7 +167,7 @@ export function RunUntilDialog() {
         {target === 'own' && (
           <TextField
             label="Condition"
-            placeholder={hasLog ? 'applied 14 everywhere and leader n3' : 'sent Accept'}
+            placeholder={hasLog ? notateProse('applied 14 everywhere and leader n3') : 'sent Accept'}
             {...fieldProps(text, setText)}
           />
         )}

@@ -1,13 +1,13 @@
 // Keeps the open run's names, ballot labels and words out of the texts about other runs.
 import { useLayoutEffect } from 'react';
-import { notate, notationOf, printNotation, type Notation } from '../../../base/index.ts';
+import { notateProse, notationOf, printNotation, type Notation } from '../../../base/index.ts';
 import { notationOfRun, useNotation } from './notation.ts';
 import { useRunState } from '../engine/run-state.ts';
 import { namesToNotation } from '../../../core/table/table-notation.ts';
 import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 
-/** For a text that appears beside the open run. `line` is the other run's own notation. Call it while rendering. */
-export const notateForOtherRun = (text: string, line?: string): string => notate(text, notationOfRun(line));
+/** Converts the authored description of a run that is not open. Call it while rendering. */
+export const notateForOtherRun = (prose: string): string => notateProse(prose, notationOfRun());
 
 /** Exercises, exams and tables follow the open run's notation, except for the parts that suit only its cluster. */
 export function printInheritedNotation({ run, frame } = useRunState.getState()): string {

@@ -1,5 +1,5 @@
 // Advances the run until a scenario-language condition holds. An unmet or invalid condition is reported to the user.
-import { errorMessageOf, formatAddress, type NodeId } from '../../../base/index.ts';
+import { errorMessageOf, spellNode, type NodeId } from '../../../base/index.ts';
 import { violatedInvariantName } from '../../../core/view/labels.ts';
 import type { EngineReplies } from '../../../runtime/host/protocol.ts';
 import { crashNode } from '../controls/actions.ts';
@@ -43,11 +43,11 @@ async function notifyNotReached(condition: string): Promise<void> {
     (frame?.violation ?? null) === null
       ? 'The run was interrupted, or the condition did not hold within 100,000 events.'
       : `The run stopped first, because ${violatedInvariantName(frame)} is violated.`;
-  const { protectConditionText } = await import('../../../core/scenario/condition-syntax.ts');
-  showNotice({ id: 'until', title: `“${protectConditionText(condition)}” was not reached`, text: reason });
+  const { formatConditionText } = await import('../../../core/scenario/condition-syntax.ts');
+  showNotice({ id: 'until', title: `“${formatConditionText(condition)}” was not reached`, text: reason });
 }
 
 /** Rules D1–D3: advances to the node's next write and crashes the node before the write is synced. */
 export async function crashAtNextWrite(node: NodeId): Promise<void> {
-  if (await runUntilCondition(`write ${formatAddress(node)}`, false)) await crashNode(node);
+  if (await runUntilCondition(`write ${spellNode(node)}`, false)) await crashNode(node);
 }

@@ -1,13 +1,12 @@
 import { showNotice } from '../page/notices.ts';
-import { toOutputBlob, toOutputText } from '../../../runtime/files/write-text.ts';
 
 /** Returns whether the copy succeeded. Browsers require the write to start within the user gesture, but accept a promise for the text. */
 export async function writeToClipboard(text: string | Promise<string>): Promise<boolean> {
   try {
-    const blob = Promise.resolve(text).then((t) => toOutputBlob(t, 'text/plain'));
+    const blob = Promise.resolve(text).then((t) => new Blob([t], { type: 'text/plain' }));
     blob.catch(() => undefined); // The caller reports the error. This only prevents an unhandled rejection.
     // Firefox supports `ClipboardItem` from version 127.
-    if (typeof ClipboardItem === 'undefined') await navigator.clipboard.writeText(toOutputText(await text));
+    if (typeof ClipboardItem === 'undefined') await navigator.clipboard.writeText(await text);
     else await navigator.clipboard.write([new ClipboardItem({ 'text/plain': blob })]);
     return true;
   } catch {

@@ -1,11 +1,4 @@
-import { toOutputBlob, toOutputText } from '../../../runtime/files/write-text.ts';
-
 export function downloadText(name: string, text: string, type = 'application/json'): void {
-  downloadFile(name, toOutputBlob(text, type));
-}
-
-/** Saves what a user has written, such as code or a lesson, character for character. */
-export function downloadUserText(name: string, text: string, type = 'application/json'): void {
   downloadFile(name, new Blob([text], { type }));
 }
 
@@ -13,7 +6,7 @@ export function downloadFile(name: string, file: Blob): void {
   const url = URL.createObjectURL(file);
   const link = document.createElement('a');
   link.href = url;
-  link.download = toOutputText(name);
+  link.download = name;
   document.body.append(link);
   link.click();
   link.remove();

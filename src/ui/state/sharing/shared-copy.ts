@@ -9,7 +9,7 @@ import {
   type Audience,
   type PrivateContent,
 } from '../../../core/scenario/student-copy.ts';
-import { downloadUserText } from './download.ts';
+import { downloadText } from './download.ts';
 import { listFeatureHooks } from '../feature-registry.ts';
 import { showNotice } from '../page/notices.ts';
 import { revealsCode } from '../../../core/syntax/has-rule-code.ts';
@@ -92,7 +92,7 @@ export const fileNameOfCopy = (name: string, copy: SharedCopy): string =>
 /** Downloads `text`, which is already the chosen copy. If the copies differ, a notice says which one the file holds. */
 export function downloadCopy(completeName: string, text: string, copy: SharedCopy, type?: string): void {
   const name = fileNameOfCopy(completeName, copy);
-  downloadUserText(name, text, type);
+  downloadText(name, text, type);
   if (copy.privateContent.length === 0) return;
   const isStudentCopy = copy.audience === 'students';
   showNotice({

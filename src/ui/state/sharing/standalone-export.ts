@@ -1,7 +1,6 @@
 // Exports a run as a standalone page. The template is fetched on demand from the app's folder; a standalone page uses its own source.
 import { buildStandalonePage, standaloneTemplateNameOf, type EmbeddedRun } from '../../../core/trace/standalone-page.ts';
 import { standalonePageData } from './standalone.ts';
-import { toOutputBlob } from '../../../runtime/files/write-text.ts';
 
 export type StandalonePageOptions = Omit<EmbeddedRun, 'trace' | 'title'>;
 
@@ -11,7 +10,7 @@ export async function makeStandalonePage(trace: string, title: string, options: 
   const template = standalonePageData?.source ?? (await fetchTemplate(standaloneTemplateNameOf(run)));
   const filled = buildStandalonePage(template, run);
   if (!filled.ok) throw new Error(filled.error);
-  return toOutputBlob(filled.value, 'text/html;charset=utf-8');
+  return new Blob([filled.value], { type: 'text/html;charset=utf-8' });
 }
 
 /** Returns the template of this page's own build. The build names its path and version in the page, unlike the development server. */

@@ -12,7 +12,6 @@ import { findExamProblem, generateVariants, previewVariants, type ExamVariant, t
 import { generatePracticeQuestion } from '../model/generate-question.ts';
 import type { ExamQuestion, PracticeQuestionId } from '../model/question.ts';
 import { printMarkdownTable } from '../../../tables/model/text/markdown-table.ts';
-import { toOutputBlob, toOutputBytes } from '../../../../runtime/files/write-text.ts';
 
 export interface ExamProgress {
   readonly stage: 'questions' | 'sheets' | 'key';
@@ -39,7 +38,7 @@ export async function createExamFile(request: ExamRequest, context: JobContext<E
   });
   const name = titleToFileName(examTitleOf(request), 'exam');
   if (request.format === 'moodle')
-    return { name: `${name}-moodle.xml`, blob: toOutputBlob(renderExamMoodleXml(request, variants), 'application/xml') };
+    return { name: `${name}-moodle.xml`, blob: new Blob([renderExamMoodleXml(request, variants)], { type: 'application/xml' }) };
   const [extension, render] = request.format === 'pdf' ? (['pdf', renderPdf] as const) : (['tex', renderLatex] as const);
   context.emit({ stage: 'sheets', variantsDone: variants.length });
   const sheets = await render(buildExamSheets(request, variants));
@@ -47,7 +46,7 @@ export async function createExamFile(request: ExamRequest, context: JobContext<E
   // The command in the answer key reads the custom tables from these files.
   const questions = request.questions.map((each, index) => (each.table ? { ...each, tableFile: `question-${index + 1}.md` } : each));
   const tableFiles = questions.flatMap(({ table, tableFile }) =>
-    table ? [[tableFile!, toOutputBytes(printMarkdownTable(table))] as const] : [],
+    table ? [[tableFile!, new TextEncoder().encode(printMarkdownTable(table))] as const] : [],
   );
   const key = await render(buildAnswerKey({ ...request, questions }, variants));
   const archive = zipSync({ [`${name}.${extension}`]: sheets, [`${name}-key.${extension}`]: key, ...Object.fromEntries(tableFiles) });
@@ -59,4 +58,4 @@ async function renderPdf(document: PrintDocument): Promise<Uint8Array> {
   return new Uint8Array(await (await createDocumentPdf(document)).arrayBuffer());
 }
 
-const renderLatex = (document: PrintDocument): Uint8Array => toOutputBytes(toLatex(document));
+const renderLatex = (document: PrintDocument): Uint8Array => new TextEncoder().encode(toLatex(document));

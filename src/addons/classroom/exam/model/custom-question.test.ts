@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { notate, withNotation } from '../../../../base/index.ts';
+import { withNotation } from '../../../../base/index.ts';
 import { tableSolverOf } from '../../../../core/table/table-solver.ts';
 import { replayDemonstration, tableFromText } from '../../../tables/model/testing.ts';
 import { adoptedValue, majoritiesOf, noOpSlots, numbersIn, toVotes } from './answer-check-testing.ts';
@@ -89,6 +89,6 @@ it('exports one essay to Moodle, marks unknown promises, and keeps a value that 
     expect(xml.match(/type="(essay|multichoice)"/g)).toEqual(['type="essay"']);
     expect(xml).toMatch(/S1.*n2 in 1.*S3.*\?/);
     expect(xml).not.toMatch(/<li>|&lt;li/);
-    expect(notate(keyOf('promised 1\n1 1:n2\n1 1:n2\n1 -', 'chosen'))).toBe('Chosen: slot 1 (n2).');
+    expect(keyOf('promised 1\n1 1:n2\n1 1:n2\n1 -', 'chosen')).toBe('Chosen: slot 1 (n2).');
   });
 });

@@ -1,7 +1,7 @@
 // Turns a teacher's table into a question with a written answer. The key and every reason come from the table solver.
 import { capitalize, errorResult, explainSingleNumberBallots, ok, phrase, pluralize, type Result } from '../../../../base/index.ts';
 import { describeChosenPrefix, hasTerms, listTableSlots, writtenSlotOf, type LogTable } from '../../../../core/table/log-table.ts';
-import { answerTable, withVerbatimValues } from '../../../tables/model/table-answers.ts';
+import { answerTable } from '../../../tables/model/table-answers.ts';
 import { tableSolverOf, type TableFinding } from '../../../../core/table/table-solver.ts';
 import { findCustomTableProblem } from './exam-request.ts';
 import { GAP_ASSUMPTIONS_MESSAGE, NO_LEADER_MESSAGE } from './paxos/wording.ts';
@@ -59,15 +59,14 @@ export function makeCustomQuestion({ protocol, topic, difficulty }: QuestionKind
 }
 
 function findStateProblem(table: LogTable, topic: QuestionTopic): string | null {
-  const { verdict, reason } = tableSolverOf(table).decide(withVerbatimValues(table), { kind: 'possible' });
+  const { verdict, reason } = tableSolverOf(table).decide(table, { kind: 'possible' });
   if (verdict === 'undecided') return `The solver has no definite answer to whether the state is possible. ${reason} Change the table.`;
   return verdict === 'no' && topic !== 'possible'
     ? `The state is impossible. ${reason} Change the table, or ask whether the state is possible.`
     : null;
 }
 
-function listNoOpFindings(given: LogTable): TableFinding[] {
-  const table = withVerbatimValues(given);
+function listNoOpFindings(table: LogTable): TableFinding[] {
   return listTableSlots(table).map((slot) => {
     const claim = { kind: 'noOp', slot } as const;
     const decision = tableSolverOf(table).decide(table, claim);

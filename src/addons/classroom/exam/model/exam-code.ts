@@ -1,5 +1,5 @@
 // The short code that an exam's sheets and its answer key share, so that a key for another exam is noticed.
-import { jsonChecksum, notate } from '../../../../base/index.ts';
+import { jsonChecksum } from '../../../../base/index.ts';
 import { showsAnswerOptions, type ExamRequest, type QuestionSettings } from './exam-request.ts';
 import type { ExamVariant } from './exam.ts';
 import type { ExamQuestion } from './question.ts';
@@ -12,9 +12,7 @@ const CODE_LENGTH = 6;
  * are left out, because the command in the key does not repeat them.
  */
 export function examCodeOf({ questions }: Pick<ExamRequest, 'questions'>, variants: readonly ExamVariant[]): string {
-  const texts = variants.map((variant) =>
-    variant.map((question, index) => listVisibleTexts(question, questions[index]!).map((text) => notate(text))),
-  );
+  const texts = variants.map((variant) => variant.map((question, index) => listVisibleTexts(question, questions[index]!)));
   return jsonChecksum(texts).slice(-CODE_LENGTH).toUpperCase();
 }
 

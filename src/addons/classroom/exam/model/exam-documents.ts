@@ -2,7 +2,6 @@
 import { currentNotation, isDefaultNotation, maxOf, pluralize, printNotation } from '../../../../base/index.ts';
 import {
   boldText,
-  notateDocument,
   optionLabel,
   toSpans,
   type PrintBlock,
@@ -76,7 +75,7 @@ export function buildExamSheets(request: ExamRequest, variants: readonly ExamVar
       ...questions.map((question, i) => group([...renderQuestion(request, question, i), ...answerSpace(i)])),
     ],
   }));
-  return notateDocument({ title, paper: request.paper, duplex: request.duplex, isExam: true, sections });
+  return { title, paper: request.paper, duplex: request.duplex, isExam: true, sections };
 }
 
 /** A narrow table is beside the text, which saves about a third of the paper. */
@@ -111,7 +110,7 @@ export function buildAnswerKey(request: ExamRequest, variants: readonly ExamVari
     footer: formatFooter(code, 'overview'),
     blocks: [heading(1, title), ...renderOverview(request, variants, code)],
   };
-  return notateDocument({ title, paper: request.paper, duplex: request.duplex, compact: true, sections: [overview, ...solutions] });
+  return { title, paper: request.paper, duplex: request.duplex, compact: true, sections: [overview, ...solutions] };
 }
 
 const quoteArgument = (text: string): string => (/^[\w:=./-]+$/.test(text) ? text : `"${text}"`);

@@ -1,5 +1,4 @@
 // Exports an exam as a Moodle question bank. The variants of a question share a category, from which a quiz can draw at random.
-import { notate } from '../../../../base/index.ts';
 import {
   makeMoodleIdAllocator,
   MOODLE_XML_END,
@@ -16,9 +15,8 @@ import type { ExamVariant } from './exam.ts';
 import { correctOptionOf, describeWrongOption, QUESTION_EDITION, SOLUTION_HEADINGS, topicTitleOf, type ExamQuestion } from './question.ts';
 import { toTableGrid } from './table-grid.ts';
 
-const toHtml = (text: string): string => escapeXml(notate(text));
-const paragraph = (text: string): string => `<p>${toHtml(text)}</p>`;
-const strong = (text: string): string => `<strong>${toHtml(text)}</strong>`;
+const paragraph = (text: string): string => `<p>${escapeXml(text)}</p>`;
+const strong = (text: string): string => `<strong>${escapeXml(text)}</strong>`;
 
 export function renderExamMoodleXml(request: ExamRequest, variants: readonly ExamVariant[]): string {
   const allocateId = makeMoodleIdAllocator();
@@ -54,7 +52,7 @@ function renderQuestion(question: ExamQuestion, settings: QuestionSettings, id: 
   const { points = 1, isOpen = false } = settings;
   const html = `${paragraph(question.setup)}\n${renderLogTable(question.table)}\n<p>${strong(isOpen ? question.openPrompt : question.prompt)}</p>`;
   const common = { id, name, points, html, feedbackHtml: renderSolution(question) };
-  const list = `\n<ul>${question.options.map(({ text }) => `<li>${toHtml(text)}</li>`).join('')}</ul>`;
+  const list = `\n<ul>${question.options.map(({ text }) => `<li>${escapeXml(text)}</li>`).join('')}</ul>`;
   if (isOpen) return renderMoodleEssay({ ...common, html: showsAnswerOptions(settings) ? html + list : html });
   return renderMoodleQuestion({
     ...common,
@@ -69,14 +67,14 @@ function renderQuestion(question: ExamQuestion, settings: QuestionSettings, id: 
 /** Moodle shuffles the options, so the solution names the answer by its text instead of its letter. */
 function renderSolution(question: ExamQuestion): string {
   const rows = question.solution.map(({ label, verdict, isInAnswer, reason }) => [
-    toHtml(label),
-    isInAnswer ? strong(verdict) : toHtml(verdict),
-    toHtml(reason),
+    escapeXml(label),
+    isInAnswer ? strong(verdict) : escapeXml(verdict),
+    escapeXml(reason),
   ]);
   return [
     `<p>${strong(`Answer: ${correctOptionOf(question).text}`)}</p>`,
     renderTable(SOLUTION_HEADINGS, rows, 'left'),
-    `<p>${strong('Rule.')} ${toHtml(question.rule)}</p>`,
+    `<p>${strong('Rule.')} ${escapeXml(question.rule)}</p>`,
   ].join('\n');
 }
 
@@ -85,7 +83,7 @@ function renderLogTable(table: LogTable): string {
   const headings = ['Node', ...stateHeadings, ...slots.map((slot) => `${slotHeading} ${slot}`)];
   const body = rows.map(({ node, state, cells }) => {
     const entries = cells.map((cell) => (cell === null ? '' : cell.value === null ? cell.ballot : `${cell.value} in ${cell.ballot}`));
-    return [node, ...state, ...entries].map(toHtml);
+    return [node, ...state, ...entries].map(escapeXml);
   });
   return renderTable(headings, body, 'center');
 }

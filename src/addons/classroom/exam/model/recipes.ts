@@ -5,9 +5,9 @@ import type { QuestionKind, ByTopic } from './question.ts';
 import { RAFT_TEMPLATES } from './raft/templates.ts';
 import { countWhere } from './sampling.ts';
 import type { ProtocolName } from '../../../../core/sim/protocol/protocol-registry.ts';
-import { perVocabulary } from '../../../../base/index.ts';
+import { perNotation } from '../../../../base/index.ts';
 
-const templatesByProtocol = perVocabulary((): Readonly<Record<ProtocolName, ByTopic<readonly QuestionTemplate[]>>> => ({
+const templatesByProtocol = perNotation((): Readonly<Record<ProtocolName, ByTopic<readonly QuestionTemplate[]>>> => ({
   'multi-paxos': paxosTemplates(),
   raft: RAFT_TEMPLATES,
 }));

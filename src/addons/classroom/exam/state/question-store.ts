@@ -1,6 +1,6 @@
 // The current practice question. It outlives the dialog, so that the student can watch a run and return.
 import { create } from 'zustand';
-import { encodeReadableUrlValue, formatFragment, notate, type FragmentParams } from '../../../../base/index.ts';
+import { encodeReadableUrlValue, formatFragment, type FragmentParams } from '../../../../base/index.ts';
 import { LatestJobController } from '../../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import { showNotice } from '../../../../ui/state/page/notices.ts';
@@ -155,7 +155,7 @@ export function playSolutionStep({ label, evidence }: SolutionStep): Promise<voi
   return tasks.run(
     async ({ signal }) => {
       const scenario = await runJob('demonstrateTableClaim', evidence!, { signal });
-      if (!(await openScenarioAtTime(`Practice question: ${notate(label)}`, scenario, 0)).ok) return;
+      if (!(await openScenarioAtTime(`Practice question: ${label}`, scenario, 0)).ok) return;
       closeDialog();
       const action = { label: 'Back to the question', run: () => openDialog('question') };
       showNotice({ id: 'question', title: label, text: 'This run shows the step of the solution.', action });

@@ -15,7 +15,6 @@ import { parseUserLesson } from '../../lessons/state/parse-user-lesson.ts';
 import { findUserLesson, useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
 import { HANDOUT_FORMATS, type HandoutFormat } from '../model/handouts.ts';
 import { buildWorksheetDocument } from '../model/worksheet-document.ts';
-import { toOutputBlob } from '../../../../runtime/files/write-text.ts';
 
 export const ALL_LESSONS = 'all';
 
@@ -134,11 +133,11 @@ async function makeHandout(request: HandoutRequest, onProgress: (steps: number) 
   };
   if (handout.id !== 'worksheet' || format === 'html') {
     const { chunks } = await runToEnd(handout.make(lessons, { onePerPage }));
-    return { content: toOutputBlob(chunks, `${handout.mimeType};charset=utf-8`), extension: handout.extension };
+    return { content: new Blob(chunks, { type: `${handout.mimeType};charset=utf-8` }), extension: handout.extension };
   }
   const { value } = await runToEnd(buildWorksheetDocument(lessons, { onePerPage }));
   const document = { ...value, paper };
-  if (format === 'latex') return { content: toOutputBlob(toLatex(document), 'application/x-tex'), extension: 'tex' };
+  if (format === 'latex') return { content: new Blob([toLatex(document)], { type: 'application/x-tex' }), extension: 'tex' };
   return { content: await runJob('createDocumentPdf', document, { signal }), extension: 'pdf' };
 }
 

@@ -6,7 +6,6 @@ import { decodeText, readByteOrderMark } from '../../../../runtime/files/decode-
 import { readWorkbook, sheetToCsv } from '../../../../runtime/files/workbook.ts';
 import { isWorkbook } from '../../../../runtime/files/zip-format.ts';
 import type { LegacyEncoding } from './legacy-encodings.ts';
-import { toOutputBytes } from '../../../../runtime/files/write-text.ts';
 
 export const MAX_CSV_BYTES = 10_000_000;
 const MAX_ROWS = 200_000;
@@ -177,7 +176,7 @@ export function applyCsvEdits({ bytes, separator }: CsvDocument, edits: readonly
     const end = row.ends[column] ?? row.ends.at(-1)!;
     const start = added > 0 ? end : column === 0 ? row.start : row.ends[column - 1]! + 1;
     const cell = text.includes(separator) || /["\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
-    parts.push(bytes.subarray(copied, start), toOutputBytes(separator.repeat(added) + cell));
+    parts.push(bytes.subarray(copied, start), new TextEncoder().encode(separator.repeat(added) + cell));
     copied = end;
   }
   parts.push(bytes.subarray(copied));

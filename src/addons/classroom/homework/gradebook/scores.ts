@@ -1,5 +1,5 @@
 // Turns the grades of a class into points, for the page and the CLI.
-import { currentNotation, formatWordList, notate, notationOf, withNotation } from '../../../../base/index.ts';
+import { currentNotation, formatWordList, notationOf, withNotation } from '../../../../base/index.ts';
 import { LIVE_SETTINGS, quoteSetting } from '../../../../core/scenario/allowed-actions.ts';
 import { pointsOfGoal, SOLVER_NAMES, type SolverId } from '../../../../core/scenario/assignment.ts';
 import { termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
@@ -115,7 +115,7 @@ export function scoreClass(inputs: readonly ScoreInput[], assignment: GradingCri
 
 /** Writes a text for a file. The assignment's notation takes precedence over the current one. */
 export const inNotationOf = ({ notation }: GradingCriteria, write: () => string): string =>
-  withNotation({ ...currentNotation(), ...notationOf(notation) }, () => notate(write()));
+  withNotation({ ...currentNotation(), ...notationOf(notation) }, write);
 
 /** The goals of a grade have the node names and values of the student's variant. */
 function describeGoalPoints(assignment: GradingCriteria, { grade, protocol = DEFAULT_PROTOCOL }: ScoreInput): readonly string[] {

@@ -15,7 +15,7 @@ import { nodeStateReaderOf } from '../../../../core/sim/protocol/reader.ts';
 import { hasRegions } from '../../../../core/sim/cluster/regions.ts';
 import type { AnyEventRecord, AnyWorld } from '../../../../core/sim/types.ts';
 import { findSolution } from './find-solution.ts';
-import { formatEntry, spellBallot } from '../../../../consensus/index.ts';
+import { spellBallot, spellEntry } from '../../../../consensus/index.ts';
 import {
   hasRenamableDisks,
   MAX_RENAMED_EVENTS,
@@ -184,7 +184,7 @@ function describeState(world: AnyWorld): readonly string[] {
   const reader = nodeStateReaderOf(world);
   const nodes = world.nodes.map(({ id, status, node, disk }) => {
     const votes = Array.from({ length: disk.rows.length }, (_, i) => reader.voteIn(disk.rows.get(i)!.record)).flatMap((vote) =>
-      vote === null ? [] : `${vote.slot} ${spellBallot(vote.ballot)} ${formatEntry(vote.entry)}`,
+      vote === null ? [] : `${vote.slot} ${spellBallot(vote.ballot)} ${spellEntry(vote.entry)}`,
     );
     const election = `${node.role} ${spellBallot(reader.promised(node))} ${spellNode(reader.votedFor?.(node) ?? 0)}`;
     return `${spellNode(id)} ${status} ${election} ${node.commitIndex} ${disk.durable} ${votes.join(' ')}`;

@@ -1,6 +1,6 @@
 // A run stores its assignment in the default vocabulary. To display a built-in assignment in another one, the page writes the student's
 // variant again from the assignment's file.
-import { assert, perVocabulary, sameJson, currentNotation } from '../../../../base/index.ts';
+import { assert, notateProse, perNotation, sameJson, currentNotation } from '../../../../base/index.ts';
 import type { HomeworkAssignment } from '../../../../core/scenario/assignment.ts';
 import { parseChallenge, type ParsedChallenge } from '../../../../core/scenario/challenge.ts';
 import { BUILT_IN_ASSIGNMENTS, builtInAssignmentInNotation, type BuiltInAssignment } from './assignments.ts';
@@ -19,7 +19,7 @@ function parseBuiltIn({ id, text }: BuiltInAssignment): ParsedChallenge {
   return parsed.value;
 }
 
-const listSources = perVocabulary(() =>
+const listSources = perNotation(() =>
   BUILT_IN_ASSIGNMENTS.map((source) => ({ stored: parseBuiltIn(source), displayed: parseBuiltIn(builtInAssignmentInNotation(source.id)) })),
 );
 
@@ -32,8 +32,14 @@ const listWrittenKeys = ({ from }: ParsedChallenge, goals: readonly string[]): r
 const listParagraphs = ({ question, hints = [] }: HomeworkAssignment, renaming: VariantRenaming): readonly string[] =>
   [...question.split('\n'), ...hints].map((paragraph) => renameProse(renaming, paragraph));
 
-/** Returns the prose of a run's assignment in the current vocabulary. A paragraph that a teacher wrote or edited stays as it is. */
+/** Returns the question and the hints of a run's assignment in the current notation. */
 export function assignmentProseInNotation(assignment: HomeworkAssignment, student: string | undefined, nodes: number): AssignmentProse {
+  const { question, hints } = rewordBuiltInParagraphs(assignment, student, nodes);
+  return { question: notateProse(question), hints: hints.map((hint) => notateProse(hint)) };
+}
+
+/** Returns the prose in the current vocabulary. A paragraph that a teacher wrote or edited keeps its words. */
+function rewordBuiltInParagraphs(assignment: HomeworkAssignment, student: string | undefined, nodes: number): AssignmentProse {
   const { question, goals, hints = [], variants } = assignment;
   if (currentNotation().words !== 'proposal') return { question, hints };
   const stored: string[] = [];

@@ -1,7 +1,7 @@
 // The assignment that the teacher is editing, and its conversion to and from a bookmark's text.
 import * as v from 'valibot';
 import { create } from 'zustand';
-import { currentNotation, notate, sameJson } from '../../../../base/index.ts';
+import { currentNotation, notateProse, sameJson } from '../../../../base/index.ts';
 import { ALLOW_WORDS, DEFAULT_ALLOWED, listAllowedWords } from '../../../../core/scenario/allowed-actions.ts';
 import {
   parseAssignment,
@@ -263,7 +263,7 @@ export function startAssignmentDraft(startKey: string): void {
 
 /** Shows the notation's node names if `printDraft` can convert them back. */
 function toEditedText(text: string): string {
-  const named = notate(text, { names: currentNotation().names ?? 'n1' });
+  const named = notateProse(text, { names: currentNotation().names ?? 'n1' });
   return withDefaultNodeNames(named) === text ? named : text;
 }
 

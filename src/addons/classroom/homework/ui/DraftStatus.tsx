@@ -1,5 +1,5 @@
 // What the editor says about the draft: the results of its checks, and whether earlier submissions still count.
-import { formatWordList, notate } from '../../../../base/index.ts';
+import { formatWordList, notateProse } from '../../../../base/index.ts';
 import { withDefaultNodeNames } from '../../../../core/scenario/assignment.ts';
 import { Button } from '../../../../ui/kit/Button.tsx';
 import { Status } from '../../../../ui/kit/Status.tsx';
@@ -55,7 +55,8 @@ function describeVariantCheck(check: CheckResult<VariantCheck>, plan: VariantPla
   if (typeof check === 'string') return `The variants could not be checked: ${check}`;
   const { arrangements, varyingCommands, simulatedKeys, needsSolution } = check;
   const values = varyingCommands.length === 0 ? '' : `The student ID changes the value in ${formatWordList(varyingCommands)}.`;
-  const names = withDefaultNodeNames(notate('n1, n2')) === 'n1, n2' ? 'n1, n2' : 'n1, n2';
+  const displayed = notateProse('n1, n2');
+  const names = withDefaultNodeNames(displayed) === 'n1, n2' ? displayed : 'n1, n2';
   if (arrangements > 1)
     return `${describeArrangements(check, plan)} Write nodes as ${names} and so on in your texts, so that they are renamed too. ${values}`.trim();
   const difference =

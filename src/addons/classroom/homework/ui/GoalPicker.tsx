@@ -1,14 +1,14 @@
 // Form that builds a goal's condition from a template.
 import { useState } from 'react';
 import { Plus } from 'lucide-react';
-import { parseCondition, withDefaultNotation } from '../../../../core/scenario/condition.ts';
+import { parseCondition, asDefaultCondition } from '../../../../core/scenario/condition.ts';
 import { describeCondition } from '../../../../core/scenario/describe-condition.ts';
 import { protocolInfoOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import { Button } from '../../../../ui/kit/Button.tsx';
 import { Select } from '../../../../ui/kit/ChoiceControls.tsx';
 import { TextField } from '../../../../ui/kit/Field.tsx';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
-import { capitalize, currentNotation, nodeName, notate, type Terms } from '../../../../base/index.ts';
+import { capitalize, currentNotation, nodeName, type Terms } from '../../../../base/index.ts';
 import { type Capability, modeSupports } from '../../../../core/sim/protocol/mode.ts';
 import { useMode, currentMode, useTerms } from '../../../../ui/state/engine/run-mode.ts';
 
@@ -96,11 +96,14 @@ type GoalTemplateId = keyof typeof GOAL_TEMPLATES;
 
 const describeFields = (t: Terms): Record<GoalFieldName, { readonly label: string; readonly placeholder: string }> => ({
   slot: { label: capitalize(t.slot.singular), placeholder: '8' },
-  node: { label: 'Node', placeholder: 'n3' },
+  node: { label: 'Node', placeholder: nodeName(3) },
   command: { label: 'Command', placeholder: 'x=4' },
   value: { label: 'Value', placeholder: 'tea' },
   ballot: { label: `${capitalize(t.ballot.singular)} (optional)`, placeholder: t.exampleBallot },
-  text: { label: 'Condition', placeholder: currentMode().hasLog ? 'leader n3 and applied 9 everywhere' : 'chosen 1 everywhere' },
+  text: {
+    label: 'Condition',
+    placeholder: currentMode().hasLog ? `leader ${nodeName(3)} and applied 9 everywhere` : 'chosen 1 everywhere',
+  },
 });
 
 export function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }) {
@@ -112,7 +115,7 @@ export function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }
   const [kind, setKind] = useState<GoalTemplateId>(mode.hasLog ? 'chosen' : 'value-chosen');
   const [fields, setFields] = useState<GoalFieldValues>({
     slot: String(next),
-    node: notate('n1'),
+    node: nodeName(1),
     command: '',
     value: '',
     ballot: '',
@@ -131,7 +134,7 @@ export function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }
   const add = (): void => {
     setShowError(!parsed.ok);
     if (!parsed.ok) return;
-    onAdd(withDefaultNotation(condition));
+    onAdd(asDefaultCondition(condition));
     setFields({ ...fields, command: '', value: '', text: '' });
   };
   return (

@@ -4,7 +4,6 @@ import type { GradedSubmission } from '../job/grading.ts';
 import { formatGradesCsv, formatLessonAnswersCsv } from './grades-csv.ts';
 import { gradingErrorOf, buildGradeRows, listIgnoredFiles, type GradeRow } from './grade-rows.ts';
 import { withNotation } from '../../../../base/index.ts';
-import { toOutputText } from '../../../../runtime/files/write-text.ts';
 
 const ANSWER = 'A no-op, because nobody in its quorum had voted there.';
 const ASSIGNMENT = { title: 'Mend the gap', question: '', goals: ['no-op 8'], by: null };
@@ -53,7 +52,7 @@ it('writes no points and no count of goals for a run that must be marked by hand
   const run = graded(0, 'Ada', 'abcde', 'abcd', 'Because.');
   const manual = { ...run, grade: { ...run.grade, verdict: 'manual', goals: [], why: 'The run is old.' } } as const;
   const state = { submissionFiles: [file('a.synod')], graded: new Map([[0, manual]]), assignmentIds: [], assignment: ASSIGNMENT };
-  const [headings, cells] = toOutputText(formatGradesCsv(buildGradeRows(state), ASSIGNMENT, '1,5'))
+  const [headings, cells] = formatGradesCsv(buildGradeRows(state), ASSIGNMENT, '1,5')
     .split(/\r?\n/)
     .map((line) => line.split(';'));
   expect(Object.fromEntries(headings!.map((heading, i) => [heading, cells![i]]))).toMatchObject({
@@ -103,7 +102,7 @@ describe('grade rows', () => {
     const ben = row('Ben Müller');
     const why = withNotation({ names: 'S1' }, () => `${'hw n2.json'}: Line 6 is incomplete.`);
     const refused = { ...ben, graded: { ...ben.graded!, grade: { ...ben.graded!.grade, why } } };
-    expect(toOutputText(formatGradesCsv([refused], ASSIGNMENT, '1.5'))).toContain('hw n2.json: Line 6');
+    expect(formatGradesCsv([refused], ASSIGNMENT, '1.5')).toContain('hw n2.json: Line 6');
   });
 
   it('have the page’s goal descriptions among their CSV headings', () =>

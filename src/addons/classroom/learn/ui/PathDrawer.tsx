@@ -40,7 +40,7 @@ import { loadCourse, openCourseLink, useCourse } from '../state/course.ts';
 import { openPathItem, showAssignment } from '../state/path-progress.ts';
 import { belongsToCourse } from '../state/course-origin.ts';
 import { useIsEntryDone } from '../state/entry-done.ts';
-import { inOwnWording } from './item-wording.ts';
+import { notateForOtherRun } from '../../../../ui/state/page/other-run-notation.ts';
 import '../../lessons/ui/lesson.css';
 import './path.css';
 
@@ -71,7 +71,7 @@ export function PathDrawer() {
           <p>You have finished the learning path. Learn &gt; Practice always has new exam questions and exercises.</p>
         ) : (
           <CommandButton command="continuePath" className="path-next" variant="primary" icon={Play}>
-            {`${done === 0 && progress[next.id] === undefined ? 'Start' : 'Continue'}: ${inOwnWording(next, next.title)}`}
+            {`${done === 0 && progress[next.id] === undefined ? 'Start' : 'Continue'}: ${next.title}`}
           </CommandButton>
         )}
         <MissedQuestions />
@@ -166,12 +166,14 @@ function PathCard({ item, isNext = false, note, children }: PathCardProps) {
       : `Lesson, ${estimateLessonMinutes(withoutOptionalStops(item.lesson))} min`;
   if (item.kind === 'Ladder') status = `${passedLevels === 0 ? 'Code,' : `${passedLevels} of`} ${LEVELS.length} levels`;
   const resumes = item.kind === 'Lesson' ? isBegun || (isDone && hasStopsLeft(item.lesson, progress)) : passedLevels > 0;
-  const title = inOwnWording(item, item.title);
+  const { title } = item;
+  // A lesson keeps its own names in every notation.
+  const description = item.kind === 'Lesson' ? item.description : notateForOtherRun(item.description);
   return (
     <ListCard
       title={title}
       label={`${resumes ? 'Continue' : isDone ? 'Open' : 'Start'} ${title}`}
-      description={children === undefined ? inOwnWording(item, item.description) : ''}
+      description={children === undefined ? description : ''}
       status={note ?? (isDone ? <CircleCheck className="kit-icon path-done" role="img" aria-label="Done" /> : status)}
       isCompact={!isNext && !isBegun && children === undefined}
       isCurrent={isNext || isOpen}

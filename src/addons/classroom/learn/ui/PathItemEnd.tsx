@@ -8,7 +8,6 @@ import { findUnfinishedItem, PATH_ITEMS, type PathItem } from '../model/learning
 import { markPathItemDone, openPathItem } from '../state/path-progress.ts';
 import { useOpenCourseItem } from '../state/open-item.ts';
 import { assignmentProgressId } from '../state/course-origin.ts';
-import { inOwnWording } from './item-wording.ts';
 import './path.css';
 
 const nameOf = (item: PathItem): string => (item.kind === 'Assignment' ? item.title : item.kind === 'Exercise' ? item.level.id : item.id);
@@ -22,7 +21,7 @@ export function PathItemEnd({ kind, name }: FinishedWork) {
   if (next === undefined) return null;
   return (
     <Button className="path-next" variant="primary" icon={ArrowRight} onClick={() => void openPathItem(next)}>
-      Next: {inOwnWording(next, next.title)}
+      Next: {next.title}
     </Button>
   );
 }

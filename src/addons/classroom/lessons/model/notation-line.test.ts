@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { notate, notationOf, withNotation } from '../../../../base/index.ts';
+import { notationOf, withNotation } from '../../../../base/index.ts';
 import { parseChallenge } from '../../../../core/scenario/challenge.ts';
 import { loadAndSetUpScenario } from '../../../../core/scenario/open-scenario.ts';
 import { parseScenario } from '../../../../core/scenario/parse-scenario.ts';
@@ -46,5 +46,5 @@ it.each([
   [() => parseLesson(`${lessonOf('cluster 3')}\n- Look at log S2: here`).errors, 'such as “n2 slot'],
   [() => parseLesson(`${lessonOf('cluster 3')}\n- Try: a\n- Goal: crashed S3\n- Done: b`).errors, 'such as n3'],
 ])('an error names only what the file accepts (%#)', (parse, expected) => {
-  expect(withNotation(COURSE, () => notate(JSON.stringify(parse())))).toContain(expected);
+  expect(withNotation(COURSE, () => JSON.stringify(parse()))).toContain(expected);
 });

@@ -3,7 +3,7 @@ import doc from '../../../../../docs/reference/lessons.md?raw';
 import type { Audience, PrivateContent } from '../../../../core/scenario/student-copy.ts';
 import { chooseCopy } from '../../../../ui/state/sharing/audience-prompt.ts';
 import { downloadCopy } from '../../../../ui/state/sharing/shared-copy.ts';
-import { downloadUserText } from '../../../../ui/state/sharing/download.ts';
+import { downloadText } from '../../../../ui/state/sharing/download.ts';
 import { describeVisibleNote, toStudentLesson } from '../model/student-lesson.ts';
 import { dismissNotice, showNotice } from '../../../../ui/state/page/notices.ts';
 import { withEngineVersionField } from '../model/engine-field.ts';
@@ -72,7 +72,7 @@ export async function downloadLesson(id: string): Promise<void> {
       privateContent,
       share: async (copy) => downloadCopy(`${own.name}.md`, toPortableText(lessonFor(copy.audience, own.text)), copy, 'text/markdown'),
     });
-  downloadUserText(`${own.name}-draft.md`, toPortableText(own.text), 'text/markdown');
+  downloadText(`${own.name}-draft.md`, toPortableText(own.text), 'text/markdown');
   const title = `Saved as a draft${privateContent.length > 0 ? ', with your comments' : ''}`;
   showNotice({ id: 'saved', tone: 'warning', title, text: `${error} Correct it before you share the lesson.` });
 }

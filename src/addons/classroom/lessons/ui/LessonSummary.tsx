@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { Award, FileCheck, ArrowRight } from 'lucide-react';
 import { FeatureSlot } from '../../../../ui/kit/FeatureSlot.tsx';
-import { downloadUserText } from '../../../../ui/state/sharing/download.ts';
+import { downloadText } from '../../../../ui/state/sharing/download.ts';
 import { LESSONS } from '../model/index.ts';
 import type { Lesson } from '../model/lesson.ts';
 import { leaveLesson, toggleDrawer, useUiState } from '../../../../ui/state/ui-state.ts';
@@ -40,7 +40,7 @@ function SubmitLessonAnswers({ lesson, progress }: LessonSummaryProps) {
       className="kit-field-row"
       onSubmit={(e) => {
         e.preventDefault();
-        if (author !== '') downloadUserText(nameAnswersFile(author, lesson.title), serializeAnswers(lesson, progress, author));
+        if (author !== '') downloadText(nameAnswersFile(author, lesson.title), serializeAnswers(lesson, progress, author));
       }}
     >
       <TextField label="Your name" maxLength={200} value={name} autoFocus onChange={(e) => setName(e.target.value)} />

@@ -1,6 +1,6 @@
 // The specification's wording of a rule, collapsed so that the explanation of the actual situation comes first.
 import { RuleText } from '../../../../ui/panels/rules/RuleText.tsx';
-import { phrase, byVocabulary, perVocabulary } from '../../../../base/index.ts';
+import { phrase, byVocabulary, perNotation } from '../../../../base/index.ts';
 
 export const RuleDetails = ({ code }: { readonly code: string }) => (
   <details className="kit-note practice-rule">
@@ -10,7 +10,7 @@ export const RuleDetails = ({ code }: { readonly code: string }) => (
 );
 
 // Short labels for the rules that exercises cover, by rule code.
-const practiceRuleLabels = perVocabulary((): Readonly<Record<string, string>> => ({
+const practiceRuleLabels = perNotation((): Readonly<Record<string, string>> => ({
   A1: 'when to promise',
   A2: 'what a promise reports',
   A3: `when to ${byVocabulary('vote', 'accept')}`,

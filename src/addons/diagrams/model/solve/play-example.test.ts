@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { eachByTier } from '../../../../base/tier-testing.ts';
-import { nodeNameIn, notate } from '../../../../base/index.ts';
+import { nodeNameIn, notateProse } from '../../../../base/index.ts';
 import { initialNodeCount } from '../../../../consensus/index.ts';
 import { loadAndSetUpScenario, type LoadedScenario } from '../../../../core/scenario/open-scenario.ts';
 import { openSteppedScenario } from '../../../../core/steps/testing.ts';
@@ -26,7 +26,7 @@ function actorsOf(scenario: string): string {
 function attemptsOf(scenario: string): string[] {
   const { journal, notation } = load(scenario);
   return journal.flatMap(({ input }) =>
-    input.kind === 'propose' ? notate(`n${input.node} ${input.round!}.n${input.node}`, notation) : [],
+    input.kind === 'propose' ? notateProse(`n${input.node} ${input.round!}.n${input.node}`, notation) : [],
   );
 }
 

@@ -1,5 +1,5 @@
 // Compares the cost of a command and of a leader crash in each protocol.
-import { formatDuration } from '../../../../base/index.ts';
+import { formatDuration, nodeName } from '../../../../base/index.ts';
 import { describeSampleDifferences, MIN_SEEDS, TOO_FEW_SEEDS_TEXT, type NamedSample } from '../../../../core/metrics/seed-statistics.ts';
 import {
   COMPARED_PROTOCOLS,
@@ -76,7 +76,7 @@ export function* protocolCostReport({ cluster, seeds }: ProtocolComparison): Mea
     question: 'Is Multi-Paxos or Raft faster?',
     answer: seeds < MIN_SEEDS ? TOO_FEW_SEEDS_TEXT : results.join(' '),
     tables: [
-      buildTable('With a stable leader (n1)', steady, [...STEADY_METRICS, ...clientLatencies]),
+      buildTable(`With a stable leader (${nodeName(1)})`, steady, [...STEADY_METRICS, ...clientLatencies]),
       buildTable(`When the leader crashes, with ${FAILOVER_CLIENTS} clients`, failovers, [...FAILOVER_TIMES, ...REPAIR_COUNTS]),
     ],
     notes: [

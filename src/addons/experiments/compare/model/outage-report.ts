@@ -1,6 +1,6 @@
 // Measures which protocols recover in the three partial-connectivity scenarios of the Omni-Paxos paper, and reports the results next to
 // the paper's claims. In each scenario, at least one node still reaches a majority.
-import { formatDuration, formatWordList, pluralize, phrase, perVocabulary, type NodeId } from '../../../../base/index.ts';
+import { formatDuration, formatWordList, pluralize, phrase, perNotation, type NodeId } from '../../../../base/index.ts';
 import { formatSampleRange, sampleMean } from '../../../../core/metrics/seed-statistics.ts';
 import { DEFAULT_CONFIG, initialMembers, type SimulationInput, type WorldConfig } from '../../../../core/sim/index.ts';
 import {
@@ -102,7 +102,7 @@ interface OutageProtocolVariant {
   readonly claims: Readonly<Record<OutageScenario, OmniPaxosPaperResult>> | null;
 }
 
-const outageProtocolVariants = perVocabulary((): readonly OutageProtocolVariant[] => [
+const outageProtocolVariants = perNotation((): readonly OutageProtocolVariant[] => [
   {
     contender: COMPARED_MULTI_PAXOS,
     guards: false,

@@ -35,7 +35,7 @@ import { hasRegions, regionPlacementOf } from '../../../../core/sim/cluster/regi
 import { RegionEditor } from '../../../../ui/panels/regions/RegionEditor.tsx';
 import { MIN_SEEDS } from '../../../../core/metrics/seed-statistics.ts';
 import { TableHead, TextList } from '../../../../ui/kit/Lists.tsx';
-import { formatTime, pluralize, phrase, perVocabulary } from '../../../../base/index.ts';
+import { formatTime, pluralize, phrase, perNotation } from '../../../../base/index.ts';
 import { measureProtocolDifferences, type ProtocolDifferenceMetric } from './topic-measurements.ts';
 import { protocolDifferences, type ProtocolDifferenceName } from './comparison-topics.ts';
 import './compare.css';
@@ -210,7 +210,7 @@ function ShareButtons({ comparison, report }: { readonly comparison: ProtocolCom
   );
 }
 
-const terminologyRows = perVocabulary((): readonly (readonly [paxos: string, raft: string, difference: string])[] => [
+const terminologyRows = perNotation((): readonly (readonly [paxos: string, raft: string, difference: string])[] => [
   [phrase('ballot'), 'term', `A ${phrase('ballot')} belongs to one node. Several candidates can share a term; at most one wins it.`],
   ['Phase 1, Prepare', 'election, RequestVote', 'Any Multi-Paxos node can win. A Raft candidate needs an up-to-date log.'],
   ['promise', 'vote', 'A promise reports the entries that the node has accepted. A Raft vote carries no entries.'],

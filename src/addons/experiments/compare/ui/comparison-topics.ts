@@ -1,6 +1,6 @@
 // Text of the Multi-Paxos and Raft comparison. Raft follows Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, 2014
 // (section numbers from the extended version). Multi-Paxos follows src/protocols/paxos/SPEC.md.
-import { phrase, byVocabulary, perVocabulary } from '../../../../base/index.ts';
+import { phrase, byVocabulary, perNotation } from '../../../../base/index.ts';
 
 interface TopicText {
   readonly title: string;
@@ -10,7 +10,7 @@ interface TopicText {
   readonly source: string;
 }
 
-export const protocolDifferences = perVocabulary(
+export const protocolDifferences = perNotation(
   () =>
     ({
       command: {

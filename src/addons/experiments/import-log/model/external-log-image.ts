@@ -10,7 +10,7 @@ import {
   type VectorImage,
 } from '../../../../core/view/drawing/shapes.ts';
 import type { VectorClockLog } from './causal-order.ts';
-import { truncateText, withNotation } from '../../../../base/index.ts';
+import { truncateText } from '../../../../base/index.ts';
 
 const ROW_HEIGHT = 24;
 const LABEL_HEIGHT = 18;
@@ -21,7 +21,7 @@ const CHARACTER_WIDTH = 7.5;
 const MAX_DESCRIPTION_LENGTH = 110;
 const MAX_HOST_LENGTH = 32;
 
-function drawImage({ hosts, events }: VectorClockLog, title: string, theme: ImageTheme): VectorImage {
+export function drawExternalLogImage({ hosts, events }: VectorClockLog, title: string, theme: ImageTheme): VectorImage {
   const colors = THEME_COLORS[theme];
   const labels = shortenHostNames(hosts);
   const labelWidth = CHARACTER_WIDTH * Math.max(...labels.map((label) => label.length)) + 12;
@@ -87,6 +87,3 @@ function arrow(x0: number, y0: number, x1: number, y1: number, lane: number, str
     round: true,
   });
 }
-
-/** The hosts and events belong to another program, so no notation applies. */
-export const drawExternalLogImage: typeof drawImage = (...args) => withNotation({}, () => drawImage(...args));

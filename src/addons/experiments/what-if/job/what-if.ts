@@ -1,6 +1,7 @@
 // The what-if jobs replay a run's actions with different settings, compare the two runs and export the results. They run in one
 // long-lived worker, which holds the loaded actions and the latest comparison.
 import { formatInteger, titleToFileName, type Micros } from '../../../../base/index.ts';
+import { termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import type { TimelineMarker } from '../../../../core/narration/described-event.ts';
 import { toFlattenedRun, type FlattenedRun } from '../../../../core/trace/exports/replay-events.ts';
 import { readTrace, writeTrace } from '../../../../core/trace/trace-file.ts';
@@ -139,7 +140,7 @@ function toWhatIfViewModel(result: WhatIfResult, from: number, tracks: readonly 
   return {
     actions: actions.map((_, i) => replayOutcomeOf(result, i, from)),
     sides: sides.map(({ timeline }, i) => {
-      const { marks, leaderSpans } = tracks[i]!.frameOf(timeline.current);
+      const { marks, leaderSpans } = tracks[i]!.frameOf(timeline.current, termsOf(timeline.header.config));
       return { marks, leaderSpans, endsAt: timeline.stopped() === null ? until : timeline.live.at };
     }),
     until,

@@ -2,7 +2,7 @@
 // open. Loaded with the dialog.
 import { create } from 'zustand';
 import { errorMessageOf, type EventNumber } from '../../../../base/index.ts';
-import { printCondition, withDefaultNotation } from '../../../../core/scenario/condition.ts';
+import { printCondition, asDefaultCondition } from '../../../../core/scenario/condition.ts';
 import type { ConfigChange } from '../../../../core/scenario/config-change.ts';
 import { copyWithNotice } from '../../../../ui/state/sharing/clipboard.ts';
 import { downloadText } from '../../../../ui/state/sharing/download.ts';
@@ -127,7 +127,7 @@ export function startWhatIfComparison(): void {
 /** Serializes the comparison for the URL. Empty or unchanged conditions are omitted and use the derived default. */
 function serializeRequest({ change, from, to, conditionOverrides, actions }: WhatIfState): string {
   const edited = Object.entries(conditionOverrides)
-    .map(([index, text]) => [Number(index), withDefaultNotation(text)] as const)
+    .map(([index, text]) => [Number(index), asDefaultCondition(text)] as const)
     .filter(([index, text]) => text.trim() !== '' && text.trim() !== actions?.[index]?.when);
   return printComparisonSpec(change, from, to, edited);
 }

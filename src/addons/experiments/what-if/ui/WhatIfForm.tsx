@@ -2,7 +2,7 @@
 // their conditions.
 import { useState } from 'react';
 import { ChevronRight, Pencil, Undo2 } from 'lucide-react';
-import { formatTime, currentNotation, notate } from '../../../../base/index.ts';
+import { formatTime, currentNotation } from '../../../../base/index.ts';
 import {
   CONFIG_FIELDS,
   DEFAULT_CONFIG,
@@ -24,7 +24,7 @@ import {
 } from '../../../../ui/panels/controls/field-values.ts';
 import { Segmented, Select } from '../../../../ui/kit/ChoiceControls.tsx';
 import { TextField } from '../../../../ui/kit/Field.tsx';
-import { parseCondition } from '../../../../core/scenario/condition.ts';
+import { formatConditionText, parseCondition } from '../../../../core/scenario/condition.ts';
 import type { WhatIfActionDescription } from '../job/what-if.ts';
 import { IconButton } from '../../../../ui/kit/Button.tsx';
 import type { AnyRuleSwitch } from '../../../../core/sim/protocol/protocol-registry.ts';
@@ -188,7 +188,7 @@ function ActionList() {
                   icon={Pencil}
                   label={`Edit the trigger of “${action.description}”`}
                   disabled={busy}
-                  onClick={() => setCondition(i, notate(action.when))}
+                  onClick={() => setCondition(i, formatConditionText(action.when))}
                 />
               </span>
             ) : (
@@ -211,7 +211,7 @@ function CustomCondition({ action, index }: { readonly action: WhatIfActionDescr
       <TextField
         label={`Trigger of “${action.description}”`}
         bare
-        autoFocus={first === notate(action.when)}
+        autoFocus={first === formatConditionText(action.when)}
         placeholder="acknowledged 3"
         value={text}
         disabled={busy}

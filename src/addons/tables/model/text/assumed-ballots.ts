@@ -8,7 +8,7 @@ import { REMARK_ADVICE } from '../../../../core/table/prose.ts';
 import type { NodeCells } from './table-numbering.ts';
 import { parseHeading, splitNumberedName } from './table-source.ts';
 import { quote, refuse } from '../../../../core/syntax/source-line.ts';
-import { formatTableBallot } from '../../../../core/table/table-value.ts';
+import { spellTableBallot } from '../../../../core/table/table-value.ts';
 
 interface CompletedRows<Row> {
   readonly rows: readonly Row[];
@@ -93,7 +93,7 @@ export function assumeBallots<Row extends NodeCells>(rows: readonly Row[], nodes
     unknown === undefined ? replaceInfinity(slots, stated, nodes, firstNumber) : orderValues(slots, nodes, firstNumber);
   const completeCell = (cell: string, i: number): string => {
     const value = splitUnnumberedVote(cell)?.value;
-    return value ? `${formatTableBallot(ballots[i]!.get(value)!)} ${value}` : cell;
+    return value ? `${spellTableBallot(ballots[i]!.get(value)!)} ${value}` : cell;
   };
   return { rows: rows.map((row) => ({ ...row, log: row.log.map(completeCell) })), notes };
 }
@@ -194,7 +194,7 @@ function replaceInfinity(
         `the node’s own last vote in place of ∞, such as 3:${value}`,
       );
     lastRound = Math.max(lastRound, ballot.round);
-    const name = formatTableBallot(ballot);
+    const name = spellTableBallot(ballot);
     slotsByBallot.set(name, [...(slotsByBallot.get(name) ?? []), String(i + firstNumber)]);
     return new Map([[value, ballot]]);
   });

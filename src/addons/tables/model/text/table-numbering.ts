@@ -1,5 +1,5 @@
 // Gives the nodes of a pasted table the numbers from 1, and renumbers the votes, ballots and terms to match.
-import { maxOf, formatNodeList, formatWordList, spellNode, type NodeId, type Notation } from '../../../../base/index.ts';
+import { maxOf, formatWordList, spellNode, type NodeId, type Notation } from '../../../../base/index.ts';
 import { MAX_TABLE_NODES } from '../../../../core/table/log-table.ts';
 import { isBlankCell, splitBallotCell, splitEntryCell, splitUnnumberedVote, type WrittenBallot, type WrittenEntry } from '../table-grid.ts';
 import { plainName, splitNumberedName } from './table-source.ts';
@@ -88,7 +88,7 @@ export function renumberTable(rows: readonly NodeCells[], terms: boolean, hasOwn
   const proposers = [...new Set(ownerNodes.values())].filter((node) => node > maxOf(nodes)).sort((a, b) => a - b);
   const notes = [
     renamed.length > 0 ? `In the ${terms ? 'votes' : 'ballots'}, ${formatWordList(renamed)}.` : '',
-    proposers.length > 0 ? `Proposers without a row do not count toward a quorum: ${formatNodeList(proposers)}.` : '',
+    proposers.length > 0 ? `Proposers without a row do not count toward a quorum: ${formatWordList(proposers.map(spellNode))}.` : '',
     shift > 0 ? `The text counts ${terms ? 'terms' : 'rounds'} from 0, so each is 1 higher here.` : '',
   ];
   const ownersAreNumbers = [...ownerNodes].every(([owner, node]) => owner === String(node));

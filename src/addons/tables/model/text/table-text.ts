@@ -4,12 +4,12 @@ import {
   errorResult,
   formatInteger,
   formatWordList,
-  nodeName,
   nodeNameIn,
   nodeNamesToField,
-  notate,
+  notateProse,
   ok,
   phrase,
+  spellNode,
   type Notation,
   type Result,
 } from '../../../../base/index.ts';
@@ -112,7 +112,9 @@ export function describeReading({ names, notes }: TableReading, notation: Notati
   const field = nodeNamesToField(typed);
   const cause = field.ok ? '' : ` The names cannot be kept: ${field.error}`;
   // Omit a note such as “In the ballots, S1 is S1”, which results if the notation keeps the names.
-  const shown = notes.map((note) => notate(note, notation)).filter((note) => !/^In the \w+, (?:(\S+) is \1(?:, | and |\.))+$/.test(note));
+  const shown = notes
+    .map((note) => notateProse(note, notation))
+    .filter((note) => !/^In the \w+, (?:(\S+) is \1(?:, | and |\.))+$/.test(note));
   return renamed.length === 0 ? shown : [`Renamed rows: ${renamed.join(', ')}.${cause}`, ...shown];
 }
 
@@ -150,20 +152,21 @@ function readTable(text: string, defaultProtocol: ProtocolName): PastedTable {
     ...(chosenPrefix > 0 && { chosenPrefix }),
     ...(firstNumber === 0 && { countsFromZero: true }),
   };
-  const parsed = gridToTable(grid);
+  const names = rows.flatMap(({ name, node }) => (name === '' ? [] : { name, node }));
+  const notation = { ...namesToNotation(listTypedNames(names)), ...style };
+  const parsed = gridToTable({ ...grid, notation });
   const invalid = parsed.ok ? undefined : parsed.errors[0]!;
   const missing = byNode.flatMap((row, i) =>
-    row === undefined ? `The text has no row for ${nodeName(i + 1)}, which gets an empty log.` : [],
+    row === undefined ? `The text has no row for ${spellNode(i + 1)}, which gets an empty log.` : [],
   );
   const reading = {
-    names: rows.flatMap(({ name, node }) => (name === '' ? [] : { name, node })),
+    names,
     ignoredLines: ignored.map(toIgnoredLine),
     notes: [...assumptions, ...describeRemarks(split, ignored), ...layout.notes, ...missing, ...notes, ...numberingNotes].filter(
       (note) => note !== '',
     ),
   };
   const line = invalid && (findColumn(layout.columns, grid, invalid.column)?.line ?? byNode[invalid.row]!.line);
-  const notation = { ...namesToNotation(listTypedNames(reading.names)), ...style };
   return {
     grid,
     fitsBothProtocols,

@@ -12,7 +12,7 @@ import {
 } from '../../model/search/bounds.ts';
 import type { ExplorationLimitation, ExplorationResult } from './explore.ts';
 import type { ExplorerOutcome } from './findings.ts';
-import { protectEntryText } from '../../../../consensus/index.ts';
+import { formatSpelledEntry } from '../../../../consensus/index.ts';
 import { modeOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 
 export interface SearchCoverage extends Pick<
@@ -97,7 +97,7 @@ const suffix = ({ end }: SearchCoverage): string => (end === 'every' ? ' within 
 export function describeUnconfirmedOutcome(outcome: ExplorerOutcome, t: Terms): string {
   const name =
     outcome.kind === 'chosen'
-      ? `${protectEntryText(outcome.entry)} in ${t.slot.singular} ${outcome.slot}`
+      ? `${formatSpelledEntry(outcome.entry)} in ${t.slot.singular} ${outcome.slot}`
       : outcome.kind === 'violation'
         ? `a violation of ${outcome.violation.invariant}`
         : 'the condition';

@@ -1,7 +1,7 @@
 // Page state for the model checker: options, progress and results. Each exploration runs in its own worker and continues if the drawer is
 // closed. Loaded with the drawer.
 import { create } from 'zustand';
-import { withDefaultNotation } from '../../../../core/scenario/condition.ts';
+import { asDefaultCondition } from '../../../../core/scenario/condition.ts';
 import { pluralize, type EventNumber, type Micros } from '../../../../base/index.ts';
 import { MODEL_CHECKER_FAULTS, ZERO_FAULT_COUNTS, type ExplorationBoundName, type ModelCheckerFault } from '../../model/search/bounds.ts';
 import { showNotice } from '../../../../ui/state/page/notices.ts';
@@ -106,7 +106,7 @@ async function explore(from: Omit<ExplorationStart, 'options'>, signals: TaskSig
   useExploration.setState({ from: { ...from, options } });
   const chosenFaults = MODEL_CHECKER_FAULTS.filter((f) => showsAllBounds || BASIC_FAULTS.includes(f) || faults[f] > 0);
   const chosenBounds = slots === null ? chosenFaults : [...chosenFaults, 'slots' as const];
-  const condition = options.condition.trim() === '' ? null : withDefaultNotation(options.condition);
+  const condition = options.condition.trim() === '' ? null : asDefaultCondition(options.condition);
   const request = { trace, branch, event, bounds: { ...faults, slots, states }, chosenBounds, condition };
   const report = await runJob('explore', request, { ...signals, onProgress: showPartialResult });
   useExploration.setState({ stage: 'done', report, isStopping: false });

@@ -2,7 +2,7 @@
 // as a branch.
 import { Download, OctagonAlert, Play } from 'lucide-react';
 import { useState } from 'react';
-import { formatInteger, formatTime, pluralize, notate } from '../../../../base/index.ts';
+import { formatInteger, formatTime, pluralize } from '../../../../base/index.ts';
 import { termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import { Button } from '../../../../ui/kit/Button.tsx';
 import { closeDrawerOnPhone } from '../../../../ui/kit/layout-mode.ts';
@@ -24,8 +24,8 @@ import {
 } from '../model/verdict.ts';
 import { playExploredPath, raiseExplorationBound, type ExplorationStart, type ExplorationState } from '../state/exploration.ts';
 import { invariantNameOf } from '../../../../core/view/labels.ts';
-import { protectEntryText } from '../../../../consensus/index.ts';
-import { protectConditionText } from '../../../../core/scenario/condition.ts';
+import { formatSpelledEntry } from '../../../../consensus/index.ts';
+import { formatConditionText } from '../../../../core/scenario/condition.ts';
 
 /** A link can ask for any slot bound. */
 const MAX_LISTED_SLOTS = 1_000;
@@ -36,7 +36,7 @@ const scrollToTop = (element: HTMLElement | null): void => void element?.scrollI
 /** A tree of each open slot with the values that it can still hold. Each leaf has a shortest path, which can be played as a branch. */
 export function ExplorationResults({ from, report }: { readonly from: ExplorationStart; readonly report: ExplorationReport }) {
   const { shown, firstSlot, bounds } = report;
-  const condition = report.condition && protectConditionText(report.condition);
+  const condition = report.condition && formatConditionText(report.condition);
   const t = termsOf(report);
   const slots = Array.from({ length: Math.min(bounds.slots - firstSlot + 1, MAX_LISTED_SLOTS) }, (_, i) => firstSlot + i);
   const violations = shown.filter(({ what }) => what.kind === 'violation');
@@ -135,18 +135,18 @@ function ResultItem({ path: { what, steps, replayed, scenario }, subject }: { re
     what.kind === 'violation'
       ? `${invariantNameOf(invariant)} is violated`
       : what.kind === 'chosen'
-        ? `${subject}: ${protectEntryText(what.entry)}`
+        ? `${subject}: ${formatSpelledEntry(what.entry)}`
         : subject;
   const playAsBranch = async (): Promise<void> => {
     setBusy(true);
-    if (await playExploredPath(replayed, notate(name))) closeDrawerOnPhone();
+    if (await playExploredPath(replayed, name)) closeDrawerOnPhone();
     setBusy(false);
   };
   return (
     <li className="explore-leaf">
       <div className="explore-leaf-head">
         <span className="explore-what">
-          {what.kind === 'chosen' && <span className="explore-entry mono">{protectEntryText(what.entry)}</span>}
+          {what.kind === 'chosen' && <span className="explore-entry mono">{formatSpelledEntry(what.entry)}</span>}
           {what.kind === 'condition' && 'Yes'}
           {what.kind === 'violation' && (
             <span className="explore-broken">

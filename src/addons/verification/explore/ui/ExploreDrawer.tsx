@@ -1,6 +1,7 @@
 // Drawer for the model checker, which explores the states reachable from the playhead. The exploration runs in a worker
 // (addons/verification/explore/state/exploration.ts).
 import { Link, Split, Square } from 'lucide-react';
+import { nodeName } from '../../../../base/index.ts';
 import { faultLabelOf, modelCheckerFaultsOf, type ModelCheckerFault } from '../../model/search/bounds.ts';
 import { Button } from '../../../../ui/kit/Button.tsx';
 import { Segmented } from '../../../../ui/kit/ChoiceControls.tsx';
@@ -67,7 +68,7 @@ function ExploreForm({ exploring }: { readonly exploring: ExplorationState }) {
       <TextField
         label="Condition to reach (optional)"
         className="explore-question"
-        placeholder={hasLeader ? 'leader n3' : 'chosen 1 on n3'}
+        placeholder={`${hasLeader ? 'leader' : 'chosen 1 on'} ${nodeName(3)}`}
         spellCheck={false}
         value={options.condition}
         disabled={busy}

@@ -1,7 +1,7 @@
 // Translates each event of a run to actions of the proved specification, and keeps the first illegal one
 // (docs/reference/specifications.md). The specification's state changes only through these actions.
-import { assert, formatAddress, type EventNumber, type Lsn, type NodeId, type Slot } from '../../../../base/index.ts';
-import { formatBallot, sameBallot, type Ballot, type Entry } from '../../../../consensus/index.ts';
+import { assert, spellAddress, type EventNumber, type Lsn, type NodeId, type Slot } from '../../../../base/index.ts';
+import { sameBallot, spellBallot, type Ballot, type Entry } from '../../../../consensus/index.ts';
 import type { IllegalAction, RunValidator } from '../search/protocol-search.ts';
 import { initialMembers } from '../../../../core/sim/config/config.ts';
 import type { RunHeader } from '../../../../core/sim/inputs.ts';
@@ -28,13 +28,13 @@ const convertedEntries = new WeakMap<Entry, SpecificationEntry>();
 function toEntry(entry: Entry): SpecificationEntry {
   let converted = convertedEntries.get(entry);
   if (converted === undefined) {
-    converted = { value: JSON.stringify(entry), ...(entry.type === 'configuration' && { members: entry.members.map(formatAddress) }) };
+    converted = { value: JSON.stringify(entry), ...(entry.type === 'configuration' && { members: entry.members.map(spellAddress) }) };
     convertedEntries.set(entry, converted);
   }
   return converted;
 }
 
-const toProposal = ({ ballot, slot, entry }: ReportedVote): Proposal => ({ ballot: formatBallot(ballot), slot, entry: toEntry(entry) });
+const toProposal = ({ ballot, slot, entry }: ReportedVote): Proposal => ({ ballot: spellBallot(ballot), slot, entry: toEntry(entry) });
 
 // A row is two records of the specification: its content, and then its commit index.
 const contentLsn = (row: Lsn): number => 2 * row;
@@ -69,7 +69,7 @@ class PaxosRunValidator implements RunValidator<MultiPaxos> {
   constructor(config: WorldConfig) {
     this.oneValue = config.oneValue;
     this.specification = new PaxosSpecification({
-      members: initialMembers(config.nodes).map(formatAddress),
+      members: initialMembers(config.nodes).map(spellAddress),
       alpha: Math.max(config.alpha, config.window),
       quorums: { phase1: configuredQuorumSize(config, 'phase1'), phase2: configuredQuorumSize(config, 'phase2') },
     });
@@ -84,7 +84,7 @@ class PaxosRunValidator implements RunValidator<MultiPaxos> {
     for (const note of record.worldNotes) if (note.kind === 'crashed') this.crash(world.node(note.node), note.lost);
     this.translateNotesAndRows(record, world);
     // `sent` also lists the earlier messages that an input has delayed or duplicated.
-    for (const { from, message, sentBy } of record.sent) if (sentBy === record.number) this.send(formatAddress(from), message);
+    for (const { from, message, sentBy } of record.sent) if (sentBy === record.number) this.send(spellAddress(from), message);
   }
 
   forgetHistory(keptSlots: number): void {
@@ -108,12 +108,12 @@ class PaxosRunValidator implements RunValidator<MultiPaxos> {
   }
 
   private sync(id: NodeId, lastRow: Lsn): void {
-    this.apply({ kind: 'sync', node: formatAddress(id), lsn: commitIndexLsn(lastRow) });
+    this.apply({ kind: 'sync', node: spellAddress(id), lsn: commitIndexLsn(lastRow) });
   }
 
   /** The rows that survive a crash count as synced. The restart discards the others. */
   private crash({ id, disk }: SimNode<MultiPaxos>, lost: readonly Lsn[]): void {
-    const { syncedLsn } = this.specification.node(formatAddress(id)).log;
+    const { syncedLsn } = this.specification.node(spellAddress(id)).log;
     if (disk.batteryFailed && lost.some((row) => contentLsn(row) <= syncedLsn)) this.hasLostSyncedRecord = true;
     // A node that a full disk has stopped can crash again, but has already lost its unsynced rows.
     if (!this.down.has(id)) this.sync(id, (lost[0] ?? disk.nextLsn) - 1);
@@ -128,16 +128,16 @@ class PaxosRunValidator implements RunValidator<MultiPaxos> {
     for (const [i, note] of notes.entries()) {
       const type = recordTypeOf(note);
       const ownRow = type === null ? -1 : written.findIndex((row, j) => j >= nextRow && row.record.type === type);
-      while (nextRow <= ownRow) this.write(formatAddress(actor), written[nextRow++]!);
+      while (nextRow <= ownRow) this.write(spellAddress(actor), written[nextRow++]!);
       this.translateNote(note, world.node(noteActors?.[i] ?? actor), record);
     }
-    while (nextRow < written.length) this.write(formatAddress(actor), written[nextRow++]!);
+    while (nextRow < written.length) this.write(spellAddress(actor), written[nextRow++]!);
   }
 
   private write(node: string, { lsn: row, record }: DiskRow<MultiPaxos>): void {
     if (record.type === 'identity') return;
     const lsn = contentLsn(row);
-    if (record.type === 'promise') this.apply({ kind: 'promise', node, lsn, ballot: formatBallot(record.ballot) });
+    if (record.type === 'promise') this.apply({ kind: 'promise', node, lsn, ballot: spellBallot(record.ballot) });
     else if (record.type === 'vote') this.apply({ kind: 'vote', node, lsn, ...toProposal(record) });
     else if (record.type === 'learned') this.apply({ kind: 'write-learned', node, lsn, slot: record.slot, entry: toEntry(record.entry) });
     else this.apply({ kind: 'write-checkpoint', node, lsn, index: record.checkpoint.index });
@@ -145,20 +145,20 @@ class PaxosRunValidator implements RunValidator<MultiPaxos> {
   }
 
   private translateNote(note: PaxosDecision, actor: SimNode<MultiPaxos>, record: EventRecord<MultiPaxos>): void {
-    const node = formatAddress(actor.id);
+    const node = spellAddress(actor.id);
     switch (note.kind) {
       case 'candidate':
         this.heard.delete(node);
-        return this.apply({ kind: 'campaign', node, ballot: formatBallot(note.ballot) });
+        return this.apply({ kind: 'campaign', node, ballot: spellBallot(note.ballot) });
       case 'promise':
         return this.report(node, note.ballot, builtMessages(record, actor));
       case 'promised':
-        this.heard.set(node, [...(this.heard.get(node) ?? []), formatAddress(note.by)]);
+        this.heard.set(node, [...(this.heard.get(node) ?? []), spellAddress(note.by)]);
         return;
       case 'propose':
         return this.apply({ kind: 'propose', node, heard: this.heard.get(node) ?? [], ...toProposal(note) });
       case 'vote':
-        if (note.isTruncated) this.apply({ kind: 'accept-truncated', node, ballot: formatBallot(note.ballot), slot: note.slot });
+        if (note.isTruncated) this.apply({ kind: 'accept-truncated', node, ballot: spellBallot(note.ballot), slot: note.slot });
         return;
       case 'chosen':
         // The specification learns through a log. A decision on one value never affects a vote, and invariant I6 checks it instead.
@@ -179,28 +179,28 @@ class PaxosRunValidator implements RunValidator<MultiPaxos> {
       if (message.type !== 'Promise' || !sameBallot(message.ballot, ballot)) continue;
       const firstSlot = Math.max(message.firstSlot, message.checkpointIndex + 1, lastForgottenSlot + 1);
       const votes = new Map(message.votes.filter(({ slot }) => slot > lastForgottenSlot).map((vote) => [vote.slot, toProposal(vote)]));
-      this.apply({ kind: 'report', node, ballot: formatBallot(ballot), firstSlot, votes });
+      this.apply({ kind: 'report', node, ballot: spellBallot(ballot), firstSlot, votes });
     }
   }
 
   private restart({ id, log, checkpoint }: PaxosNode, promised: Ballot): void {
-    const node = formatAddress(id);
+    const node = spellAddress(id);
     const entries = new Map<Slot, SpecificationEntry>();
     for (let slot = Math.max(log.floor, this.specification.lastForgottenSlot) + 1; slot <= log.last(); slot++) {
       const entry = log.chosen(slot);
       if (entry !== undefined) entries.set(slot, toEntry(entry));
     }
     this.down.delete(id);
-    this.apply({ kind: 'restart', node, ballot: formatBallot(promised), index: checkpoint?.index ?? 0, entries });
+    this.apply({ kind: 'restart', node, ballot: spellBallot(promised), index: checkpoint?.index ?? 0, entries });
     if (log.floor > 0) this.apply({ kind: 'truncate', node, index: log.floor });
   }
 
   private send(node: string, message: Message): void {
     switch (message.type) {
       case 'Promise':
-        return this.apply({ kind: 'send-promise', node, ballot: formatBallot(message.ballot) });
+        return this.apply({ kind: 'send-promise', node, ballot: spellBallot(message.ballot) });
       case 'Accepted': {
-        const action = { kind: 'send-accepted', node, ballot: formatBallot(message.ballot), slot: message.slot } as const;
+        const action = { kind: 'send-accepted', node, ballot: spellBallot(message.ballot), slot: message.slot } as const;
         // The specification already has this message if it is repeated, or if `accept-truncated` has sent it.
         if (!this.specification.hasAccepted(action)) this.apply(action);
         return;
@@ -209,7 +209,7 @@ class PaxosRunValidator implements RunValidator<MultiPaxos> {
       case 'Heartbeat':
       case 'TakeOver':
         if (message.commitIndex > 0)
-          this.apply({ kind: 'announce', node, ballot: formatBallot(message.ballot), index: message.commitIndex });
+          this.apply({ kind: 'announce', node, ballot: spellBallot(message.ballot), index: message.commitIndex });
         return;
       case 'CatchUpReply':
         for (const [i, entry] of message.entries.entries())

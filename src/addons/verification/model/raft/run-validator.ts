@@ -1,5 +1,5 @@
 // Validates a Raft run like a file of event lines. It passes on only the lines that affect an action, without writing or parsing JSON.
-import { formatAddress } from '../../../../base/index.ts';
+import { spellAddress } from '../../../../base/index.ts';
 import type { RunHeader } from '../../../../core/sim/inputs.ts';
 import type { AnyEventRecord, AnyProtocol, AnyWorld } from '../../../../core/sim/types.ts';
 import { Findings } from '../specification/findings.ts';
@@ -30,7 +30,7 @@ export class RaftRunValidator implements RunValidator {
   observe(record: AnyEventRecord, world: AnyWorld): void {
     const { number: event, happening: h } = record;
     if (h.kind === 'deliver' && h.flight.message.type === 'Vote') this.take({ event, kind: 'deliver', id: h.flight.id });
-    if (h.kind === 'sync') this.take({ event, kind: 'sync', node: formatAddress(h.node), lsn: h.upTo });
+    if (h.kind === 'sync') this.take({ event, kind: 'sync', node: spellAddress(h.node), lsn: h.upTo });
     const notes = record.noteActors === null ? record.notes.filter(({ kind }) => !STATE_MACHINE_NOTES.includes(kind)) : record.notes;
     const worldNotes = record.worldNotes.filter(({ kind }) => kind === 'crashed' || kind === 'disk-full');
     if (notes.length + worldNotes.length + record.written.length > 0)
@@ -39,7 +39,7 @@ export class RaftRunValidator implements RunValidator {
     // A duplicate counts as another send, which changes no verdict.
     for (const { id, from, to, message } of record.sent) {
       if (message.type !== 'Vote') continue;
-      this.take({ event, kind: 'send', id, from: formatAddress(from), to: formatAddress(to), message: toExternalJson(message) });
+      this.take({ event, kind: 'send', id, from: spellAddress(from), to: spellAddress(to), message: toExternalJson(message) });
     }
   }
 

@@ -1,14 +1,14 @@
 // Checks a run of the random search against its protocol's specification (docs/reference/specifications.md).
-import { formatEventNumber } from '../../../../base/index.ts';
+import { formatEventNumber, notateProse } from '../../../../base/index.ts';
 import type { AnyEventRecord, AnyWorld } from '../../../../core/sim/types.ts';
 import { bugSearchAdapterOf, type IllegalAction, type RunValidator } from './protocol-search.ts';
 import { isEventDeferred } from '../../../../core/sim/event-facts.ts';
 
-/** Returns an empty string for a run without an illegal action. */
+/** Returns an empty string for a run without an illegal action. A specification knows only the default names. */
 export const describeIllegalAction = (action: IllegalAction | null): string =>
   action === null
     ? ''
-    : `The first illegal action violates the precondition ${action.precondition} at event ${formatEventNumber(action.event)}: ${action.says}`;
+    : `The first illegal action violates the precondition ${action.precondition} at event ${formatEventNumber(action.event)}: ${notateProse(action.says)}`;
 
 /** At this interval of events, the validator forgets all but the latest `KEPT_SLOTS` chosen slots. */
 const FORGET_INTERVAL = 16_384;

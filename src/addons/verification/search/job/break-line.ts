@@ -1,5 +1,5 @@
 // "Break this line": turns a rule switch on at an event of a run, and searches for a short continuation that ends in harm.
-import { assert, printNotation, type EventNumber } from '../../../../base/index.ts';
+import { assert, currentNotation, printNotation, withNotation, type EventNumber } from '../../../../base/index.ts';
 import { Moment } from '../../../../core/history/moment.ts';
 import { STALL_ID } from '../../model/search/blocked-write-checker.ts';
 import { continueToHarm, makeHarmChecker } from '../../model/search/continue-to-harm.ts';
@@ -42,8 +42,6 @@ export interface BrokenRun {
   readonly steps: number;
   /** What goes wrong at the end. */
   readonly harm: string;
-  /** The run's own notation line, in which `harm` must be displayed. */
-  readonly notation?: string | undefined;
 }
 
 /** Reports the number of attempts as progress. Returns null if it finds no harm in time. */
@@ -77,9 +75,11 @@ export function runRuleExample(text: string): BrokenRun {
     assert(error === null, 'an example runs to its end', { error });
   }
   const [ruleSwitch] = script.runner.world.config.switches;
-  const harmful = replayToHarm(Moment.first(header), makeHarmChecker(header.config, ruleSwitch), script.runner.journal);
-  assert(harmful !== null, 'an example ends in harm');
   const { title, notation } = scenario;
+  const harmful = withNotation({ ...currentNotation(), ...notation }, () =>
+    replayToHarm(Moment.first(header), makeHarmChecker(header.config, ruleSwitch), script.runner.journal),
+  );
+  assert(harmful !== null, 'an example ends in harm');
   return toBrokenRun({ title, notation: printNotation(notation) }, harmful, Moment.first(header), 0);
 }
 
@@ -121,7 +121,6 @@ function toBrokenRun(
     start,
     steps: [...new StepIndex(source).between(start + 1, events)].length,
     harm: run.violation.facts.join(' '),
-    notation,
   };
 }
 

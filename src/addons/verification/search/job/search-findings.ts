@@ -1,6 +1,6 @@
 // Summarizes a failing seed for the UI and converts it to a form that the simulator can open: a scenario of the minimized run or, as a
 // fallback, a trace of the original run.
-import { capitalize, type Micros } from '../../../../base/index.ts';
+import { capitalize, currentNotation, notationOf, withNotation, type Micros } from '../../../../base/index.ts';
 import type { Run } from '../../../../core/history/run.ts';
 import { formatFailure } from '../../../../core/rule-code/format-call.ts';
 import { loadAndSetUpScenario } from '../../../../core/scenario/open-scenario.ts';
@@ -35,8 +35,6 @@ export interface FailingSeedSummary {
   /** Describes the first action that the specification rejects, or is '' if there is none. */
   readonly illegalAction: string;
   readonly size: CounterexampleSize;
-  /** The run's own notation line, in which the texts must be displayed. */
-  readonly notation?: string | undefined;
 }
 
 /** A failing run in a form that the simulator can open: a scenario script or, as a fallback, a trace. */
@@ -53,9 +51,14 @@ export interface ReplayableRun {
 }
 
 /** Summarizes a seed whose run violated an invariant, hit an engine error or stopped making progress. */
-export function summarizeFailingSeed(o: FuzzSeedOutcome): FailingSeedSummary {
-  const { seed, kind, violation, header, journal, codeFailure } = o;
-  const { illegalAction } = violation === null ? o : replayRun(header, journal, violation.event + 1);
+export const summarizeFailingSeed = (o: FuzzSeedOutcome): FailingSeedSummary =>
+  withNotation({ ...currentNotation(), ...notationOf(printRoleNotation(o.header.config)) }, () => summarize(o));
+
+function summarize(o: FuzzSeedOutcome): FailingSeedSummary {
+  const { seed, kind, violation: found, header, journal, codeFailure } = o;
+  const { violation: replayed, illegalAction } = found === null ? o : replayRun(header, journal, found.event + 1);
+  // The replay words the violation with the names of the run's roles. It does not check the whole client history.
+  const violation = replayed?.invariant === found?.invariant && replayed?.event === found?.event ? replayed : found;
   return {
     seed,
     kind: codeFailure === undefined ? kind : 'code-error',
@@ -64,7 +67,6 @@ export function summarizeFailingSeed(o: FuzzSeedOutcome): FailingSeedSummary {
     facts: violation?.facts ?? [],
     // Safe rule code may take actions that the specification lacks (rule U6).
     illegalAction: header.config.rules === undefined ? describeIllegalAction(illegalAction) : '',
-    notation: printRoleNotation(header.config),
     size: counterexampleSizeOf(o, violation === null ? o.events : violation.event + 1),
   };
 }

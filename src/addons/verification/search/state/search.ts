@@ -19,7 +19,6 @@ import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import { DEFAULT_PROTOCOL, PROTOCOL_NAMES, type AnyRuleSwitch } from '../../../../core/sim/protocol/protocol-registry.ts';
 import type { WorldConfig } from '../../../../core/sim/types.ts';
 import { notationOfRun } from '../../../../ui/state/page/notation.ts';
-import { notateForOtherRun } from '../../../../ui/state/page/other-run-notation.ts';
 import { modeOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 
 export interface RandomSearchState {
@@ -144,7 +143,7 @@ function notifyIfDrawerClosed({ found, small }: RandomSearchResult): void {
   showNotice({
     id: 'search',
     title: found === null ? 'Random testing found no failure' : 'Random testing found a failure',
-    text: shown === null ? 'No invariant was violated in the tested seeds.' : notateForOtherRun(shown.message, shown.notation),
+    text: shown === null ? 'No invariant was violated in the tested seeds.' : shown.message,
     action: { label: 'Show the results', run: () => openDrawer('search') },
   });
 }

@@ -8,7 +8,6 @@ import { TranslatableText } from '../../../../ui/kit/TranslatableText.tsx';
 import { openBrokenRun, searchBrokenLine, type BrokenLineOutcome } from '../state/break-line.ts';
 import './broken-line.css';
 import type { AnyRuleSwitch } from '../../../../core/sim/protocol/protocol-registry.ts';
-import { notateForOtherRun } from '../../../../ui/state/page/other-run-notation.ts';
 
 export function BrokenLineResult({ ruleSwitch }: { readonly ruleSwitch: AnyRuleSwitch }) {
   const [attempts, setAttempts] = useState(0);
@@ -33,17 +32,13 @@ export function BrokenLineResult({ ruleSwitch }: { readonly ruleSwitch: AnyRuleS
         {result.error}
       </div>
     );
-  const { whyExample, steps, harm, notation } = result;
+  const { whyExample, steps, harm } = result;
   const headline = whyExample ?? `Without this line, this run can go wrong in ${pluralize(steps, 'more step')}.`;
   return (
     <div className="broken-line" data-found={whyExample === null || undefined} ref={reveal}>
       <Status as="div">
         <b>{headline}</b>{' '}
-        <TranslatableText
-          text={
-            whyExample === null ? harm : `A stored example goes wrong in ${pluralize(steps, 'step')}. ${notateForOtherRun(harm, notation)}`
-          }
-        />
+        <TranslatableText text={whyExample === null ? harm : `A stored example goes wrong in ${pluralize(steps, 'step')}. ${harm}`} />
       </Status>
       <Button size="sm" variant="primary" onClick={() => void openBrokenRun(result)}>
         {whyExample === null ? 'Show me how' : 'Show the example'}

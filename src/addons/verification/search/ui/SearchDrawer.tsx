@@ -36,7 +36,6 @@ import { ViolationCard, NoViolationCard } from './ViolationCard.tsx';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import './search.css';
 import { PROTOCOL_NAMES, type AnyRuleSwitch } from '../../../../core/sim/protocol/protocol-registry.ts';
-import { notateForOtherRun } from '../../../../ui/state/page/other-run-notation.ts';
 
 export function SearchDrawer() {
   const search = useRandomSearch();
@@ -70,7 +69,7 @@ function SearchProgressView({ search, progress }: { readonly search: RandomSearc
       {stage === 'smaller' && found !== null && (
         <Section title="Minimizing the run">
           <p>
-            <b>{describeFailingSeed(found)}</b> {notateForOtherRun(found.message, found.notation)}
+            <b>{describeFailingSeed(found)}</b> {found.message}
           </p>
           <Bar label="Minimization progress" value={smaller?.attempts ?? 0} of={smaller?.maxAttempts ?? 1} />
           <p className="kit-sentence">

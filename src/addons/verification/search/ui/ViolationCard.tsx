@@ -24,21 +24,19 @@ import {
   describeNoViolationFound,
   toFuzzCommand,
 } from './describe-search.ts';
-import { notateForOtherRun } from '../../../../ui/state/page/other-run-notation.ts';
 
 export function ViolationCard({ result }: { readonly result: Extract<RandomSearchResult, { found: object }> }) {
   const { found, small, stopped, play } = result;
   const shown = small ?? found;
-  const display = (text: string): string => notateForOtherRun(text, shown.notation);
   return (
     <section ref={reveal} className="kit-stack search-found" aria-label={describeFailingSeed(found)}>
       <h3>
         <OctagonAlert className="kit-icon" aria-hidden />
         {describeFailingSeed(found)}
       </h3>
-      <p>{display(shown.message)}</p>
-      {shown.facts.length > 0 && <TextList as="ol" className="kit-stack search-facts" items={shown.facts.map(display)} />}
-      {shown.illegalAction !== '' && <p>{display(shown.illegalAction)}</p>}
+      <p>{shown.message}</p>
+      {shown.facts.length > 0 && <TextList as="ol" className="kit-stack search-facts" items={shown.facts} />}
+      {shown.illegalAction !== '' && <p>{shown.illegalAction}</p>}
       <table className="kit-table-compact search-sizes">
         <TableHead columns={['Size of the run', 'Original', small !== null && (stopped ? 'Partly minimized' : 'Minimized')]} />
         <tbody>

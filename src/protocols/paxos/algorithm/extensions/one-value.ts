@@ -12,6 +12,7 @@ import {
   ONE_VALUE_SLOT as SLOT,
   oneValueRoleOf,
   sameBallot,
+  spellBallot,
   valueEntry,
   type Entry,
   type ProposerInput,
@@ -129,7 +130,7 @@ function countVote(node: OneValueNode, from: NodeId, m: Accepted, out: PaxosNode
   const ballot = m.entry === undefined ? node.ballot : m.ballot;
   const entry = m.entry ?? proposedEntry(node);
   if (entry === undefined || compareBallots(m.ballot, ballot) > 0) return reportIgnoredMessage(m.type, 'stale', out);
-  const key = formatBallot(ballot);
+  const key = spellBallot(ballot);
   const voters = oneValue.votesSeen.get(key) ?? 0;
   const isCurrent = sameBallot(m.ballot, ballot);
   const isNew = isCurrent && (voters & nodeBit(from)) === 0;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { notate, withNotation } from '../../../../base/index.ts';
+import { withNotation } from '../../../../base/index.ts';
 import { openSteppedScenario } from '../../../../core/steps/testing.ts';
 import { answerWhy, type WhyQuestion } from '../../../../core/steps/why/answer-why.ts';
 import type { Step } from '../../../../core/view/board/step.ts';
@@ -7,7 +7,7 @@ import type { Step } from '../../../../core/view/board/step.ts';
 const MAX_STEPS = 20;
 
 const stepsOf = (lines: readonly string[]): Step[] => [...openSteppedScenario(lines.join('\n')).index.between(0, 500)];
-const display = (text: string): string => withNotation({ values: 'plain' }, () => notate(text));
+const display = (text: string): string => withNotation({ values: 'plain' }, () => text);
 const textOf = ({ headline, sentences }: Step): string => display([headline, ...sentences].join(' '));
 
 describe.each([

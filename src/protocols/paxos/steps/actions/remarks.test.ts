@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { notate, withNotation } from '../../../../base/index.ts';
+import { withNotation } from '../../../../base/index.ts';
 import type { IdeaName } from '../../../../core/claims/ideas.ts';
 import { REFERENCE_SOURCE } from '../../../../core/rule-code/reference.ts';
 import { withRuleCode } from '../../../../core/scenario/rule-code.ts';
@@ -17,7 +17,7 @@ const LOG = 'cluster 3 exact clients=0 sync=40ms timeout=2s\ntimeout n1\nrun unt
 
 const stepsOf = (scenario: string): Step[] => [...openSteppedScenario(scenario).index.between(0, 200)];
 const textsOf = (scenario: string): string[] =>
-  withNotation({ ballots: '25' }, () => stepsOf(scenario).map(({ headline, sentences }) => notate([headline, ...sentences].join(' '))));
+  withNotation({ ballots: '25' }, () => stepsOf(scenario).map(({ headline, sentences }) => [headline, ...sentences].join(' ')));
 const ideasOf = (scenario: string): IdeaName[] =>
   stepsOf(scenario).flatMap(({ claims }) => claims.flatMap((x) => (x.kind === 'idea' ? x.name : [])));
 

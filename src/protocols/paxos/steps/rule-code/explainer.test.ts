@@ -1,6 +1,5 @@
 // @module-tag slow
 import { beforeAll, expect, it } from 'vitest';
-import { notate } from '../../../../base/index.ts';
 import { describeEvent } from '../../../../core/narration/describe.ts';
 import { REFERENCE_SOURCE } from '../../../../core/rule-code/reference.ts';
 import { RULE_CASES } from '../../../../core/rule-code/testdata/cases.ts';
@@ -22,7 +21,7 @@ const WITHOUT_FSYNC = REFERENCE_SOURCE.replaceAll('fsync();', '');
 const open = (scenario: string, source: string, focus?: readonly string[]): SteppedRun =>
   openSteppedScenario(withRuleCode(scenario, source, focus));
 const stepsOf = ({ index }: SteppedRun): Step[] => index.after({ event: 0, index: -1 }, 100);
-const textOf = ({ headline, sentences }: Step): string => notate([headline, ...sentences].join(' '));
+const textOf = ({ headline, sentences }: Step): string => [headline, ...sentences].join(' ');
 
 it('tells a write by the calls of the code', () => {
   expect(stepsOf(open(WRITE, REFERENCE_SOURCE)).map(textOf)).toMatchInlineSnapshot(`
@@ -91,7 +90,7 @@ it('describes a rejection without the built-in reason or rule', () => {
   const { record, world } = run.source.momentAt(stepsOf(run).find(({ label }) => label === 'Reject')!.event);
   const { text, rules } = describeEvent(record!, world);
   expect(rules).toEqual([]);
-  expect(notate(text)).toMatchInlineSnapshot(
+  expect(text).toMatchInlineSnapshot(
     `"At n3, onAccept receives an Accept for x=1 in slot 1 (ballot 1.n1), while n3 has a promise for ballot 1.n1. The function replies Reject, and leaves n3’s memory with a promise for ballot 1.n1 and no vote. n3 rejects the Accept for ballot 1.n1."`,
   );
 });
@@ -99,7 +98,7 @@ it('describes a rejection without the built-in reason or rule', () => {
 it('explains a vote that is on disk but was not restored', () => {
   const { source, index, start } = open(`${WRITE}\nrun until acknowledged 1\ncrash n2\nrestart n2`, 'function restore() {}');
   const { state, causes } = answerWhy({ moment: source.momentAt(start), source, steps: index }, { kind: 'slot', slot: 1, node: 2 });
-  expect([textOf(state), ...causes.map(({ text }) => notate(text))]).toMatchInlineSnapshot(`
+  expect([textOf(state), ...causes.map(({ text }) => text)]).toMatchInlineSnapshot(`
     [
       "n2 has x=1 from ballot 1.n1 in slot 1, on disk. x=1 is chosen in slot 1, and n1 knows it.",
       "n1 proposes x=1 in slot 1, and sends Accept to n2 and n3.",

@@ -4,9 +4,10 @@ import {
   formatNodeList,
   majorityOf,
   nodeName,
+  notateProse,
   randomBetween,
   phrase,
-  perVocabulary,
+  perNotation,
   articleAOr,
   explainSingleNumberBallots,
 } from '../../../../../base/index.ts';
@@ -24,8 +25,8 @@ const SIZES: Readonly<Record<QuestionDifficulty, PaxosTableSize>> = {
 
 function describeBallotOrder(): string {
   const form = explainSingleNumberBallots();
-  if (form !== null) return `${form} Each node uses only its own numbers: n1 uses 1.n1, 2.n1, 3.n1, and so on.`;
-  return `${articleAOr('Each')} ${phrase('ballot')} is a round and a node, compared in that order, so 2.n3 < 3.n1 < 3.n2.`;
+  if (form !== null) return `${form} Each node uses only its own numbers: ${notateProse('n1 uses 1.n1, 2.n1, 3.n1, and so on.')}`;
+  return `${articleAOr('Each')} ${phrase('ballot')} is a round and a node, compared in that order, so ${notateProse('2.n3 < 3.n1 < 3.n2')}.`;
 }
 
 function explainPromises(promises: readonly Ballot[], ballot: Ballot, wins: boolean): string {
@@ -35,7 +36,7 @@ function explainPromises(promises: readonly Ballot[], ballot: Ballot, wins: bool
   return `${wins ? '' : 'Only '}${formatNodeList(nodes)} ${have} (${nodes.length} of ${promises.length}).`;
 }
 
-export const electedTemplate = perVocabulary(() =>
+export const electedTemplate = perNotation(() =>
   defineTemplate({
     form: 'prefix',
     rule: `An acceptor promises any ${phrase('ballot')} that is higher than its current promise, and a candidate needs promises from a majority. Unlike in Raft, the candidate’s own log does not matter. Phase 1 reports the ${phrase('votes')} that it lacks.`,

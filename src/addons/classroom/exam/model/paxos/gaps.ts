@@ -3,7 +3,7 @@ import {
   formatNodeList,
   majorityOf,
   nodeName,
-  perVocabulary,
+  perNotation,
   phrase,
   randomBetween,
   shuffled,
@@ -25,7 +25,7 @@ const SIZES: Readonly<Record<QuestionDifficulty, PaxosTableSize>> = {
   hard: { nodes: 5, slots: 5, ballots: 3 },
 };
 
-export const gapsTemplate = perVocabulary(() =>
+export const gapsTemplate = perNotation(() =>
   defineTemplate({
     form: 'subset',
     rule: `In each slot, a new leader proposes the value of the ${phrase('highest-ballot vote')} that its promises report, which may be a no-op. A slot without a reported ${phrase('vote:short')} is a gap if a later slot has one, and gets a no-op. The slots after that stay free for new commands.`,

@@ -6,7 +6,7 @@ import {
   formatNodeList,
   majorityOf,
   nodeName,
-  perVocabulary,
+  perNotation,
   phrase,
   pickRandom,
   randomBetween,
@@ -85,7 +85,7 @@ const PLANS: Readonly<Record<QuestionDifficulty, QuestionPlan>> = {
   },
 };
 
-export const possibleTemplate = perVocabulary(() =>
+export const possibleTemplate = perNotation(() =>
   defineTemplate<MisconceptionId>({
     form: 'exception',
     rule: `A ${phrase('ballot')} has at most one value in each slot. Its leader first collects promises from a majority, and must propose the value of the ${phrase('highest-ballot vote')} that they report. A value that a majority has ${phrase('voted for')} ${phrase('in:ballot')} one ${phrase('ballot')} is therefore the value of every higher ${phrase('ballot:attempt')}.`,

@@ -7,7 +7,7 @@ import {
   pluralize,
   phrase,
   byVocabulary,
-  perVocabulary,
+  perNotation,
   articleAOr,
   type RandomStream,
   type Slot,
@@ -46,12 +46,12 @@ const SIZES: Readonly<Record<QuestionDifficulty, PaxosTableSize>> = {
   hard: { nodes: 5, slots: 5, ballots: 4 },
 };
 
-const highestBallotWins = perVocabulary((): Misconception => ({
+const highestBallotWins = perNotation((): Misconception => ({
   belief: `The highest ${phrase('ballot')} in the table always wins`,
   correction: `A new leader hears from only a majority, which may not include the ${phrase('vote')} with the highest ${phrase('ballot')} in the table.`,
 }));
 
-const allAcceptors = perVocabulary((): Misconception => ({
+const allAcceptors = perNotation((): Misconception => ({
   belief: `Every acceptor must ${byVocabulary('vote', 'accept the value')}`,
   correction: `A majority ${phrase('in:ballot')} one ${phrase('ballot')} is enough. The other acceptors need not ${byVocabulary('vote', 'accept the value')}.`,
 }));
@@ -69,7 +69,7 @@ function explainChoice(rows: readonly TableRow[], slot: Slot): string {
   return `No ${byVocabulary('ballot has votes from', 'proposal is accepted by')} more than ${pluralize(maxOf(votes.map((vote) => countSameBallot(votes, vote))), 'acceptor')}, and a majority is ${majority}.`;
 }
 
-const chosenTemplate = perVocabulary(() =>
+const chosenTemplate = perNotation(() =>
   defineTemplate({
     form: 'subset',
     rule: `A value is chosen when a majority of the acceptors has ${phrase('voted for')} it ${phrase('in:ballot')} the same ${phrase('ballot')}. Each slot is decided on its own.`,
@@ -155,7 +155,7 @@ function drawFullRow(
 }
 
 /** Asks about every slot, because a single slot of five acceptors has too few patterns of votes to hide the answer. */
-const proposedTemplate = perVocabulary(() =>
+const proposedTemplate = perNotation(() =>
   defineTemplate({
     form: 'subset',
     rule: `A new leader adopts the value of the ${phrase('highest-ballot vote')} that its majority reports. The slot is free only if that majority reports no ${phrase('vote')}. Any majority may answer first.`,
@@ -230,7 +230,7 @@ function explainSafety(rows: readonly TableRow[], slot: Slot): string {
     : `The value is chosen: ${describeVoters(rows, slot, chosen)}.`;
 }
 
-const lostTemplate = perVocabulary(() =>
+const lostTemplate = perNotation(() =>
   defineTemplate({
     form: 'subset',
     rule: `A value can be lost if some majority would let a new leader propose something else: that majority has no ${phrase('vote')} in the slot, or its ${phrase('highest-ballot vote')} is for another value.`,
@@ -297,7 +297,7 @@ const lostTemplate = perVocabulary(() =>
   }),
 );
 
-export const paxosTemplates = perVocabulary((): ByTopic<readonly QuestionTemplate[]> => ({
+export const paxosTemplates = perNotation((): ByTopic<readonly QuestionTemplate[]> => ({
   possible: [possibleTemplate()],
   chosen: [chosenTemplate()],
   elected: [electedTemplate()],

@@ -2,9 +2,10 @@
 import {
   formatNodeList,
   formatWordList,
+  notateProse,
   phrase,
   byVocabulary,
-  perVocabulary,
+  perNotation,
   articleAOr,
   explainSingleNumberBallots,
   type NodeId,
@@ -15,18 +16,18 @@ import { formatTableBallot } from '../../../../../core/table/table-value.ts';
 import type { Misconception } from '../question.ts';
 import { highestVote, nodesWhere } from './votes.ts';
 
-export const mixedBallotsChoose = perVocabulary((): Misconception => ({
+export const mixedBallotsChoose = perNotation((): Misconception => ({
   belief: `A majority ${phrase('in:ballot')} any ${phrase('ballots')} means chosen`,
   correction: `${byVocabulary('Votes from', 'Acceptances with')} different ${phrase('ballots')} do not add up: a value is chosen only when a majority ${phrase('votes for')} it ${phrase('in:ballot')} one ${phrase('ballot')}.`,
 }));
 
-export const mostCommonValueWins = perVocabulary((): Misconception => ({
+export const mostCommonValueWins = perNotation((): Misconception => ({
   belief: 'The most common value wins',
   correction: `A new leader does not count ${phrase('votes:counted')}. It adopts the ${phrase('vote')} with the highest ${phrase('ballot')} among the promises that it receives.`,
 }));
 
 export function describeCells(): string {
-  const order = explainSingleNumberBallots() ?? `${phrase('Ballots')} are ordered like 2.n3 < 3.n1 < 3.n2.`;
+  const order = explainSingleNumberBallots() ?? `${phrase('Ballots')} are ordered like ${notateProse('2.n3 < 3.n1 < 3.n2')}.`;
   return `${articleAOr('Each')} cell has the value that the acceptor last accepted in that slot and its ${phrase('ballot')}, or is empty. ${order}`;
 }
 
