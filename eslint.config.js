@@ -185,11 +185,19 @@ const RETURN_TYPE_RULE = {
 
 const LIVE_WORDING_RULE = {
   create: (context) => ({
-    'CallExpression[callee.name=/^(phrase|fillPhrases|byVocabulary|articleAOr)$/]:not(:function *)': (node) =>
+    'CallExpression[callee.name=/^(phrase|fillPhrases|byVocabulary|articleAOr|notateProse|nodeName|format(Address|Ballot))$/]:not(:function *)': (node) =>
       context.report({
         node,
-        message: 'A module constant would keep its words when the notation changes. Use a function or perNotation.',
+        message: 'A module constant would keep its words and names when the notation changes. Use a function or perNotation.',
       }),
+  }),
+};
+
+/** Matches `n${id}`, but not `--n${id}`, which is a CSS variable. */
+const NODE_NAME_RULE = {
+  create: (context) => ({
+    'TemplateElement[tail=false][value.raw=/(^|[^\\w\\\\-])n$/], JSXText[value=/(^|\\s)n$/]': (node) =>
+      context.report({ node, message: 'Use nodeName for display, or spellNode for stored text (docs/development/text.md).' }),
   }),
 };
 
@@ -248,6 +256,7 @@ export default tseslint.config(
         rules: {
           'return-type': RETURN_TYPE_RULE,
           'live-wording': LIVE_WORDING_RULE,
+          'node-name': NODE_NAME_RULE,
           'mode-flag': MODE_FLAG_RULE,
           'engine-version': ENGINE_VERSION_RULE,
         },
@@ -297,6 +306,7 @@ export default tseslint.config(
     ignores: [...TESTS, ...TEST_SUPPORT, ...MODE_FLAG_USERS, 'src/addons/verification/model/**'],
     rules: { 'synod/mode-flag': 'error' },
   },
+  { files: ['src/**/*.{ts,tsx}'], ignores: [...TESTS, ...TEST_SUPPORT, 'src/base/notation/**'], rules: { 'synod/node-name': 'error' } },
   {
     files: ['src/**/*.{ts,tsx}'],
     ignores: [...TESTS, 'src/old-runs/**', 'src/core/sim/engines.ts'],

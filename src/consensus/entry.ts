@@ -94,8 +94,8 @@ export function spellOperation(o: Operation): string {
 /** The key under which a run stores a plain value, such as `add`. */
 export const BARE_VALUE_KEY = 'v';
 
-/** A value that keeps its key in every notation, because it could be mistaken for a node, a ballot or a no-op. */
-const AMBIGUOUS_VALUE = /^(?:(?:\d+\.)?n\d|no-?op|[\s=]|$)/;
+/** A value that keeps its key in every notation, because it could be mistaken for a node, a ballot, a no-op or a configuration. */
+const AMBIGUOUS_VALUE = /^(?:(?:\d+\.)?n\d|no-?op|[\s={∅]|$)/;
 
 function writeOperation(o: Operation, { values }: Notation): string {
   const isPlain = values === 'plain' && o.op === 'put' && o.key === BARE_VALUE_KEY && !AMBIGUOUS_VALUE.test(o.value);

@@ -179,7 +179,7 @@ function toStudentLines(line: TraceLine): TraceLine[] {
 
 /** Escapes the same characters as `writeTrace`. */
 const printLines = (lines: readonly TraceLine[]): string =>
-  lines.map((line) => `${JSON.stringify(line).replaceAll('\ufffd', '\\ufffd').replaceAll('\u2060', '\\u2060')}\n`).join('');
+  lines.map((line) => `${JSON.stringify(line).replaceAll('\ufffd', '\\ufffd')}\n`).join('');
 
 /**
  * A branch of a lecture is abandoned if it is not current and has no bookmark after its last needed child forks. The result maps its ID to

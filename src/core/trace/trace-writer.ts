@@ -44,6 +44,5 @@ function scriptedInputCount({ header, branches, journal }: Run): number {
   return Math.min(header.scripted ?? 0, first === undefined ? 0 : (journal.get(first.id)?.length ?? 0));
 }
 
-// Escapes U+FFFD, because the reader treats a raw one as evidence of invalid UTF-8. Escapes U+2060, because the writer of files could
-// take it for a guard, and digests cover the values and the rule code.
-const escapeReservedChars = (json: string): string => json.replaceAll('\ufffd', '\\ufffd').replaceAll('\u2060', '\\u2060');
+// Escapes U+FFFD, because the reader treats a raw one as evidence of invalid UTF-8.
+const escapeReservedChars = (json: string): string => json.replaceAll('\ufffd', '\\ufffd');

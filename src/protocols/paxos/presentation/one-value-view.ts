@@ -8,6 +8,7 @@ import {
   nameWantedValue,
   ONE_VALUE_SLOT,
   oneValueRoleOf,
+  spellBallot,
   spellEntry,
   valueOfEntry,
   type Vote,
@@ -26,7 +27,7 @@ export function projectOneValueNode({ config }: World<MultiPaxos>, { id, node, s
     return { role, isDirected: false, wanted: null, wantedValue: null, ballot: null, proposed: null, votes: null, decision: null };
   const { wanted, votesSeen, decision, isDirected } = node.oneValue!;
   const proposed = node.leadership?.proposals.get(ONE_VALUE_SLOT)?.entry ?? null;
-  const count = countMembersInMask(node.settings.members, votesSeen.get(formatBallot(node.ballot)) ?? 0);
+  const count = countMembersInMask(node.settings.members, votesSeen.get(spellBallot(node.ballot)) ?? 0);
   return {
     role,
     isDirected,

@@ -241,7 +241,7 @@ describe('the settings of a question', () => {
     for (const text of texts) {
       expect(text).toContain('n1 ballot quiz');
       expect(text).toMatch(/S3[^]*proposal number/);
-      expect(text.replaceAll(/n1 ballot quiz|ballots=/g, '').match(/.{0,30}(\bn\d|[Bb]allot|\d\.S\d|\u2060)/g)).toBeNull();
+      expect(text.replaceAll(/n1 ballot quiz|ballots=/g, '').match(/.{0,30}(\bn\d|[Bb]allot|\d\.S\d)/g)).toBeNull();
     }
     expect(texts[0]).not.toMatch(/\bvote/);
     expect(texts[1]).toContain('A candidate needs the votes of a majority');

@@ -3,7 +3,6 @@ import type { SubmissionFile } from '../submissions/read-submissions.ts';
 import type { GradedSubmission } from '../job/grading.ts';
 import { formatGradesCsv, formatLessonAnswersCsv } from './grades-csv.ts';
 import { gradingErrorOf, buildGradeRows, listIgnoredFiles, type GradeRow } from './grade-rows.ts';
-import { withNotation } from '../../../../base/index.ts';
 
 const ANSWER = 'A no-op, because nobody in its quorum had voted there.';
 const ASSIGNMENT = { title: 'Mend the gap', question: '', goals: ['no-op 8'], by: null };
@@ -96,13 +95,6 @@ describe('grade rows', () => {
       assignmentIds: [],
     });
     expect(first).toMatchObject({ sameRun: ['S1', 'S2', 'S3', 'S4', 'S5', 'and 2 more'], sameStart: [], sharesName: true });
-  });
-
-  it('write a file name to the CSV without the guards of `verbatim`', () => {
-    const ben = row('Ben Müller');
-    const why = withNotation({ names: 'S1' }, () => `${'hw n2.json'}: Line 6 is incomplete.`);
-    const refused = { ...ben, graded: { ...ben.graded!, grade: { ...ben.graded!.grade, why } } };
-    expect(formatGradesCsv([refused], ASSIGNMENT, '1.5')).toContain('hw n2.json: Line 6');
   });
 
   it('have the page’s goal descriptions among their CSV headings', () =>

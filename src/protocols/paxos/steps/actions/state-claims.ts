@@ -8,6 +8,7 @@ import {
   ONE_VALUE_SLOT,
   sameBallot,
   sameEntry,
+  spellBallot,
   valueOfEntry,
   type Ballot,
   type Entry,
@@ -54,7 +55,7 @@ export function isChosenValue(run: RunState, entry: Entry): boolean {
 }
 
 export const countedVotersOf = ({ settings, oneValue }: PaxosNode, ballot: Ballot): NodeId[] =>
-  settings.members.filter((id) => ((oneValue!.votesSeen.get(formatBallot(ballot)) ?? 0) & nodeBit(id)) !== 0);
+  settings.members.filter((id) => ((oneValue!.votesSeen.get(spellBallot(ballot)) ?? 0) & nodeBit(id)) !== 0);
 
 export const claimOutcome = (run: RunState): ModeClaim => claimAtLatestEvent(run, 'value-outcome', { chosen: chosenVoteOf(run) });
 
