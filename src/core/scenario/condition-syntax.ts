@@ -3,6 +3,7 @@ import {
   assertNever,
   formatAddress,
   currentNotation,
+  notateProse,
   ok,
   sameJson,
   withDefaultNotation,
@@ -314,10 +315,11 @@ function formatOccurrence(m: EventCondition): string {
   return parts.join(' ');
 }
 
-/** Formats a stored condition for display. It keeps its own spelling unless the notation changes it. */
+/** Formats a stored condition for display. It keeps its author's keywords, unless it has a key that looks like a node. */
 export function formatConditionText(text: string): string {
   const parsed = parseCondition(text);
   if (!parsed.ok) return text;
-  const formatted = formatCondition(parsed.value);
-  return formatted === printCondition(parsed.value) ? text : formatted;
+  const converted = notateProse(text);
+  const reread = parseCondition(converted, undefined, currentNotation());
+  return reread.ok && sameJson(reread.value, parsed.value) ? converted : formatCondition(parsed.value);
 }

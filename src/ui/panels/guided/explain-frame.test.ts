@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import { eachByTier } from '../../../base/tier-testing.ts';
-import { withNotation } from '../../../base/index.ts';
 import type { ClaimKind } from '../../../core/claims/claim.ts';
 import { buildBoardFrame } from '../../../core/steps/display/project-board.ts';
 import { openSteppedScenario } from '../../../core/steps/testing.ts';
@@ -37,12 +36,12 @@ it.each([
   expect(listColored([headline, ...sentences].join(' '), colors!)).toContain(expected);
 });
 
-it('colors only whole names, also where a notation makes them look like other words', () => {
+it('colors only whole names, and none that a notation makes look like other words', () => {
   const text = 'A vote of n1 for v=1 in slot 1 has ballot 2.n1, unlike v=12 on n12.';
   const colors = new Map(Object.entries({ n1: 'red', 'v=1': 'blue', '2.n1': 'green', 'ballot 2.n1': 'green' }));
   expect(listColored(text, colors)).toEqual(['n1: red', 'v=1: blue', 'ballot 2.n1: green']);
-  const notation = { names: 'A', ballots: '2.5', values: 'plain' } as const;
-  expect(withNotation(notation, () => listColored(text, colors))).toEqual(['A: red', '1: blue', 'ballot 2.1: green']);
+  const lettered = new Map(Object.entries({ A: 'red', B: 'red', 1: 'blue', '2.1': 'green', 'ballot 2.1': 'green' }));
+  expect(listColored('A vote of B for 1 in slot 1 has ballot 2.1, after 2.1 ms.', lettered)).toEqual(['B: red', 'ballot 2.1: green']);
 });
 
 it('keeps a step’s caption after the step, and adds the last event only while paused', () => {

@@ -253,7 +253,7 @@ describe('with ballots as one number', () => {
   const contentOf = ({ table, correctIndex, options }: ExamQuestion): unknown => [
     table,
     correctIndex,
-    options.map(({ text }) => text.match(/\d+/g)),
+    options.map(({ text }) => text.match(/\d/g)),
   ];
 
   it.each(kinds)('asks the same $topic question, and says how a number is formed', { tags: ['slow'] }, (kind) => {
