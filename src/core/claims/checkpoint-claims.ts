@@ -61,6 +61,7 @@ export const CHECKPOINT_CLAIMS = {
     const independence = notAwaited && `, without waiting for ${formatNodeNames(notAwaited)}: each node truncates independently`;
     return {
       label: capitalize(t.checkpoint.singular),
+      episode: capitalize(t.checkpoint.singular),
       text: [
         appliedIndex !== undefined
           ? `${nodeName(node)} has applied the log only up to ${t.slot.singular} ${appliedIndex}, but saves a ${t.checkpoint.singular} of ${t.slot.singular} ${slot}${describeValues(values, ':')}.`
@@ -143,6 +144,7 @@ export const CHECKPOINT_CLAIMS = {
   })),
   'checkpoint-round': lasting('recurring', 'built-in', ({ leader, slot, messages }, t) => ({
     label: capitalize(t.checkpoint.singular),
+    episode: capitalize(t.checkpoint.singular),
     text: `${nodeName(leader)} starts a coordinated ${t.checkpoint.singular} of ${nameSlots([slot], t)}, and asks ${formatNodeNames(messages.map(({ to }) => to))} to take one too.`,
     nodes: [leader],
     slots: [slot],

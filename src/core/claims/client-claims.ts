@@ -16,6 +16,7 @@ import { formatClientAndVerb, READ_MODE_LABELS } from '../narration/narration-he
 import { draw, inSlots, wordMissingReplies, type ClientCommand, type MessageRef, type MissingReply, type Wording } from './parts.ts';
 import { nameKey, nameOperation } from './entry-names.ts';
 import { lasting, temporary, type ClaimRows } from './claim-row.ts';
+import { STEP_DOWN_EPISODE } from './episodes.ts';
 
 /** `basic`: the node leads in Basic Paxos mode, and has proposed its command. */
 export type QueueReason = Extract<CommonNodeDecision, { kind: 'queue' }>['why'] | 'basic';
@@ -128,7 +129,10 @@ function describeResult(operation: Operation, { value, ok, version }: OperationR
 }
 
 export const CLIENT_CLAIMS = {
-  request: lasting('request', 'neutral', ({ commands }) => wordRequests(commands, 'Request', (what, to) => `You send ${what} to ${to}.`)),
+  request: lasting('request', 'neutral', ({ commands }) => ({
+    ...wordRequests(commands, 'Request', (what, to) => `You send ${what} to ${to}.`),
+    episode: commands.every((c) => c.operation.op === 'get') ? 'Read' : 'Write',
+  })),
   // A removed node has the role of a follower too, but follows nobody.
   'not-leader': temporary(
     'reason',
@@ -150,9 +154,10 @@ export const CLIENT_CLAIMS = {
       text: `Without a reply, ${formatAddress(client)} will retry in ${formatDuration(micros)}.`,
     }),
   ),
-  retry: lasting('attempt', 'neutral', ({ commands }) =>
-    wordRequests(commands, 'Retry', (what, to) => `You have no reply in time, and send ${what} again, to ${to}.`),
-  ),
+  retry: lasting('attempt', 'neutral', ({ commands }) => ({
+    ...wordRequests(commands, 'Retry', (what, to) => `You have no reply in time, and send ${what} again, to ${to}.`),
+    episode: (current) => (current === STEP_DOWN_EPISODE ? 'Retry' : current),
+  })),
   'retry-at-leader': lasting('attempt', 'neutral', (command) =>
     wordRequests([command], 'Retry', (what, to) => `You try again, and send ${what} to ${to}.`),
   ),

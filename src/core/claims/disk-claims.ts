@@ -200,6 +200,7 @@ export const DISK_CLAIMS = {
   })),
   crash: lasting('fault', 'neutral', ({ node, wasLeader, cause, lostRecords, lost }, t) => ({
     label: cause === 'crash' && wasLeader ? 'Leader crashes' : STOPS[cause].label,
+    episode: wasLeader ? 'Failover' : 'Crash',
     text: [
       `${wasLeader ? 'The leader ' : ''}${nodeName(node)} ${STOPS[cause].predicate}.`,
       ...(lostRecords === 0 ? [] : [`It loses ${describeLostRecords(lost, t)}${describeKeptRecords(lost, 'keeps', t)}.`]),
@@ -251,6 +252,7 @@ export const DISK_CLAIMS = {
       ];
       return {
         label: 'Restart',
+        episode: 'Recovery',
         text: isDamaged
           ? [
               `${nodeName(node)} has restarted, but cannot trust its disk.`,

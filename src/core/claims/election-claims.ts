@@ -19,6 +19,7 @@ import {
   type Tally,
 } from './parts.ts';
 import { lasting, temporary, type ClaimRows } from './claim-row.ts';
+import { TWO_LEADERS_EPISODE, STEP_DOWN_EPISODE, includesElection, episodeOfElection } from './episodes.ts';
 
 export type ElectionTrigger = 'timeout' | 'retry' | 'request' | 'asked' | 'transfer' | 'elected' | 'pre-vote' | 'forced' | 'basic';
 
@@ -182,6 +183,7 @@ const nameCandidate = (voter: NodeId, candidate: NodeId): string => (candidate =
 export const ELECTION_CLAIMS = {
   'pre-vote': lasting('event', 'built-in', ({ node, occasion, messages }) => ({
     label: 'Pre-vote',
+    episode: episodeOfElection,
     text: `${nodeName(node)} ${occasion === null ? '' : `${OCCASIONS[occasion]}, and `}asks for pre-votes.`,
     nodes: [node],
     messages: draw(messages, 'sent'),
@@ -210,6 +212,7 @@ export const ELECTION_CLAIMS = {
   })),
   campaign: lasting('event', 'built-in', ({ node, ballot, trigger }, t) => ({
     label: trigger === 'timeout' || trigger === 'retry' ? 'Timeout' : 'Election',
+    episode: episodeOfElection,
     text: `${nodeName(node)} ${triggers()[trigger]} an election ${inBallot(ballot, t)}.`,
     nodes: [node],
   })),
@@ -315,6 +318,7 @@ export const ELECTION_CLAIMS = {
   ),
   'step-down': lasting('major', 'built-in', ({ node, was, why, seen, messages }, t) => ({
     label: 'Step down',
+    episode: (current) => (was === 'leader' && !includesElection(current) ? STEP_DOWN_EPISODE : current),
     text: `${nodeName(node)} ${was === 'leader' ? 'steps down as leader' : 'abandons its election'}, because ${seen === null ? stepDownReasons()[why] : `it learns of ${nameOtherBallot('higher', seen, t)}${messages.length === 0 ? '' : ` from the ${messages[0]!.type} of ${nodeName(messages[0]!.from)}`}`}.`,
     nodes: [node],
     messages: draw(messages, 'arrived'),
@@ -344,6 +348,7 @@ export const ELECTION_CLAIMS = {
   })),
   'two-leaders': lasting('event', 'built-in', ({ leader, ballot, old, oldBallot }, t) => ({
     label: 'Two leaders',
+    episode: TWO_LEADERS_EPISODE,
     text: `There are two leaders: ${nodeName(old)} ${inBallot(oldBallot, t)}, and ${nodeName(leader)} ${inBallot(ballot, t)}.`,
     nodes: [leader, old],
   })),

@@ -2,15 +2,16 @@
 import type { LoadSettings } from '../sim/config/client-load.ts';
 import { wordLoad, wordSyncPolicyInput } from './setting-wordings.ts';
 import {
+  articleAOr,
+  capitalize,
+  formatAddress,
   formatDuration,
   formatExactDuration,
   formatWordList,
+  groupBy,
+  isClient,
   nodeName,
   pluralize,
-  formatAddress,
-  isClient,
-  groupBy,
-  articleAOr,
   type Micros,
   type NodeId,
   type Slot,
@@ -37,6 +38,7 @@ import {
 } from './parts.ts';
 import { isFaultOf, traitsOf } from '../sim/input-kinds.ts';
 import { lasting, temporary, type ClaimRows } from './claim-row.ts';
+import { NEW_MEMBERS_EPISODE } from './episodes.ts';
 
 export type QuorumPurpose = 'election' | 'write' | 'read';
 
@@ -161,6 +163,7 @@ export const FAULT_CLAIMS = {
     (_claim, now) => now.leaders(),
     ({ nodes, members, election, write, isBasic }, t) => ({
       label: 'Start',
+      episode: 'Start',
       text: [
         `${pluralize(nodes, 'node starts', 'nodes start')} without a leader.`,
         `${isBasic ? 'Basic Paxos' : t.title} makes them agree on one log of commands${election === write ? `, and every decision needs a quorum: ${write} of ${members}` : `, here with quorums of ${election} for an election (Phase 1) and ${write} for a write (Phase 2)`}.`,
@@ -169,6 +172,7 @@ export const FAULT_CLAIMS = {
   ),
   input: lasting('fault', 'neutral', ({ input }, t) => ({
     label: traitsOf(input).label,
+    episode: (current) => (input.kind === 'checkpoint' ? capitalize(t.checkpoint.singular) : (traitsOf(input).episode ?? current)),
     text: wordInput(input, t),
     nodes: 'node' in input ? [input.node] : [],
     ...wordSyncPolicyInput(input),
@@ -224,6 +228,7 @@ export const FAULT_CLAIMS = {
   'leader-paused': lasting('reason', 'built-in', ({ node }) => ({ text: `${nodeName(node)} is the leader, so its heartbeats stop.` })),
   'node-added': lasting('node-start', 'built-in', ({ node }) => ({
     label: 'New node',
+    episode: NEW_MEMBERS_EPISODE,
     text: [`${nodeName(node)} is added, with an empty disk.`, 'It is not a member yet, so it counts toward no quorum.'],
     nodes: [node],
   })),

@@ -5,6 +5,7 @@ import type { LoadLimit, LoadReport, LoadSetup, LoadState, OutageCause } from '.
 import { describeFaults, explainLimit, formatMeasuredDuration, nameLimits, nounOf, type Load } from './load-causes.ts';
 import { agree, nodesAndVerb, type Vocabulary } from './parts.ts';
 import { lasting, temporary, type ClaimRows } from './claim-row.ts';
+import { NORMAL_OPERATION_EPISODE } from './episodes.ts';
 
 export interface LoadClaims {
   /**
@@ -198,7 +199,11 @@ export const LOAD_CLAIMS = {
       const { headline, details } = WORDINGS_BY_STATE[state](load, t);
       const sentences = [toSentence(headline), ...details.filter((detail) => detail !== null)];
       // A follower that falls behind has a sentence of its own in the same step.
-      return { label: LOAD_STATE_LABELS[state], text: sentences.slice(0, MAX_SENTENCES - Math.min(1, lagging.length)) };
+      return {
+        label: LOAD_STATE_LABELS[state],
+        episode: load.setup.isBackground && state === 'keeping-up' ? NORMAL_OPERATION_EPISODE : LOAD_STATE_LABELS[state],
+        text: sentences.slice(0, MAX_SENTENCES - Math.min(1, lagging.length)),
+      };
     },
   ),
   'follower-lag': lasting('overview', 'built-in', ({ nodes }) => ({

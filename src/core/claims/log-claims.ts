@@ -43,6 +43,7 @@ import {
 } from './parts.ts';
 import { nameEntry } from './entry-names.ts';
 import { lasting, temporary, type ClaimRows } from './claim-row.ts';
+import { ELECTION_EPISODE } from './episodes.ts';
 
 export interface LogClaims {
   /**
@@ -150,6 +151,8 @@ const nameRound = ({ slot }: Round, t: Parameters<typeof nameSlots>[1]): string 
 
 const clientsOf = (replies: readonly MessageRef[]): string => formatNodeNames([...new Set(replies.map((m) => m.to))]);
 
+const isRead = ({ entry }: SlotEntry): boolean => entry.type === 'commands' && entry.commands.every((c) => c.operation.op === 'get');
+
 export const LOG_CLAIMS = {
   propose: lasting('proposal', 'built-in', ({ leader, entries, isRecovery, isPartial = false, messages }, t) => {
     const slots = slotsOf(entries);
@@ -160,6 +163,7 @@ export const LOG_CLAIMS = {
     const what = client === USER_CLIENT_ID ? nameEntries(entries) : nameCommand({ ...commands[0]!, client });
     return {
       label: type ?? 'Proposal',
+      episode: (current) => (current === ELECTION_EPISODE && !isRecovery ? (entries.every(isRead) ? 'Read' : 'Write') : current),
       text: `${nodeName(leader)} ${t.proposes} ${what} ${inSlots(slots, t)}${type === undefined ? '' : `, and sends ${type}${isPartial ? ` only to ${formatNodeNames(messages.map((m) => m.to))}` : ''}`}${isRecovery && type === 'Accept' ? ` ${phrase('in:ballot')} its own ${phrase('ballot')}` : ''}.`,
       nodes: [leader],
       slots,

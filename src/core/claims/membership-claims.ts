@@ -3,6 +3,7 @@ import { nodeName, type NodeId, type Slot } from '../../base/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import { agree, captionEachNode, draw, inSlots, isQuorum, makeTally, nodesAndVerb, type Electorate, type MessageRef } from './parts.ts';
 import { lasting, temporary, type ClaimRows } from './claim-row.ts';
+import { NEW_MEMBERS_EPISODE } from './episodes.ts';
 
 type ChangeStage =
   | 'asked'
@@ -104,7 +105,7 @@ export const MEMBERSHIP_CLAIMS = {
       'handed-over': ['Removed', `${nodeName(node)} steps down, now that the change that removes it is complete.`],
     };
     const [label, text] = stages[stage];
-    return { label, text, nodes: [node] };
+    return { label, ...(stage !== 'handed-over' && { episode: NEW_MEMBERS_EPISODE }), text, nodes: [node] };
   }),
   'learner-progress': lasting('reason', 'built-in', ({ leader, nodes, copied, commitIndex }, t) => ({
     text:
@@ -192,6 +193,7 @@ export const MEMBERSHIP_CLAIMS = {
     }[stage];
     return {
       label: stage === 'asked' || stage === 'sent' ? 'Transfer' : 'No transfer',
+      episode: 'Transfer',
       text,
       nodes: [node],
       messages: draw(messages, 'sent'),

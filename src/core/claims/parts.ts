@@ -164,6 +164,8 @@ export interface Wording {
   readonly text: string | readonly string[];
   /** One to three words for the step's marker, if the claim comes first. */
   readonly label?: string;
+  /** The episode that begins if the claim comes first, or how it follows from the current one. Without it, the current one continues. */
+  readonly episode?: string | ((current: string) => string);
   readonly nodes?: readonly NodeId[];
   readonly slots?: readonly Slot[];
   readonly messages?: readonly DrawnMessage[];

@@ -38,6 +38,7 @@ import { nameEntry, nameKey, nameOperation } from './entry-names.ts';
 import type { ProtocolName, AnyRuleSwitch } from '../sim/protocol/protocol-registry.ts';
 import { nameCheckpoint } from './disk-claims.ts';
 import { lasting, temporary, type ClaimRows } from './claim-row.ts';
+import { NORMAL_OPERATION_EPISODE } from './episodes.ts';
 
 const MAX_NAMED_CONDITIONS = 4;
 
@@ -198,9 +199,14 @@ export const RUN_CLAIMS = {
   }),
   routine: lasting('routine', 'built-in', ({ slots, commands, isChosen }, t) => ({
     label: pluralize(commands, 'command'),
+    episode: NORMAL_OPERATION_EPISODE,
     text: `Meanwhile, ${pluralize(commands, 'more command has', 'more commands have')} been ${isChosen ? '' : 'treated as '}${t.choose.participle}, ${inSlots(slots, t)}.`,
   })),
-  'time-passes': lasting('routine', 'built-in', ({ micros }) => ({ label: 'Time passes', text: `${formatDuration(micros)} pass.` })),
+  'time-passes': lasting('routine', 'built-in', ({ micros }) => ({
+    label: 'Time passes',
+    episode: NORMAL_OPERATION_EPISODE,
+    text: `${formatDuration(micros)} pass.`,
+  })),
   summary: temporary(
     'outcome',
     'built-in',
@@ -208,7 +214,12 @@ export const RUN_CLAIMS = {
     (claim, t) => {
       const { leader } = claim;
       const leadership = leader === null ? 'no leader' : `${nodeName(leader.node)} as the leader ${inBallot(leader.ballot, t)}`;
-      return { label: 'Summary', text: `${describeEnd(claim, t)} ${leadership}.`, nodes: leader === null ? [] : [leader.node] };
+      return {
+        label: 'Summary',
+        episode: 'Summary',
+        text: `${describeEnd(claim, t)} ${leadership}.`,
+        nodes: leader === null ? [] : [leader.node],
+      };
     },
   ),
   agreed: temporary(
@@ -288,6 +299,7 @@ export const RUN_CLAIMS = {
     return {
       ...highlightViolation(violation),
       label: 'Violation',
+      episode: 'Violation',
       text: fact === undefined ? describeViolation(violation) : `Invariant violated: ${fact}.`,
     };
   }),

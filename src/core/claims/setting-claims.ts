@@ -107,6 +107,7 @@ export const SETTING_CLAIMS = {
   })),
   'checkpoint-begun': lasting('event', 'built-in', ({ node, slot, micros, isBlocking, deferral }, t) => ({
     label: capitalize(t.checkpoint.singular),
+    episode: capitalize(t.checkpoint.singular),
     text: [
       `${nodeName(node)} ${deferral === null ? '' : DEFERRALS[deferral]}starts ${nameCheckpoint(slot, t)}, which takes ${formatDuration(micros)} to serialize.`,
       isBlocking

@@ -3,8 +3,8 @@ import type { CoreClaim } from '../claims/claim.ts';
 import type { Vocabulary } from '../claims/parts.ts';
 import type { AnyEventRecord, InputJournalEntry } from '../sim/types.ts';
 import type { Step } from '../view/board/step.ts';
-import { NORMAL_OPERATION_EPISODE } from './display/episodes.ts';
 import { renderStep } from './display/render-step.ts';
+import { NORMAL_OPERATION_EPISODE } from '../claims/episodes.ts';
 
 /** The caller executes the events, and passes each to `observe`. */
 export interface Detector {

@@ -25,7 +25,7 @@ import { isRepeatedRetry, mayReachAnotherNode } from './consensus/repeated-retri
 import { explainHarm, explainStart, summarizeRun } from './run-steps.ts';
 import { findSettingSteps, withSettingClaims } from './delays/setting-steps.ts';
 import { StepMemory } from './step-memory.ts';
-import { episodeOf, hasTwoLeaders, NORMAL_OPERATION_EPISODE, reflectLeaders } from './display/episodes.ts';
+import { episodeOf, hasTwoLeaders, reflectLeaders } from './display/episodes.ts';
 import { listChapterEnds } from './story/progress.ts';
 import { expectWriteDetails, explainAcknowledgment, explainFollowerLearning, isChapterWrite } from './story/write-steps.ts';
 import { CommandHistory } from './commands/command-history.ts';
@@ -39,6 +39,7 @@ import { explainDivergence } from './faults/divergence.ts';
 import { findLoadStep, isStepShownUnderLoad } from './load/load-steps.ts';
 import { roleTraitsOf } from '../claims/claim-roles.ts';
 import { CORE_CLAIMS } from '../claims/claim.ts';
+import { NORMAL_OPERATION_EPISODE } from '../claims/episodes.ts';
 
 /** Routine is summarized at multiples of this event number, so that the positions do not depend on where detection started. */
 const ROUTINE_INTERVAL_EVENTS = 512;

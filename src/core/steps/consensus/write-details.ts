@@ -8,10 +8,10 @@ import { countAppliedInputs } from '../../history/running-script.ts';
 import { isUnsafeConfig, nodeStateReaderOf, type AnyEventRecord, type AnyWorld } from '../../sim/index.ts';
 import type { Step } from '../../view/board/step.ts';
 import { isOutcome } from '../detector.ts';
-import { NORMAL_OPERATION_EPISODE } from '../display/episodes.ts';
 import { renderStep } from '../display/render-step.ts';
 import { claim, commandsOf, deliveredMessages, isSameCommand, oneFlightPerLink, protocolStepsOf, toMessageRef } from '../step-context.ts';
 import type { StepSource } from '../step-index.ts';
+import { NORMAL_OPERATION_EPISODE } from '../../claims/episodes.ts';
 
 /** A proposed write that no follower has acknowledged yet. */
 interface OpenWrite extends SlotVote {

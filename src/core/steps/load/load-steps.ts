@@ -9,9 +9,10 @@ import type { LoadChange } from '../../metrics/load/load-report.ts';
 import { isOverload } from '../../metrics/load/steady-state.ts';
 import type { InputJournalEntry } from '../../sim/types.ts';
 import { slotEntriesOf, type Step } from '../../view/board/step.ts';
-import { episodeOf, hasTwoLeaders, NORMAL_OPERATION_EPISODE, reflectLeaders } from '../display/episodes.ts';
+import { episodeOf, hasTwoLeaders, reflectLeaders } from '../display/episodes.ts';
 import { renderStep, vocabularyOf } from '../display/render-step.ts';
 import { commandsOf, type Claims } from '../step-context.ts';
+import { NORMAL_OPERATION_EPISODE } from '../../claims/episodes.ts';
 
 /** Under heavy load, the protocol's own steps are shown for this many events after a disturbance. */
 const DETAIL_EVENTS = 1024;

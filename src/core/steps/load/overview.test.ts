@@ -2,9 +2,9 @@ import '../../../protocols/register/all.ts';
 import { expect, it } from 'vitest';
 import { LOAD_BIN_MICROS } from '../../metrics/load/load-bin.ts';
 import { stepSeconds, wordBesideChart, type Step } from '../../view/board/step.ts';
-import { NORMAL_OPERATION_EPISODE } from '../display/episodes.ts';
 import { openSteppedScenario } from '../testing.ts';
 import { overviewRate } from './overview.ts';
+import { NORMAL_OPERATION_EPISODE } from '../../claims/episodes.ts';
 
 const CLUSTER = 'cluster 3 seed=31 window=64 alpha=64 delay=5ms sync=8ms load=open rate=60 clients=3 reads=0% client-timeout=600ms';
 

@@ -37,6 +37,7 @@ function describeLoss(subject: string, lost: LostRecords, t: Vocabulary): string
 export const SHARED_CLAIM_WORDINGS: ClaimWordingOverrides = {
   start: ({ nodes, members, election, write }) => ({
     label: 'Start',
+    episode: 'Start',
     text: [
       `${pluralize(nodes, 'node uses', 'nodes use')} Paxos to choose one value.`,
       `That takes ${election === write ? `promises and then ${phrase('votes:counted')} from a quorum:` : `promises from ${election} and then ${phrase('votes:counted')} from`} ${write} of ${pluralize(members, 'acceptor')}.`,
@@ -46,7 +47,7 @@ export const SHARED_CLAIM_WORDINGS: ClaimWordingOverrides = {
     text: `${nodesAndVerb(nodes, 'has', 'have')} already ${lastSlot === 0 ? 'made a promise' : phrase('voted')}.`,
   }),
   // The outcome is the headline.
-  summary: () => ({ label: 'Summary', text: [] }),
+  summary: () => ({ label: 'Summary', episode: 'Summary', text: [] }),
   'went-on': (claim, t) => RUN_CLAIMS['went-on'].word({ ...claim, slot: null }, t),
   input(claim, t) {
     const { input } = claim;
@@ -75,6 +76,7 @@ export const SHARED_CLAIM_WORDINGS: ClaimWordingOverrides = {
   }),
   restart: ({ node, isDamaged, wasProposer }) => ({
     label: 'Restart',
+    episode: 'Recovery',
     text: isDamaged
       ? [`${nodeName(node)} has restarted, but cannot trust its disk.`, `It may have forgotten what it has sent, so it takes no part.`]
       : [

@@ -2,13 +2,14 @@
 import { nodeName, type NodeId } from '../../../../base/index.ts';
 import { sameBallot } from '../../../../consensus/index.ts';
 import type { Vocabulary } from '../../../../core/claims/parts.ts';
-import { episodeOf, NORMAL_OPERATION_EPISODE } from '../../../../core/steps/display/episodes.ts';
+import { episodeOf } from '../../../../core/steps/display/episodes.ts';
 import { renderStep, vocabularyOf } from '../../../../core/steps/display/render-step.ts';
 import type { Step } from '../../../../core/view/board/step.ts';
 import { actionsOf, isAnswer } from './action.ts';
 import { listClaims, mergeDrafts, type Draft, type ModeClaims } from './draft.ts';
 import type { EventContext } from './event-context.ts';
 import type { ModeClaim } from '../../../../core/claims/claim.ts';
+import { ELECTION_EPISODE, NORMAL_OPERATION_EPISODE } from '../../../../core/claims/episodes.ts';
 
 /** An idea waits for a later step if this one already has an idea, or would have more sentences than this after its headline. */
 const MAX_SENTENCES_WITH_IDEA = 3;
@@ -150,8 +151,8 @@ export class StepList {
     const headline = claims[0]!;
     const { oneValue } = this.run.world.config;
     const action = claims.flatMap(actionsOf).find(({ type }) => type === 'start') ?? actionsOf(headline)[0];
-    if (action === undefined) return headline.kind === 'stalled' ? 'Summary' : episodeOf(headline, this.episode, this.vocabulary);
-    if (!oneValue) return action.type === 'start' ? 'Election' : this.episode;
+    if (action === undefined) return episodeOf(headline, this.episode, this.vocabulary);
+    if (!oneValue) return action.type === 'start' ? ELECTION_EPISODE : this.episode;
     if (action.type === 'start') return `${nodeName(action.node!)} prepares`;
     if (action.type === 'propose') return `${nodeName(action.node!)} proposes`;
     return action.type === 'learn' ? 'Decision' : isAnswer(action) ? this.attemptEpisode : this.episode;

@@ -190,7 +190,7 @@ export const RULE_CODE_CLAIMS = {
     ),
     slots: [slot],
   })),
-  stalled: lasting('event', 'neutral', () => ({ label: 'Stalled', text: 'The run has stalled.' })),
+  stalled: lasting('event', 'neutral', () => ({ label: 'Stalled', episode: 'Summary', text: 'The run has stalled.' })),
   'run-ended': lasting('reason', 'neutral', ({ violation, repeated }) => ({
     text:
       violation === null
@@ -204,6 +204,7 @@ export const RULE_CODE_WORDINGS: ClaimWordingOverrides = {
   summary: SHARED_CLAIM_WORDINGS.summary!,
   start: ({ nodes }, t) => ({
     label: 'Start',
+    episode: 'Start',
     text: t.oneValue
       ? `${pluralize(nodes, 'node tries', 'nodes try')} to choose one value.`
       : `${pluralize(nodes, 'node starts', 'nodes start')} without a leader.`,
