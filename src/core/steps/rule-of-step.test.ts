@@ -39,6 +39,10 @@ describe('the rule of a step', () => {
     expect(lines.filter((l) => l.isRemoved).map((l) => l.code)).toEqual(['wait for fsync']);
   });
 
+  it('shows the rule for a checkpoint as soon as a node begins one', () => {
+    expect(rulesOf('blocking-checkpoint').find((r) => r.kind === 'checkpoint-begun')).toMatchObject({ heading: 'to take a checkpoint:' });
+  });
+
   it('has none at the start, and shows the heartbeats once a leader has settled', () => {
     const rules = rulesOf('cluster 3 clients=0\ntimeout n1\nrun 100ms');
     expect(rules.map(({ kind }) => kind)).not.toContain('start');
