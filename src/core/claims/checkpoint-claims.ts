@@ -24,7 +24,7 @@ export interface CheckpointClaims {
   'checkpoint-installed': { node: NodeId; from: NodeId; slot: Slot; isWitness: boolean; messages: readonly MessageRef[] };
   /**
    * In the claim's first event, `to` installed the node's checkpoint of `slot`, and it has applied nothing since. The node has truncated
-   * later entries since it sent that checkpoint. It now handles a message that `to` sent before the checkpoint was saved there.
+   * later entries since it sent that checkpoint. It now handles a message that `to` had sent by the time that it saved the checkpoint.
    */
   'truncated-during-install': { node: NodeId; to: NodeId; slot: Slot };
   /** The node handles a checkpoint of `slot`, and does not install it. It had already applied the log up to `appliedIndex`, which covers the slot. */

@@ -53,7 +53,7 @@ interface CheckpointInstall {
   readonly from: NodeId;
   readonly slot: Slot;
   readonly event: EventNumber;
-  savedIn: EventNumber | null;
+  savedAt: Micros | null;
 }
 
 interface IsolatedCampaign {
@@ -119,7 +119,7 @@ export class StepMemory<P extends AnyProtocol> {
   isPastViolation = false;
   /** The last checkpoint that each node has lost in a crash. */
   readonly lostCheckpoints = new Map<NodeId, { readonly slot: Slot; readonly event: EventNumber }>();
-  /** The last checkpoint that each node has installed, and the event in which the node found it saved on its disk. */
+  /** The last checkpoint that each node has installed, and the time at which the node had finished saving it. */
   readonly installs = new Map<NodeId, CheckpointInstall>();
   /** The event of each node's last restart. */
   readonly restarts = new Map<NodeId, EventNumber>();

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { eachByTier } from '../../../src/base/tier-testing.ts';
 import type { ClaimKind } from '../../../src/core/claims/claim.ts';
 import { findFault } from './check-claims.ts';
-import { checkRun, scenarioToRun } from './check-run.ts';
+import { checkRun, scenarioToRun, type RunResult } from './check-run.ts';
 import { describeEvent } from '../../../src/core/narration/describe.ts';
 
 interface Case {
@@ -24,6 +24,14 @@ const REPEATED_VOTE = `${withLeader('3 exact')}; command x=1 to n1; run until sy
 const ONE_VALUE = 'cluster 3 exact one-value=yes proposers=2';
 const SLOW_RAFT_VOTE =
   'cluster 3 exact protocol=raft sync=100ms sync.n3=400ms timeout=1s; crash n1; timeout n2; run until sent Vote n3 -> n2';
+
+const removesItself = (protocol: string): string => `${withLeader(`2 exact protocol=${protocol}`)}; reconfigure n2`;
+const fallsBehind = (protocol: string): string =>
+  `${withLeader(`3 exact protocol=${protocol} checkpoint=3`)}; isolate n3; command k=7 to n1 4 times; run 450ms; heal`;
+const LATE_SNAPSHOT = `${fallsBehind('raft')}; delay next InstallSnapshot by 1400ms; run until installed n3; run 1200ms; command k=8`;
+const LATE_CHECKPOINT = `${fallsBehind('multi-paxos')}; delay next InstallCheckpoint by 1400ms; run until installed n3; run 1200ms; command k=8`;
+const installsSlowly = (protocol: string): string =>
+  `cluster 3 protocol=${protocol} checkpoint=8 clients=2 keys=26 serialise=300ms; timeout n1; run until leader n1; crash n3; run 1s; restart n3; run 700ms; command k=1`;
 
 const CASES: Readonly<Record<string, Case>> = {
   'a crash that loses the second vote for an entry': {
@@ -262,6 +270,70 @@ const CASES: Readonly<Record<string, Case>> = {
     tells: ['n1 abandons its election'],
     omits: /rejects the Prepare/,
   },
+  'a crash while a new Raft configuration is in flight': {
+    script: `${removesItself('raft')}; crash n1`,
+    tells: ['At this moment, no possible leader reaches enough nodes', 'n2 is the only member'],
+    omits: /no new write can complete/,
+    falsified: ['no-quorum', { isProvisional: undefined }],
+  },
+  'a crash while the end of a window is in flight': {
+    script: `${removesItself('multi-paxos')}; run until removed n1; run until sent Heartbeat n1 -> n2; crash n1`,
+    tells: ['At this moment, no possible leader reaches enough nodes'],
+    omits: /no new write can complete/,
+    falsified: ['no-quorum', { isProvisional: undefined }],
+  },
+  'a crash while the last promise is in flight': {
+    script: 'cluster 3 exact quorum1=3 quorum2=1; timeout n1; run until sent Promise n3 -> n1; crash n3',
+    tells: ['At this moment, too few nodes are available', 'becomes the leader'],
+    omits: /no leader can be elected/,
+    falsified: ['no-quorum', { isProvisional: undefined }],
+  },
+  'a crash of a majority long after a change of the members': {
+    script: `${withLeader('3 exact protocol=raft')}; reconfigure n1 n2; run 300ms; crash n3; crash n2`,
+    tells: ['so no new write can complete'],
+  },
+  'a removed leader that crashes before its handover': {
+    script: `${removesItself('multi-paxos')}; run until removed n1; crash n1`,
+    tells: [
+      'removed leader must keep running until the handover ends',
+      'n2 has not learned that the change of the members is in effect, so it still needs n1.',
+    ],
+    omits: /no later quorum/,
+    falsified: ['change-unlearned', { removed: [2] }],
+  },
+  'a Raft server that has missed a removal': {
+    script: `${withLeader('4 exact protocol=raft')}; isolate n2; reconfigure n1 n2 n3; run 800ms; heal`,
+    tells: ['n2 has not learned that the change of the members is in effect, so it still needs a quorum of the old members.'],
+  },
+  'a snapshot that is delayed after one was lost': {
+    script: LATE_SNAPSHOT,
+    tells: [
+      'n3 needs entries that n1 has only in that snapshot. The previous InstallSnapshot from n1 to n3 was delayed, and has not arrived.',
+      'delayed InstallSnapshot from n1 and ignores it. The snapshot ends at index 3, and n3 has already applied the log up to index 5. n3 keeps its entries after index 3',
+    ],
+    falsified: ['checkpoint-outdated', { appliedIndex: 3 }],
+  },
+  'a checkpoint that is delayed after an Accept was lost': {
+    script: LATE_CHECKPOINT,
+    tells: [
+      'slots 1–4. The previous InstallCheckpoint from n1 to n3 was delayed, and has not arrived.',
+      'delayed InstallCheckpoint from n1 and ignores it. The checkpoint ends at slot 3, and n3 has already applied the log up to slot 4. n3 keeps',
+    ],
+    falsified: ['previous-attempt', { fate: 'cut' }],
+  },
+  'a lease that delays a Raft election': {
+    script: `${withLeader('3 exact protocol=raft lease=1500ms')}; crash n1`,
+    tells: ['times out, but starts no election, because it has granted a lease that has not expired', 'back has ended'],
+  },
+  'a Raft server that installs one snapshot after another': {
+    script: installsSlowly('raft'),
+    tells: ['n1 truncated its log again. n3 cannot catch up as long as that happens during each install.'],
+    falsified: ['truncated-during-install', { slot: 1 }],
+  },
+  'a node that installs one checkpoint after another': {
+    script: installsSlowly('multi-paxos'),
+    tells: ['n1 truncated its log again. n3 cannot catch up as long as that happens during each install.'],
+  },
   'pre-votes without a majority': {
     script: `${withLeader('3 exact protocol=raft pre-vote=yes')}; crash n1; crash n2`,
     tells: ['Pre-vote keeps its term from rising'],
@@ -291,4 +363,42 @@ it('describes a repeated Raft vote as a repetition', { tags: ['slow'] }, () => {
   const [first, second] = votes.map((event) => describeEvent(event, record.stateAfter(event.number + 1)).text);
   expect(first).toContain('votes for n2 in term 1');
   expect(second).toContain('repeats its vote for n2 in term 1, and writes the same record again');
+});
+
+const checkScript = (script: string): RunResult => {
+  const run = scenarioToRun(script.replaceAll('; ', '\n'));
+  return checkRun({ ...run, events: run.journal.at(-1)!.event + 1 });
+};
+
+it('rejects a prediction that fails only in a write that the run never sends', { tags: ['slow'] }, () => {
+  const { record, explanations } = checkScript(`${removesItself('raft')}; crash n1`);
+  const { event, claims } = explanations.find((explanation) => explanation.claims[0]!.kind === 'crash')!;
+  const { isProvisional: _, ...prediction } = claims.find((claim) => claim.kind === 'no-quorum')!;
+  expect(findFault(record, event, prediction, claims)).toBe('n2 would complete a new write without a further input');
+});
+
+it('rejects an earlier loss as the reason for a repeated snapshot', { tags: ['slow'] }, () => {
+  const { record, explanations } = checkScript(LATE_SNAPSHOT);
+  const [first, repeated] = explanations.filter(({ claims }) => claims[0]!.kind === 'checkpoint-sent');
+  const loss = first!.claims.find((claim) => claim.kind === 'entry-missed')!;
+  expect(findFault(record, repeated!.event, loss, repeated!.claims)).toMatch(/is a later attempt/);
+});
+
+it('describes why a Raft server ignores a late snapshot', { tags: ['slow'] }, () => {
+  const { record } = checkScript(LATE_SNAPSHOT);
+  const event = record.events.findLast(({ handled }) => handled?.message.type === 'InstallSnapshot')!;
+  const { text } = describeEvent(event, record.stateAfter(event.number + 1));
+  expect(text).toContain('because it has already committed those entries. It keeps its later entries.');
+});
+
+it.each([
+  ['multi-paxos', 'Accept'],
+  ['raft', 'AppendEntries'],
+] as const)('blames a resend in %s on the lost copy, and not on an earlier delayed one', { tags: ['slow'] }, (protocol, type) => {
+  const { explanations, rejected } = checkScript(
+    `${withLeader(`2 exact protocol=${protocol}`)}; command k=7; delay next ${type} by 900ms; run 20ms; cut n1 -> n2; run 100ms; heal; run 200ms; command k=8`,
+  );
+  const resend = explanations.findLast(({ claims }) => claims[0]!.kind === 'resend')!;
+  expect(resend.text).toContain(`The ${type} to n2 was lost.`);
+  expect(rejected).toEqual([]);
 });

@@ -6,6 +6,7 @@ import { ensure, ensureEqual, ensureList, ensureSameSet, range } from './ensure.
 import { checkpointIn } from './executions.ts';
 import { diskRowsOf, isWitness, syncedRecordsOf, voteOf, writtenRecordsOf } from './nodes.ts';
 import { restarts } from './rounds.ts';
+import type { RunEvent } from './run-record.ts';
 import type { Checks, Scene } from './scene.ts';
 import { ensureNoSyncedCheckpoint } from './setting-checks.ts';
 
@@ -13,6 +14,9 @@ const newestCheckpointIn = (holders: readonly object[]): Slot => Math.max(0, ...
 
 const lostCheckpointOf = (node: NodeId, scene: Scene): Slot =>
   newestCheckpointIn(rowsErasedIn(scene.event, node, scene).map(({ record }) => record));
+
+const savesCheckpoint = ({ actor, notes }: RunEvent, node: NodeId, slot: Slot): boolean =>
+  actor === node && notes.some((note) => note.kind === 'checkpoint' && note.stage === 'saved' && note.index === slot);
 
 export const CHECKPOINT_CHECKS: Checks<keyof CheckpointClaims> = {
   checkpoint(claim, scene) {
@@ -67,12 +71,14 @@ export const CHECKPOINT_CHECKS: Checks<keyof CheckpointClaims> = {
     ensure(floorAt(scene.after(original.sentIn)) <= slot && floorAt(now) > slot, `n${node} has not truncated its log again`);
     const answer = now.ensureHandled();
     ensure(answer.from === to && answer.to === node && answer.sentIn >= events[0]!, `n${node} handles no later message of n${to}`);
-    const between = scene.run.events.slice(events[0], answer.sentIn);
-    const isOver = between.some(
-      ({ actor, input, notes }) =>
-        restarts(input, to) || (actor === to && notes.some((n) => n.kind === 'checkpoint' && n.stage === 'saved' && n.index === slot)),
+    const between = scene.run.events.slice(events[0], events[1]);
+    ensure(!between.some(({ input }) => restarts(input, to)), `n${to} has restarted since`);
+    const saving = between.find((event) => savesCheckpoint(event, to, slot));
+    const { happening } = now.event;
+    ensure(
+      happening.kind === 'deliver' && happening.flight.sentAt <= (saving?.at ?? Infinity),
+      `n${to} sent that message after the install`,
     );
-    ensure(!isOver, `n${to} sent that message after the install`);
   },
   'checkpoint-outdated'(claim, scene) {
     const now = scene.eventOf(claim, claim.node);

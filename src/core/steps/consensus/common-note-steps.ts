@@ -67,7 +67,7 @@ function explainCheckpoint(c: StepContext, slot: Slot): Claims {
   const { world, record } = c;
   const own = world.node(record.actor);
   const install = c.memory.installs.get(own.id);
-  if (install?.slot === slot) install.savedIn ??= record.number;
+  if (install?.slot === slot) install.savedAt ??= record.at;
   if (!hasSyncedCheckpoint(c, own.id, slot)) return [];
   const isRequested = c.memory.takeExpected({ kind: 'checkpoint', node: own.id, slot }) !== null;
   const forcedTransfer = claimForcedTransfer(c, slot);
@@ -120,7 +120,7 @@ export const explainTransferStage = (c: StepContext, fields: Omit<ClaimFields['t
 
 export function explainInstall(c: StepContext, from: NodeId, slot: Slot): Claims {
   const node = c.record.actor;
-  c.memory.installs.set(node, { from, slot, event: c.record.number, savedIn: null });
+  c.memory.installs.set(node, { from, slot, event: c.record.number, savedAt: null });
   c.memory.takeExpected({ kind: 'catch-up', node });
   c.memory.forgetTopics((topic) => isCatchUpOf(topic, node));
   if (c.world.node(from).node.log.last() > slot) c.memory.expect({ kind: 'repair', node, slot: slot + 1 });

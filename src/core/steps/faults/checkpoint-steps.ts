@@ -107,9 +107,9 @@ export function claimTruncationDuringInstall(c: StepContext, to: NodeId): Claims
   const { happening, actor: node } = record;
   const install = memory.installs.get(to);
   if (install?.from !== node || happening.kind !== 'deliver' || happening.flight.from !== to) return [];
-  const { slot, event, savedIn } = install;
-  const { sentBy } = happening.flight;
-  const wasSentDuringInstall = event <= sentBy && sentBy <= (savedIn ?? Infinity);
+  const { slot, event, savedAt } = install;
+  const { sentBy, sentAt } = happening.flight;
+  const wasSentDuringInstall = event <= sentBy && sentAt <= (savedAt ?? Infinity);
   const isStillBehind = world.node(to).node.appliedIndex === slot && slot < world.node(node).node.log.floor;
   const hasRestarted = (memory.restarts.get(to) ?? -1) > event;
   return wasSentDuringInstall && isStillBehind && !hasRestarted
