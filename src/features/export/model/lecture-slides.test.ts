@@ -31,10 +31,10 @@ it('shows only the selected steps, each with its explanation', () => {
 });
 
 it('shows every part of a write, but another folded step only with a bookmark or at the end', () => {
-  const fold = (kind: Step['kind']): Step[] => steps.map((step) => (step.event < 7 ? { ...step, kind, foldedInto: 7 } : step));
+  const fold = (role: Step['role']): Step[] => steps.map((step) => (step.event < 7 ? { ...step, role, foldedInto: 7 } : step));
   const eventsOf = (...args: Parameters<typeof listLecturePauses>) => listLecturePauses(...args).map(({ step }) => step!.event);
   expect(eventsOf(fold('vote'), [], 'teacher')).toEqual([1, 3, 5, 7, 9]);
-  expect(eventsOf(fold('time-passes'), [], 'teacher')).toEqual([7, 9]);
-  expect(eventsOf(fold('time-passes'), bookmarks.slice(0, 1), 'teacher')).toEqual([3, 7, 9]);
-  expect(eventsOf(fold('time-passes').slice(0, 2), [], 'teacher')).toEqual([3]);
+  expect(eventsOf(fold('routine'), [], 'teacher')).toEqual([7, 9]);
+  expect(eventsOf(fold('routine'), bookmarks.slice(0, 1), 'teacher')).toEqual([3, 7, 9]);
+  expect(eventsOf(fold('routine').slice(0, 2), [], 'teacher')).toEqual([3]);
 });
