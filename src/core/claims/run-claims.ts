@@ -78,13 +78,15 @@ export interface RunClaims {
   /**
    * The run has no later input, unless `endsChapter`. `leader` is the leader with the highest ballot among the nodes that are up. It is null
    * if so many members are bound to a higher ballot that this node has no quorum left, and in a run with rule code. `awaitsDelivery` if
-   * a message waits for manual delivery. A played diagram ends here, and `chosen` lists all its chosen entries.
+   * a message waits for manual delivery. A played diagram ends here, and `chosen` lists all its chosen entries. If it starts
+   * from a checkpoint, `afterSlot` is the checkpoint's last slot, and `chosen` omits the slots up to it.
    */
   summary: {
     leader: { readonly node: NodeId; readonly ballot: Ballot } | null;
     endsChapter?: true;
     awaitsDelivery?: true;
     chosen?: readonly SlotEntry[];
+    afterSlot?: Slot;
   };
   /** These nodes are up, are no witnesses, and have applied exactly the log up to `slot`. `values` are all their keys, or null if they are not shown. */
   agreed: { nodes: readonly NodeId[]; slot: Slot; values: readonly (readonly [string, string])[] | null };
@@ -166,11 +168,12 @@ function describeUnsafeAction({ action, received }: RunClaims['rule-skipped'], t
 }
 
 /** Returns the start of a summary, which the leader completes. */
-function describeEnd({ endsChapter, awaitsDelivery, chosen }: RunClaims['summary'], t: Vocabulary): string {
+function describeEnd({ endsChapter, awaitsDelivery, chosen, afterSlot }: RunClaims['summary'], t: Vocabulary): string {
   if (endsChapter === true) return 'The chapter ends, with';
   if (chosen === undefined)
     return awaitsDelivery === true ? 'The run waits for you to deliver a message, with' : 'The run has settled, with';
-  if (chosen.length === 0) return `The run ends with nothing ${t.choose.participle}, and`;
+  const scope = afterSlot === undefined ? '' : ` after ${t.slot.singular} ${afterSlot}`;
+  if (chosen.length === 0) return `The run ends with nothing ${t.choose.participle}${scope}, and`;
   const entries = chosen.length > MAX_NAMED_COMMANDS ? 'entries' : nameEntries(chosen);
   return `The run ends with ${entries} ${t.choose.participle} ${inSlots(slotsOf(chosen), t)}, and`;
 }

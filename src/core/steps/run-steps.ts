@@ -1,5 +1,5 @@
 // The steps about a run as a whole: its start, a violation, and the summary of a run that has settled.
-import type { EventNumber } from '../../base/index.ts';
+import type { EventNumber, Slot } from '../../base/index.ts';
 import { membersOf, type SlotEntry } from '../claims/parts.ts';
 import {
   configuredQuorumSize,
@@ -79,10 +79,14 @@ function explainViolation(c: StepContext, violation: Violation): Claims {
   ];
 }
 
-/** Returns null if the checks no longer know every entry. */
-function listChosenEntries(c: StepContext): SlotEntry[] | null {
-  if (mayBeForgotten(c, 1)) return null;
-  const slots = Array.from({ length: highestLogSlot(c.world) }, (_, i) => i + 1);
+/** Returns the last slot of the checkpoint with which the run starts, or 0. */
+const initialCheckpointOf = ({ header, rules }: AnyWorld): Slot =>
+  (header.disks ?? []).flat().reduce((slot, { record }) => Math.max(slot, rules.checkpointIn(record)), 0);
+
+/** Returns null if the checks no longer know every entry after `afterSlot`. */
+function listChosenEntries(c: StepContext, afterSlot: Slot): SlotEntry[] | null {
+  if (mayBeForgotten(c, afterSlot + 1)) return null;
+  const slots = Array.from({ length: highestLogSlot(c.world) - afterSlot }, (_, i) => afterSlot + i + 1);
   return slots.flatMap((slot) => {
     const entry = c.checks.chosen(slot)?.entry;
     return entry === undefined ? [] : { slot, entry };
@@ -99,7 +103,9 @@ export function summarizeRun(c: StepContext, violation: Violation | null, endsCh
   const members = membersOf(c.protocol.electorates(c, leader ?? current[0]?.id ?? 1, 'phase1')).map((id) => world.node(id));
   const behind = members.filter((n) => running.includes(n) && !current.includes(n)).map((n) => n.id);
   const stopped = members.filter((n) => n.status !== 'up').map((n) => n.id);
-  const chosen = isPlayedDiagram(world.config) && !endsChapter ? listChosenEntries(c) : null;
+  const isDiagramEnd = isPlayedDiagram(world.config) && !endsChapter;
+  const afterSlot = isDiagramEnd ? initialCheckpointOf(world) : 0;
+  const chosen = isDiagramEnd ? listChosenEntries(c, afterSlot) : null;
   const digests = new Set(current.map((n) => n.node.machine.digest()));
   const values = digests.size === 1 ? shownValues(current[0]!.node.machine.contents()) : null;
   return [
@@ -108,6 +114,7 @@ export function summarizeRun(c: StepContext, violation: Violation | null, endsCh
       ...(endsChapter && { endsChapter }),
       ...(world.flights().some(({ waits }) => waits === true) && { awaitsDelivery: true }),
       ...(chosen !== null && { chosen }),
+      ...(chosen !== null && afterSlot > 0 && { afterSlot }),
     }),
     ...fenced,
     ...(deposed === undefined ? [] : claimOutranked(c, deposed)),

@@ -3,6 +3,7 @@ import type { RunClaims } from '../../../src/core/claims/run-claims.ts';
 import type { Violation } from '../../../src/core/sim/events.ts';
 import { highestLogSlot } from '../../../src/core/sim/protocol/reader.ts';
 import { ensure, ensureEqual, ensureList, ensureSameSet } from './ensure.ts';
+import { checkpointIn } from './executions.ts';
 import {
   electoratesOf,
   hasRole,
@@ -103,7 +104,10 @@ export const RUN_CHECKS: Checks<Exclude<keyof RunClaims, 'rule-skipped'>> = {
         claim.chosen.every((entry) => scene.isChosen(entry)),
         'an entry is not chosen',
       );
-      const slots = Array.from({ length: highestLogSlot(scene.world) }, (_, i) => i + 1);
+      const { afterSlot = 0 } = claim;
+      const checkpoints = (scene.run.header.disks ?? []).flat().map(({ record }) => checkpointIn(record)?.index ?? 0);
+      ensureEqual(afterSlot, Math.max(0, ...checkpoints), 'initial checkpoint');
+      const slots = Array.from({ length: highestLogSlot(scene.world) }, (_, i) => i + 1).slice(afterSlot);
       const chosenSlots = slots.filter((slot) => scene.run.choices.chosen(slot, scene.count).length > 0);
       ensureSameSet(
         claim.chosen.map(({ slot }) => slot),

@@ -14,6 +14,9 @@ it.each([
     /^The run ends with v=blue chosen in slot 2, and no leader/,
   ],
   ['S1 -> S2, S3: Accept(1, slots 1-4, [a, b, c, d])', /^The run ends with entries chosen in slots 1–4, and /],
+  ['S1 -> S2, S3: Accept(1, slots 5-6, [red, blue])', /^The run ends with v=red and v=blue chosen in slots 5 and 6, and /],
+  ['P1 -> A1, A2, A3: Accept(1, slots 5-6, [red, blue])', /^The run ends with v=red and v=blue chosen in slots 5 and 6, and /],
+  ['S1 -x S2, S3: Accept(1, slots 5-6, [red, blue])', /^The run ends with nothing chosen after slot 4, and /],
 ])('ends %s with a summary', (lines, caption) => {
   const { source } = openSteppedScenario(judgeDiagram(lines.replaceAll('; ', '\n')).scenario!);
   const last = new BlockScan(source, 0).finish(undefined).steps.at(-1)!;
