@@ -12,6 +12,7 @@ import { chooseNotation, setCourseNotation } from '../ui/state/page/notation.ts'
 import { useRunState } from '../ui/state/engine/run-state.ts';
 import { useUiState, PANELS, type UiState, type SelectedItem } from '../ui/state/ui-state.ts';
 import { closePage, currentFrame, openScenario, renderPage, settle, waitForFrame } from './page-testing.tsx';
+import { BOARD_VIEWS } from '../core/history/run-annotations.ts';
 import { findBuiltInScenario } from '../core/scenario/built-in-scenarios.ts';
 import { renameBranch, sendSimInput } from '../ui/state/controls/actions.ts';
 import { openTraceFile } from '../ui/state/runs/open-file.ts';
@@ -84,6 +85,17 @@ it('does not convert the user’s own text', async () => {
   expect(screen.getByRole('region', { name: 'Lecture step' }).textContent).toContain('Ballot 1.n5 of n5n1 votes for v=add');
 });
 
+it('keeps the title of an assignment everywhere, and converts its question and its hint', async () => {
+  const text = 'title Homework n1\nnotation names=S1\nquestion Elect n2.\nhint Start n2.\ngoal leader n2\nfrom below\ncluster 3 exact';
+  await act(() => openTraceFile(new File([text], 'homework.txt')));
+  await show({ view: 'guided' });
+  await screen.findAllByText('Elect S2.');
+  fireEvent.click(await screen.findByRole('button', { name: /hint/i }));
+  expect(document.body.textContent).toContain('Start S2.');
+  expect(screen.getByRole('banner').textContent).toContain('Homework n1');
+  expect(document.title + document.body.innerHTML).not.toMatch(/Homework S1|Elect n2/);
+});
+
 it('names a write by its plain value in the phone’s step bar', async () => {
   await openScenario('notation values=plain\ncluster 3\nrun until election\ncommand blue\nrun until acknowledged 1');
   await show({ view: 'guided' });
@@ -123,6 +135,10 @@ describe('nothing is in the default notation', { tags: ['soak'] }, () => {
   it.each([...featureRegistry.dialogs.keys()].filter((name) => !EXEMPT.includes(name)))('in the %s dialog', (dialog) =>
     expectConverted({ dialog, closed: [...PANELS], rules: ['A1', 'A2', 'L3'] }),
   );
+  it.each(BOARD_VIEWS.filter((view) => view !== 'chart'))('in the guided view, with the board’s view %s', async (boardView) => {
+    await expectConverted({ view: 'guided', boardView });
+    expect(currentFrame().board!.view).toBe(boardView);
+  });
   it('except for Raft’s words in the table of corresponding terms', async () => {
     await show({ dialog: 'raft' });
     await choose('Terms and rules');

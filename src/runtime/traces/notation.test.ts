@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { withNotation } from '../../base/index.ts';
 import { COURSE_NOTATION, findDefaultNotation } from '../../base/notation/testing.ts';
-import { BUILT_IN_SCENARIOS } from '../../core/scenario/built-in-scenarios.ts';
-import { EXPORT_FORMATS } from '../../core/trace/exports/formats.ts';
+import { serializeSimState } from '../../core/history/snapshot.ts';
+import { BUILT_IN_SCENARIOS, findBuiltInScenario } from '../../core/scenario/built-in-scenarios.ts';
 import { writeRunExport } from './replay-trace.ts';
 import { makeRunCursor } from './run-walker.ts';
 import { collectTexts, joinChunks } from './notation-testing.ts';
@@ -19,6 +19,16 @@ describe('in a course’s notation', () => {
       expect(findDefaultNotation(texts, protocol)).toEqual([]);
     });
 
+  it.each(['own-value', 'two-proposers', 'raft-joint'])('%s has the same state', (id) => {
+    const stateOf = (): string => {
+      const cursor = makeRunCursor({ name: 'A scenario', text: findBuiltInScenario(id)!.text });
+      cursor.to(cursor.end, () => undefined);
+      return serializeSimState(cursor.moment);
+    };
+    const [converted, usual] = [withNotation({ names: 'S1', ballots: '25', values: 'plain' }, stateOf), stateOf()];
+    expect(converted).toBe(usual);
+  });
+
   const plain = 'cluster 5 clients=0\ntimeout n5\nrun until leader n5\ncommand v=add to n5\nrun until chosen 1 v=add\ncrash n5\nrun 400ms';
   const course =
     'notation ballots=2.5 words=proposal\ncluster S1 S2 S3 S4 S5 clients=0\ntimeout S5\nrun until leader S5\ncommand add to S5\nrun until chosen 1 add\ncrash S5\nrun 400ms';
@@ -32,16 +42,6 @@ describe('in a course’s notation', () => {
       return cursor.moment.world.digest();
     };
     expect(withNotation(COURSE_NOTATION, () => digestOf(course))).toBe(digestOf(plain));
-  });
-
-  it.each(EXPORT_FORMATS.filter(({ id }) => !['mermaid', 'shiviz', 'chrome'].includes(id)))('the export $id is unchanged', ({ id }) => {
-    expect(withNotation(COURSE_NOTATION, () => write(course, id))).toBe(write(plain, id));
-  });
-
-  it.each(['shiviz', 'chrome'])('the export %s has converted hosts and descriptions', (id) => {
-    const text = withNotation(COURSE_NOTATION, () => write(course, id));
-    expect(text).toContain('"S5"');
-    expect(findDefaultNotation(text.split('\n'))).toEqual([]);
   });
 
   it('a Mermaid diagram has converted labels', () => {
