@@ -70,7 +70,7 @@ it.each(['then P1 -> A1', 'P1 (leader) -> A1', 'P1 -> A1, A3 only', 'P1 -> A1 A2
 );
 
 it('refuses words that continue a value in a label without brackets', () => {
-  expect(readLastLine('P1 -> A1: accept n=3, v=X', 'P1 -> A2: accept n=3, v=X once more')).toMatch(
+  expect(readLastLine('P1 -> A1: accept n=3, v=X', 'P1 -> A2: accept n=3, v=X second try')).toMatch(
     /^Line 2: .*with quotes around the value/,
   );
 });

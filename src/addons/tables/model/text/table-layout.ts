@@ -220,7 +220,9 @@ function isHeadingRow(row: TextRow, below: Rows, isMarkdownHead: boolean): boole
   if (couldNumberSlots(row, logs) && hasOnlyVotes(logs)) return true;
   const filled = below.filter((other) => hasEntries(other));
   const names = filled.map((other) => other.cells[0]!);
-  const coversEveryRow = filled.every((other) => filledCellsOf(other).length <= cells.length + (isName(corner) ? 0 : 1));
+  // Above `Ballot` and `Value`, each number heads two columns.
+  const headsPairs = below[0]!.cells[0] === '' && below[0]!.cells.some((cell) => kindOf(cell) === 'value');
+  const coversEveryRow = headsPairs || filled.every((other) => filledCellsOf(other).length <= cells.length + (isName(corner) ? 0 : 1));
   // A word that is neither a role nor a name like the others may be `Node` in another language.
   if (isName(corner)) {
     const isOneFamily = below.filter((other) => familyOf(other.cells[0]!) === (familyOf(names[0] ?? '') ?? '')).length > 1;
