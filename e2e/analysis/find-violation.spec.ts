@@ -117,6 +117,6 @@ test('in the guided view, the search starts from the rule that is off, and its r
   await drawer.getByRole('button', { name: 'Find a violation', exact: true }).click();
   await lab.waitForPlayAfter(() => drawer.getByRole('button', { name: 'Play the run' }).click());
   await lab.selectFastestAutomaticSpeed();
-  await expect(page.getByText(/^Violated:/)).toBeVisible();
+  await expect.poll(async () => (await lab.frame()).violation?.invariant).toBe('I5');
   expect((await lab.frame()).config.switches).toEqual(['own-value']);
 });
