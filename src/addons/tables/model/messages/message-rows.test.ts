@@ -74,6 +74,7 @@ it.each([
   ['S1 p1 a1A p1 a1,A\nS2', 'p1 a1A p1 a1A / '],
   ['S3: p1\nS1: p2', 'p2 /  / p1'],
   ['Alice: p1\nBob: p1\nCarol: -', 'p1 / p1 / '],
+  ['Alice: -\nBob: p1\nCarol: -\nDave: -', ' / p1 /  / '],
   ['S1: p1 a1A; S2: p1; S3: p2', 'p1 a1A / p1 / p2'],
   ['S1,p1,a1A\r\nS2,p1,\r\nS3,,"a1,A"', 'p1 a1A / p1 / a1A'],
   ['| Acceptor | 1 | 2 |\n|---|---|---|\n| Server 1 | p1 | a1A |\n| Server 2 | p1 | |', 'p1 a1A / p1'],

@@ -133,7 +133,8 @@ function selectRows(lines: readonly NamedLine[]): NamedLine[] {
     // A lone word such as “Follow-up” is a title, unless other names have a hyphen too.
     if (/^\p{L}+-\p{L}+$/u.test(line.text.trim()) && !evident.some(({ name }) => name.includes('-'))) return false;
     const isAmongRows = line.line > evident[0]!.line && line.line <= evident.at(-1)!.line + 1;
-    return looksLikeRow(line) ? isAmongRows || textAfterName(line) !== '' : isAmongRows && line.hasColon;
+    const hasContent = textAfterName(line) !== '' || (line.hasColon && !isNameAlone(line));
+    return looksLikeRow(line) ? isAmongRows || hasContent : isAmongRows && line.hasColon;
   };
   const candidates = lines.filter((line) => evident.includes(line) || namesAcceptor(line));
   const rows = candidates.filter(
