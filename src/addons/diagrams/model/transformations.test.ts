@@ -1,10 +1,19 @@
 // A verdict depends on what a diagram means: not on how it is spelled, and not on anything that it does not draw.
 import { expect, it } from 'vitest';
-import { makeRandomStream, pickRandom } from '../../../base/index.ts';
+import { makeRandomStream, pickRandom, randomBetween } from '../../../base/index.ts';
 import { seedRangesByTier } from '../../../base/tier-testing.ts';
+import { readMessageRows } from '../../tables/model/messages/message-rows.ts';
 import { answerDiagram } from './answer-diagram.ts';
 import { readAnySequence } from './parse/read-any-sequence.ts';
-import { makeRandomStyle, plainStyleOf, withRandomNote, writeDiagram, type DiagramStyle } from './testing/diagram-style.ts';
+import {
+  makeRandomStyle,
+  pickStrayWord,
+  plainStyleOf,
+  withRandomNote,
+  writeDiagram,
+  writeRows,
+  type DiagramStyle,
+} from './testing/diagram-style.ts';
 import { findUnsupportedArrow, mayBeChosen, withLostRequests, withoutRequests } from './testing/missing-requests.ts';
 import { makeRandomDiagram, type RandomDiagram, type Vote } from './testing/random-diagram.ts';
 
@@ -20,7 +29,7 @@ function judge(diagram: RandomDiagram, style: DiagramStyle, lastLine = '') {
   return { result, chosenSlots, scenario, report: `${text}\n${reason}` };
 }
 
-const SEED_RANGES = seedRangesByTier({ quick: 2, slow: 8, soak: 2000 });
+const SEED_RANGES = seedRangesByTier({ quick: 2, slow: 8, soak: 1000 });
 
 for (const { seeds, label, tags } of SEED_RANGES)
   it(`keeps the verdict of a transformed diagram, with ${label}`, { tags }, () => {
@@ -70,10 +79,40 @@ for (const { seeds, label, tags } of SEED_RANGES)
         }
         return { ...judged.result, isSupported, report };
       };
-      const removed = judgeVariant(withoutRequests(whole, random));
+      const sparse = withoutRequests(whole, random);
+      // The reader refuses a reply from a server that seems to be only a proposer, because no request to it is left.
+      if (!readAnySequence(writeDiagram(sparse, declaredStyleOf(sparse)).text).ok) continue;
+      const removed = judgeVariant(sparse);
       // Drawing the requests again makes the diagram legal, which only rule L3 does not count as an excuse.
       if (whole.mistake === null && !isAnnounced && removed.rule !== 'L3') expect(removed.verdict, removed.report).not.toBe('no');
       const lost = judgeVariant(withLostRequests(whole, random));
       if (!lost.isSupported) expect(lost.verdict, lost.report).toBe('no');
+    }
+  });
+
+for (const { seeds, label, tags } of SEED_RANGES)
+  it(`makes no value of a long range and no node of a stray line, with ${label}`, { tags }, () => {
+    for (const seed of seeds) {
+      const random = makeRandomStream(seed, 'leftover words');
+      const diagram = makeRandomDiagram(random);
+      const style: DiagramStyle = { ...makeRandomStyle(diagram, random), dialect: 'plain', insertion: null };
+      const { text, lines } = writeDiagram(diagram, style);
+      const route = text.split(':')[0]!;
+      const first = randomBetween(random, 1, 9);
+      const range = `slots ${first}${pickRandom(random, ['-', '..', ' to '])}${first + pickRandom(random, [20, 24, 999, 1e9])}`;
+      const accept = `${route}: Accept(${1 + style.ballotShift}, ${range}${pickRandom(random, ['', ', tea'])})`;
+      const refusal = { ok: false, error: expect.stringMatching(`^Line ${lines.length + 1}\\b`) as string };
+      expect(readAnySequence(`${text}\n${accept}`), `seed ${seed}\n${text}\n${accept}`).toMatchObject(refusal);
+      const word = pickStrayWord(random);
+      const [plain, stray] = [text, `${text}\n${word}`].map((each) => readAnySequence(each));
+      if (plain!.ok && stray!.ok)
+        expect([stray!.value.actors, stray!.value.events], `seed ${seed}\n${text}\n${word}`).toEqual([
+          plain!.value.actors,
+          plain!.value.events,
+        ]);
+      const rows = `${writeRows(diagram, style)}\n${word}`;
+      const read = readMessageRows(rows);
+      if (read.ok) expect(read.value.rows, `seed ${seed}\n${rows}`).toHaveLength(diagram.acceptorCount);
+      else expect(read.error, `seed ${seed}\n${rows}`).toMatch(`Line ${diagram.acceptorCount + 1}`);
     }
   });

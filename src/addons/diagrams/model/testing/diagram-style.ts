@@ -75,6 +75,8 @@ const LOG_SPELLINGS = {
 const HEARTBEATS = ['Heartbeat', 'heartbeat(commit=1)', 'Ping', '心跳'];
 const NOTES = ['isolated', 'cut off', 'network split', '断网了', 'getrennt', 'отключён', 'lunch break'];
 
+const STRAY_WORDS = ['Discuss', 'Why', 'Homework', 'Lösung', 'Ответ', '讨论'];
+
 const chooseSpellings = (options: typeof LOG_SPELLINGS, choose: (each: readonly string[]) => string): Spellings => ({
   Prepare: choose(options.Prepare),
   Promise: choose(options.Promise),
@@ -172,3 +174,18 @@ export function writeDiagram({ acceptorCount, arrows }: RandomDiagram, style: Di
   });
   return { text: text.join('\n'), lines };
 }
+
+/** Writes the requests that each acceptor receives in slot 1. A server receives its own when it first sends them. */
+export function writeRows({ acceptorCount, arrows }: RandomDiagram, style: DiagramStyle): string {
+  const rows = style.servers.slice(0, acceptorCount).map((name, acceptor) => {
+    const received = arrows.filter(({ from, to, isLost }) => from === acceptor || (to === acceptor && !isLost));
+    const events = received.flatMap(({ message }) => {
+      if (message.type === 'Prepare') return `p${message.ballot}`;
+      return message.type === 'Accept' && message.slot === 1 ? `a${message.ballot}x${message.value}` : [];
+    });
+    return `${name}: ${[...new Set(events)].join(' ') || '-'}`;
+  });
+  return rows.join('\n');
+}
+
+export const pickStrayWord = (random: RandomStream): string => pickRandom(random, STRAY_WORDS);
