@@ -78,13 +78,18 @@ function checkOutcomes(outcomes: readonly WriteOutcome[], { header, current, tip
     const lacking = states.filter(({ executed }) => !executed.has(name));
     const passed = (slot: number): number[] => lacking.filter(({ appliedIndex }) => appliedIndex >= slot).map(({ id }) => id);
     const isExecuted = lacking.length < states.length;
+    const executedSlots = scene.nodes.flatMap(({ id }) =>
+      run.executions.onNode(id, tipEvent).flatMap((e) => (idOf(e) === name ? e.slot : [])),
+    );
     // A node that applies past a gap lacks the write although no entry has replaced it.
-    const isPassedOver = passed(Math.max(...slots)).length > 0 && slots.length > 0 && !header.config.switches.includes('apply-past-gap');
+    const isPassedOver = slots.length > 0 && passed(Math.max(...slots)).length > 0 && !header.config.switches.includes('apply-past-gap');
     const message = `${title}: ${name} is ${JSON.stringify(fate)}`;
     expect(answeredAt, message).toBe(command.answer === null ? null : run.events[command.answer.event]!.at);
     expect(isExecuted, message).toBe(fate.kind !== 'lost' && fate.kind !== 'open');
     if (fate.kind === 'retried') expect(command.requests.length, message).toBeGreaterThan(1);
-    if (fate.kind === 'diverged') expect(passed(Math.min(...slots)), message).toEqual(expect.arrayContaining([...fate.replacedOn]));
+    const isReplacedAfterReply = fate.kind === 'lost' && fate.isReplaced && answeredAt !== null;
+    if (fate.kind === 'diverged' || isReplacedAfterReply) expect(run.violation, message).not.toBeNull();
+    if (fate.kind === 'diverged') expect(passed(Math.min(...executedSlots)), message).toEqual(expect.arrayContaining([...fate.replacedOn]));
     else if (fate.kind !== 'lost') expect(isPassedOver, message).toBe(false);
     else if (fate.isReplaced) expect(passed(Math.min(...slots)), message).not.toEqual([]);
     else expect(withoutCopy, message).toContain(name);

@@ -71,13 +71,19 @@ export class WriteFates {
   }
 }
 
-const hasExecuted = ({ bySlot }: NodeApplications, { command }: CommandRecord): boolean =>
-  bySlot.some((applied) => applied?.fact.results.some((result) => isSameCommand(result, command) && !result.repeated));
+const executes = ({ results }: FactOfKind<'applied'>, { command }: CommandRecord): boolean =>
+  results.some((result) => isSameCommand(result, command) && !result.repeated);
 
-/** While its client waits, a write is replaced only if the entries of its retries are, too. */
+const hasExecuted = ({ bySlot }: NodeApplications, write: CommandRecord): boolean =>
+  bySlot.some((applied) => applied !== undefined && executes(applied.fact, write));
+
+/** A node that lags can have applied another entry in place of the first attempt, and not yet the retry that took effect. */
 function hasReplaced({ bySlot }: NodeApplications, write: CommandRecord): boolean {
   const isOther = (applied: Application | undefined): boolean => applied !== undefined && !write.entries.includes(applied.entry);
-  return bySlot.some(isOther) && (write.acknowledgment !== null || bySlot.every(isOther));
+  const inExecutedSlots = bySlot.filter((_, i) => factsOf(write.entries[i]!, 'applied').some((fact) => executes(fact, write)));
+  if (inExecutedSlots.length > 0) return inExecutedSlots.every(isOther);
+  // A reply that precedes the execution can be for any attempt.
+  return bySlot.some(isOther) && (write.acknowledgment === null || bySlot.every(isOther));
 }
 
 function classifyExecution({ bySlot: [inFirstSlot] }: NodeApplications, { entries }: CommandRecord): WriteFate {

@@ -184,8 +184,9 @@ class LogMermaidWriter implements ExportWriter {
   }
 
   /** A leader promises and votes without a message. Its arrow to itself also shows when it sends the request to the others. */
-  private drawOwnRequests({ number: event, notes, actor, written }: NormalizedEventRecord): void {
-    if (hasTerms(this.header.config)) return;
+  private drawOwnRequests({ number: event, notes, worldNotes, actor, written }: NormalizedEventRecord): void {
+    // A node that stops on a full disk has stored neither its promise nor its vote.
+    if (hasTerms(this.header.config) || worldNotes.some(({ kind }) => kind === 'disk-full')) return;
     const draw = (message: AnyMessage, rows: typeof written): void =>
       this.drawHandledRequest({ from: actor, to: actor, label: formatMessageLabel(message) }, rows);
     for (const note of notes) {

@@ -55,6 +55,12 @@ describe.each(['multi-paxos', 'raft'] as const)('Mermaid for %s', (protocol) => 
     });
 });
 
+it('draws no request of a node that stops on a full disk as it campaigns', () => {
+  const mermaid = exportText(flattenScenario('cluster 3 exact\nfill-disk n1\ntimeout n1\nrun 50ms'), 'mermaid');
+  expect(mermaid).toContain('n1: crashes');
+  expect(listArrowsOfCrashedNodes(mermaid)).toEqual([]);
+});
+
 describe('the CSV', () => {
   const total = (scenario: string, column: string): number =>
     csvParse(exportText(flattenScenario(scenario), 'csv')).reduce((sum, row) => sum + Number(row[column]), 0);

@@ -183,7 +183,7 @@ function describeWriteOutcome(write: WriteOutcome): string {
     case 'diverged':
       return `${isAnswered ? 'was acknowledged, but took effect' : 'was not answered, and took effect'} only on some nodes: another entry took its place in the log of ${formatNodeNames(fate.replacedOn)}`;
     case 'lost':
-      return `${isAnswered ? 'was acknowledged and lost' : 'was not answered and was lost'}: ${fate.isReplaced ? 'another entry took its place in the log' : 'no node has a copy of it'}`;
+      return `${isAnswered ? 'was acknowledged and lost' : 'was lost, and its client is still waiting'}: ${fate.isReplaced ? 'another entry took its place in the log' : 'no node has a copy of it'}`;
     case 'open':
       return isAnswered ? 'was acknowledged, but no running node has executed it' : 'was never answered';
   }

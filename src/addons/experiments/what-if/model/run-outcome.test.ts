@@ -5,6 +5,7 @@ import type { ConfigChange } from '../../../../core/scenario/config-change.ts';
 import { describeSeedRepetitions } from './seed-repetitions.ts';
 import { deriveWhatIfActionsSync, runFromScenario } from './testing.ts';
 import { runWhatIf, type WhatIfOptions, type WhatIfResult } from './what-if.ts';
+import { BUILT_IN_SCENARIOS } from '../../../../core/scenario/built-in-scenarios.ts';
 
 function compare(scenario: string, change: ConfigChange, options: Partial<WhatIfOptions> = {}): WhatIfResult {
   const run = runFromScenario(scenario);
@@ -34,6 +35,15 @@ describe.each(['multi-paxos', 'raft'])('a write in %s whose leader crashes', (pr
     expect(describeVerdict(result)).toMatch(/In both runs w=1 took effect only because its client retried: its first entry, .* was lost/);
   });
 
+  it('is not missing on a follower that has yet to learn of the retry', { tags: ['slow'] }, () => {
+    const lag = 'timeout n3\nrun 100ms\ncommand b=2 to n3\nrun 150ms\nisolate n5\n';
+    const text = scenario(['n2', 'n3', 'n4', 'n5']).replace('jitter=0', 'jitter=0 client-timeout=1s').replace('timeout n3\n', lag);
+    const fates = compare(text, { syncMicros: 900 })
+      .sides[0].writes.listOutcomes()
+      .map(({ fate }) => fate.kind);
+    expect(fates).toEqual(['kept', 'retried', 'kept']);
+  });
+
   it('survives if the next leader has the entry', { tags: ['slow'] }, () => {
     const result = compare(scenario(['n2', 'n4', 'n5']), { syncMicros: 900 });
     expect(lastWrite(result)).toMatchObject({ fate: { kind: 'kept' }, rescue: { leader: 3 } });
@@ -60,6 +70,13 @@ describe('a chosen write that a new leader overwrites', () => {
   it('is lost, although the disk of the crashed leader has it', () => {
     expect(describeVerdict(compare(scenario('crash n1'), { switches: ['own-value'] }))).toMatch(
       /In the other run y=5 was acknowledged and lost: another entry took its place in the log\. In this run it was acknowledged and survived/,
+    );
+  });
+
+  it('is lost in the built-in failover, where its client has no reply yet', { tags: ['slow'] }, () => {
+    const { text } = BUILT_IN_SCENARIOS.find(({ id }) => id === 'failover')!;
+    expect(describeVerdict(compare(text, { switches: ['own-value'] }))).toMatch(
+      /In the other run x=3 was lost, .* In this run it took effect/,
     );
   });
 
