@@ -1,7 +1,7 @@
 // The part that a claim plays in a step. Code that selects, folds or shortens steps reads the traits of a role, and lists no kinds of claim.
 
 /** A step has the role of its first claim. */
-export interface RoleTraits {
+interface RoleTraits {
   /**
    * A story keeps an `essential` step even without a caption, and leaves out a `minor` one even after the user has interfered. An
    * explanation that is too long leaves out its `minor` claims.
