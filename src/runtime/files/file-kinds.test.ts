@@ -75,6 +75,7 @@ test.each([
   '### Ballots\n\nset the number first.',
   '{% include header.html %}\n\n## Ballots',
   '[TOC]\n\n## Ballots',
+  'set up a cluster.\n\n## Start\n\n```scenario\ncluster 3\n```',
 ])('the notes %j are asked for a title', (text) => {
   expect(describeWrongKind(text, 'x', ['trace', 'scenario'])).toMatch(/^x looks like a lesson that does not start with its title\./);
 });

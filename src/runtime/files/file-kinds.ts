@@ -40,6 +40,7 @@ const GUESSED_KINDS: readonly FileKind[] = ['lesson', 'log', 'table', 'gradebook
 /** The size of the cluster is not known yet, so a first directive may name any node. */
 const ANY_NODE_COUNT = 99;
 const RULE_DECLARATION = new RegExp(`^(export )?(function|const) (${RULE_FUNCTION_NAMES.join('|')}) ?[(=]`, 'm');
+const CODE_FENCE = /^ *(```|~~~)/m;
 const SCENARIO_FENCE = /^[ \t]*(`{3,9}|~{3,9}) ?scenario/im;
 /** The heading of a lesson's question, and an option below it. */
 const LESSON_QUESTION = /^[ \t]*### +(Predict|Question|Recall)\b[^#]{0,1000}\n[ \t]*[-*] \[[ x]\] /im;
@@ -70,7 +71,7 @@ export function classifyText(text: string): FileKind | null {
   const withMessages = classifyTextWithMessages(start, cleaned, isScenario);
   if (withMessages !== null) return withMessages;
   // The comments of a scenario or challenge can look like Markdown headings.
-  if (looksLikeLesson(start) && (/^ *(```|~~~)/m.test(start) || !(isScenario || isChallengeFileText(cleaned)))) return 'lesson';
+  if (looksLikeLesson(start) && (CODE_FENCE.test(start) || !(isScenario || isChallengeFileText(cleaned)))) return 'lesson';
   const head = cleaned.replace(LEADING_COMMENTS, '');
   if (/^(\{|\[\s*\{)/.test(head)) return findFormatTag(text) ?? (HISTORY_INVOCATION_PATTERN.test(head) ? 'history' : null);
   // The goal of a challenge that is too long may follow the inspected start.
@@ -120,7 +121,8 @@ export function mayBeRun(text: string): boolean {
   return resemblesDirective(firstLine) && !MARKDOWN_SUBHEADING.test(start);
 }
 
-const hasRunDirective = (text: string): boolean => text.search(RUN_DIRECTIVES) >= 0;
+/** In a text with code blocks, the directives are probably quoted by a lesson. */
+const hasRunDirective = (text: string): boolean => text.search(RUN_DIRECTIVES) >= 0 && !CODE_FENCE.test(text);
 
 /** For a text of no evident kind. Markdown that starts with a title would be a lesson, so the title is what such a text lacks. */
 export const describeUntitledLesson = (text: string, name: string): string | null =>

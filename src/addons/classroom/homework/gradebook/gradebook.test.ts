@@ -254,7 +254,7 @@ describe('the reader', () => {
     [',Last downloaded from this course', ',5 January'],
     ['', ''],
   ])('reads an English Moodle gradebook without download times (%#)', (header, cell) => {
-    const rows = [`First name,Last name,Email address,Assignment: Lab (Real)${header}`, `Ida,Berg,ida@example.org,-${cell}`, ',,,'];
+    const rows = [`First name,Last name,Email address,Assignment: Lab (Real)${header}`, `Ida,Berg,ida@example.org,-${cell}`, 'Total,,,0'];
     expect(readGradebook(csvFile(rows.join('\n')))).toMatchObject({
       value: { format: 'moodle-gradebook', students: [{ name: 'Ida Berg', identifier: 'ida@example.org' }], columns: [{ index: 3 }] },
     });

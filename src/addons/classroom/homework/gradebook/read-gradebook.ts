@@ -253,9 +253,12 @@ function findTimedRows(header: CsvRow, rows: readonly CsvRow[]): StudentRows | n
 
 /** English headers identify a gradebook whose times were removed. Moodle imports it without them. */
 function findRowsByHeader(header: CsvRow, rows: readonly CsvRow[]): StudentRows | null {
-  if (findHeader(header, /\(Real\)$/) === undefined) return null;
+  if (findHeader(header, /\(real\)$/i) === undefined) return null;
   const timeIndex = findHeader(header, /^last downloaded from this course$/i) ?? header.cells.length;
-  return { body: rows.filter(({ cells }) => cells.some((cell) => cell !== '')), timeIndex };
+  const userIndexes = findColumns(header, (text, index) => index < timeIndex && splitColumnHeaderSuffix(text).suffix === '');
+  // A student has two names, or a name and an ID. A row of totals has only a label.
+  const isStudent = (row: CsvRow): boolean => userIndexes.filter((index) => cellAt(row, index) !== '').length >= 2;
+  return { body: rows.filter(isStudent), timeIndex };
 }
 
 /** Returns the reason if the file has a gradebook's layout, but the column after its last grade item is empty. */
