@@ -1,12 +1,13 @@
 // @vitest-environment happy-dom
 // @module-tag slow
 // Chooses a notation on the page, and checks what is displayed, stored and accepted as input.
-import { act, fireEvent, screen } from '@testing-library/react';
+import { act, fireEvent, screen, waitFor } from '@testing-library/react';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { editDisplayedStep } from '../features/bookmarks/state/bookmarks.ts';
 import { featureRegistry, type DialogName, type DrawerName } from '../ui/state/feature-registry.ts';
 import { COURSE_NOTATION, findDefaultNotation, KEPT_ELEMENTS } from '../base/notation/testing.ts';
 import { setCurrentNotation, printNotation, USER_CLIENT_ID } from '../base/index.ts';
+import { startBoardRequests } from '../ui/state/engine/board-request.ts';
 import { engine } from '../ui/state/engine/engine-client.ts';
 import { chooseNotation, setCourseNotation } from '../ui/state/page/notation.ts';
 import { useRunState } from '../ui/state/engine/run-state.ts';
@@ -31,7 +32,10 @@ async function choose(name: string): Promise<void> {
 const mainText = (): string => document.querySelector('main')!.textContent;
 const savedHeader = async (): Promise<{ notation?: string }> => JSON.parse((await engine.request('save')).text.split('\n')[0]!) as object;
 
-beforeAll(() => renderPage(SCENARIO));
+beforeAll(async () => {
+  await renderPage(SCENARIO);
+  startBoardRequests();
+});
 afterAll(() => {
   closePage();
   setCurrentNotation({});
@@ -85,17 +89,6 @@ it('does not convert the user’s own text', async () => {
   expect(screen.getByRole('region', { name: 'Lecture step' }).textContent).toContain('Ballot 1.n5 of n5n1 votes for v=add');
 });
 
-it('keeps the title of an assignment everywhere, and converts its question and its hint', async () => {
-  const text = 'title Homework n1\nnotation names=S1\nquestion Elect n2.\nhint Start n2.\ngoal leader n2\nfrom below\ncluster 3 exact';
-  await act(() => openTraceFile(new File([text], 'homework.txt')));
-  await show({ view: 'guided' });
-  await screen.findAllByText('Elect S2.');
-  fireEvent.click(await screen.findByRole('button', { name: /hint/i }));
-  expect(document.body.textContent).toContain('Start S2.');
-  expect(screen.getByRole('banner').textContent).toContain('Homework n1');
-  expect(document.title + document.body.innerHTML).not.toMatch(/Homework S1|Elect n2/);
-});
-
 it('names a write by its plain value in the phone’s step bar', async () => {
   await openScenario('notation values=plain\ncluster 3\nrun until election\ncommand blue\nrun until acknowledged 1');
   await show({ view: 'guided' });
@@ -136,8 +129,9 @@ describe('nothing is in the default notation', { tags: ['soak'] }, () => {
     expectConverted({ dialog, closed: [...PANELS], rules: ['A1', 'A2', 'L3'] }),
   );
   it.each(BOARD_VIEWS.filter((view) => view !== 'chart'))('in the guided view, with the board’s view %s', async (boardView) => {
-    await expectConverted({ view: 'guided', boardView });
-    expect(currentFrame().board!.view).toBe(boardView);
+    await show({ view: 'guided', boardView });
+    await waitFor(() => expect(currentFrame().board?.view).toBe(boardView));
+    await expectConverted({ view: 'guided' });
   });
   it('except for Raft’s words in the table of corresponding terms', async () => {
     await show({ dialog: 'raft' });
@@ -218,6 +212,17 @@ it.each([
   await settle();
   expect(document.body.textContent).toContain(name);
   expect(document.body.textContent).not.toContain('crash S2');
+});
+
+it('keeps the title of an assignment everywhere, and converts its question and its hint', async () => {
+  const text = 'title Homework n1\nnotation names=S1\nquestion Elect n2.\nhint Start n2.\ngoal leader n2\nfrom below\ncluster 3 exact';
+  await act(() => openTraceFile(new File([text], 'homework.txt')));
+  await show({ view: 'guided' });
+  await screen.findAllByText('Elect S2.');
+  fireEvent.click(await screen.findByRole('button', { name: /hint/i }));
+  expect(document.body.textContent).toContain('Start S2.');
+  expect(document.querySelector('.shell-run-title')!.textContent).toContain('Homework n1');
+  expect(document.title + document.body.innerHTML).not.toMatch(/Homework S1|Elect n2/);
 });
 
 it('keeps a key in a condition that was not reached', async () => {

@@ -1,12 +1,14 @@
 // @module-tag slow
 // Writes one run in every format that people read, under a course's notation. The page's views are in app/notation.test.tsx.
 import { strFromU8, unzipSync } from 'fflate';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { printNotation, setCurrentNotation } from '../base/index.ts';
 import { COURSE_NOTATION, findDefaultNotation } from '../base/notation/testing.ts';
 import { BOARD_VIEWS } from '../core/history/run-annotations.ts';
+import { readTrace, writeTrace } from '../core/trace/trace-file.ts';
 import { exportMessagePictures } from '../features/export/job/message-pictures-job.ts';
 import { exportLectureSlides } from '../features/export/job/slides-job.ts';
+import { unwrapOrReject } from '../runtime/host/rejected-error.ts';
 import { makeRunCursor } from '../runtime/traces/run-walker.ts';
 import { CLI_EXPORT_FORMAT_IDS } from './commands.ts';
 import { runCli } from './testing.ts';
@@ -20,12 +22,19 @@ command v=add to n1
 run until acknowledged 1
 crash n1
 timeout n2
-run until leader n2
-run 20ms`;
+run until leader n2`;
 const OPTION = ['--notation', printNotation(COURSE_NOTATION)];
 
+let trace = '';
+
+beforeAll(async () => {
+  const { run, digests } = unwrapOrReject(readTrace((await runCli(['run', '-'], SCENARIO)).out));
+  const bookmark = { branch: 0, event: run.branches[0]!.tip, title: 'The end', text: '', generatedTitle: true } as const;
+  trace = writeTrace({ ...run, bookmarks: [bookmark] }, digests);
+});
+
 async function write(command: string, ...options: string[]): Promise<string> {
-  const { code, out, err } = await runCli([command, '-', ...options], SCENARIO);
+  const { code, out, err } = await runCli([command, '-', ...options], trace);
   expect(code, err).toBe(0);
   return out;
 }

@@ -1,13 +1,13 @@
 // Statistics for the "Rules that differ" table, which compares Multi-Paxos with Raft. Immutable, so that state snapshots can share them.
 import type { Micros, NodeId, Slot } from '../../base/index.ts';
-import { compareBallots, formatBallot, sameBallot, type Ballot, type ReadMode } from '../../consensus/index.ts';
+import { compareBallots, sameBallot, type Ballot, type ReadMode } from '../../consensus/index.ts';
 import { bytesWithEnvelope } from '../sim/cluster/sizes.ts';
 import { messageSpecOf, type AnyMessage, type NodeEvent, type NormalizedEventRecord, type VoteReport } from '../sim/index.ts';
 
 /** Statistics of the most recent successful election. */
 export interface LastElectionStats {
   readonly node: NodeId;
-  readonly ballot: string;
+  readonly ballot: Ballot;
   /** Time from the start of the election until the candidate won. */
   readonly micros: Micros;
   /** Number of Prepare rounds: one, plus resends (rule L6). */
@@ -120,7 +120,7 @@ export function addNodeEventStats(b: ComparisonStats, n: NodeEvent, record: Norm
 function addProposalStats(b: ComparisonStats, node: NodeId, n: NodeEvent & { kind: 'propose' }): ComparisonStats {
   const t = b.takeOver;
   if (n.why === 'new') return b;
-  const own = t !== null && t.node === node && t.ballot === formatBallot(n.ballot);
+  const own = t !== null && t.node === node && sameBallot(t.ballot, n.ballot);
   const [adopted, filled] = n.why === 'adopted' ? [1, 0] : [0, 1];
   const takeOver = own ? { ...t, adopted: t.adopted + adopted, filled: t.filled + filled } : t;
   return { ...b, adopted: b.adopted + adopted, takeOver };
@@ -143,7 +143,7 @@ function takeOver(b: ComparisonStats, node: NodeId, n: NodeEvent & { kind: 'elec
   const reported = new Set<Slot>(others.flatMap(([, p]) => p.votes.map((v) => v.slot)));
   return {
     node,
-    ballot: formatBallot(n.ballot),
+    ballot: n.ballot,
     micros: at - (s?.at ?? at),
     asked: s?.asked ?? 0,
     messages: phase1 - (s?.phase1 ?? phase1),

@@ -2,8 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { withNotation } from '../../base/index.ts';
 import { COURSE_NOTATION, findDefaultNotation } from '../../base/notation/testing.ts';
+import { Moment } from '../../core/history/moment.ts';
 import { serializeSimState } from '../../core/history/snapshot.ts';
-import { BUILT_IN_SCENARIOS, findBuiltInScenario } from '../../core/scenario/built-in-scenarios.ts';
+import { BUILT_IN_SCENARIOS } from '../../core/scenario/built-in-scenarios.ts';
 import { writeRunExport } from './replay-trace.ts';
 import { makeRunCursor } from './run-walker.ts';
 import { collectTexts, joinChunks } from './notation-testing.ts';
@@ -19,15 +20,20 @@ describe('in a course’s notation', () => {
       expect(findDefaultNotation(texts, protocol)).toEqual([]);
     });
 
-  it.each(['own-value', 'two-proposers', 'raft-joint'])('%s has the same state', (id) => {
-    const stateOf = (): string => {
-      const cursor = makeRunCursor({ name: 'A scenario', text: findBuiltInScenario(id)!.text });
+  for (const { id, text } of BUILT_IN_SCENARIOS)
+    it(`${id} stores no names in its state`, { tags: [id === 'own-value' || id === 'two-proposers' ? 'slow' : 'soak'] }, () => {
+      const cursor = makeRunCursor({ name: 'A scenario', text });
+      const { course } = cursor;
       cursor.to(cursor.end, () => undefined);
-      return serializeSimState(cursor.moment);
-    };
-    const [converted, usual] = [withNotation({ names: 'S1', ballots: '25', values: 'plain' }, stateOf), stateOf()];
-    expect(converted).toBe(usual);
-  });
+      // A violation has words, and is worded again for display.
+      const events = cursor.moment.violation?.event ?? cursor.end;
+      const serialize = (): string => {
+        const moment = Moment.first(course.header);
+        while (moment.event < events) moment.step(course.journal);
+        return serializeSimState(moment);
+      };
+      expect(withNotation({ names: 'S1', ballots: '25', values: 'plain' }, serialize)).toBe(serialize());
+    });
 
   const plain = 'cluster 5 clients=0\ntimeout n5\nrun until leader n5\ncommand v=add to n5\nrun until chosen 1 v=add\ncrash n5\nrun 400ms';
   const course =

@@ -1,7 +1,7 @@
 // Measurements for the table of differences between Multi-Paxos and Raft, taken from the current run up to the playhead. If the relevant
 // event has not occurred yet, the row gets a hint on how to trigger it.
 import { formatDuration, formatWordList, nodeName, pluralize, formatInteger, phrase, byVocabulary } from '../../../../base/index.ts';
-import type { ReadMode } from '../../../../consensus/index.ts';
+import { formatBallot, type ReadMode } from '../../../../consensus/index.ts';
 import type { LastElectionStats } from '../../../../core/metrics/protocol-stats.ts';
 import { repliesBeforeSync } from '../../../../core/sim/config/config.ts';
 import type { Frame } from '../../../../core/view/frame.ts';
@@ -71,7 +71,7 @@ const formatRoundTrips = (n: string): string => `${n} round ${n === '1' ? 'trip'
 function measureElection(t: LastElectionStats, { phase1Rounds = 0, elections }: Frame['counters']): ProtocolDifferenceMetric {
   return observed(
     `${pluralize(t.asked, 'round trip')}, ${formatDuration(t.micros)}, ${pluralize(t.messages, 'message')}`,
-    `for ${nodeName(t.node)}’s ${phrase('ballot')} ${t.ballot}, the most recent leader. Of ${pluralize(phase1Rounds, 'election')} in the whole run, ${formatInteger(elections)} succeeded.`,
+    `for ${nodeName(t.node)}’s ${phrase('ballot')} ${formatBallot(t.ballot)}, the most recent leader. Of ${pluralize(phase1Rounds, 'election')} in the whole run, ${formatInteger(elections)} succeeded.`,
   );
 }
 
