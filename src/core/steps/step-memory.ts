@@ -117,6 +117,8 @@ export class StepMemory<P extends AnyProtocol> {
   isChangeReported = false;
   /** Whether this event or an earlier one has violated an invariant. */
   isPastViolation = false;
+  /** The event of the last power failure, or -1. It discards the messages in flight, so `messages` can lack later attempts of earlier ones. */
+  lastPowerFailure: EventNumber = -1;
   /** The last checkpoint that each node has lost in a crash. */
   readonly lostCheckpoints = new Map<NodeId, { readonly slot: Slot; readonly event: EventNumber }>();
   /** The last checkpoint that each node has installed, and the time at which the node had finished saving it. */
@@ -156,8 +158,10 @@ export class StepMemory<P extends AnyProtocol> {
       this.forgetTopics(isOfKind('resend', 'gap', 'lease-wait', 'rejection'));
     else if (happening.kind === 'input') this.topics.clear();
     if (events.some(({ kind }) => kind === 'recovered')) this.restarts.set(actor, event);
-    if (happening.kind === 'input' && happening.input.kind === 'power-failure')
+    if (happening.kind === 'input' && happening.input.kind === 'power-failure') {
+      this.lastPowerFailure = event;
       for (const { id } of this.world.nodes) this.restarts.set(id, event);
+    }
     if (happening.kind === 'input' && happening.input.kind === 'pause') this.syncWaits.delete(happening.input.node);
     if (happening.kind === 'sync')
       for (const wait of record.sent.flatMap((flight) => this.syncWaitOf(flight) ?? [])) wait.until = record.at;

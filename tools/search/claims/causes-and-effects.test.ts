@@ -321,6 +321,11 @@ const CASES: Readonly<Record<string, Case>> = {
     ],
     falsified: ['previous-attempt', { fate: 'cut' }],
   },
+  'a delayed request that a lease keeps from starting an election': {
+    script: `${withLeader('3 exact election=lazy lease=2s')}; crash n1; crash n2; restart n2; run 5ms; command k=7 to n2; delay Request by 20ms`,
+    tells: ['n2 receives your delayed Request'],
+    omits: /refuses it/,
+  },
   'a lease that delays a Raft election': {
     script: `${withLeader('3 exact protocol=raft lease=1500ms')}; crash n1`,
     tells: ['times out, but starts no election, because it has granted a lease that has not expired', 'back has ended'],

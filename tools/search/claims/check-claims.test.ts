@@ -29,6 +29,8 @@ it.each([
   ['a returning node that has promised another candidate', 57, 'multi-paxos'],
   ['a candidate that has already lost', 73, 'multi-paxos'],
   ['a change of members while another is pending', 204, 'multi-paxos'],
+  ['a retry that a power failure discards', 9104, 'multi-paxos'],
+  ['a crashed leader whose no-op has lost to another', 9122, 'raft'],
   ['a term that a full disk could not store', 115, 'raft'],
   ['a rival candidate that is no member', 88, 'raft'],
   ['a retry that is queued at a blocked node', 26, 'raft'],

@@ -4,7 +4,7 @@ import { NO_BALLOT, sameBallot, sameEntry } from '../../../consensus/index.ts';
 import type { Claim, ClaimFields } from '../../claims/claim.ts';
 import { isQuorum } from '../../claims/parts.ts';
 import { diskRowsBetween } from '../../sim/cluster/disk.ts';
-import { isUnsafeConfig, nodeStateReaderOf, type AnyWorld } from '../../sim/index.ts';
+import { findChosenByQuorum, isUnsafeConfig, nodeStateReaderOf, type AnyWorld } from '../../sim/index.ts';
 import { factsOf } from '../commands/facts.ts';
 import { claimUnawareOfRemoval, explainConnectivity, explainLag, tallyReachableMembers } from '../delays/connectivity.ts';
 import { findFollowedProposal } from '../consensus/proposal-steps.ts';
@@ -42,7 +42,9 @@ export function explainCrash(c: StepContext, id: NodeId, cause: ClaimFields['cra
   const unfinished = slots.length > 0 ? [claim(c, 'unfinished', { node: id, slots })] : [];
   const votes = slots.flatMap((slot) => {
     const [chosen, { ballot, entry }] = [c.checks.chosen(slot), reader.vote(node, slot)!];
-    const isChosen = chosen !== undefined && sameEntry(chosen.entry, entry) && sameBallot(chosen.ballot ?? ballot, ballot);
+    // The no-ops of two Raft leaders are equal, and differ only in their terms.
+    const chosenBallot = chosen?.ballot ?? findChosenByQuorum(world, slot, c.checks)?.ballot;
+    const isChosen = chosen !== undefined && sameEntry(chosen.entry, entry) && sameBallot(chosenBallot ?? ballot, ballot);
     return isChosen && !isKnownAsChosen(world, slot) ? [{ slot, ballot, entry }] : [];
   });
   const choiceEvents = votes.map(({ slot }) => c.checks.chosen(slot)!.event);
