@@ -24,6 +24,7 @@ describe.each([
     'slot=1, win the round 2',
     'slot=1, meet at noon',
     'play slot 2',
+    'next slot',
     'slot 1 only',
     'slots 1-n',
   ])('refuses Accept(3, %s)', (fields) => expect(read(`Accept(3, ${fields})`)).toMatch(/^Line 3: .*with quotes around the value/));

@@ -116,7 +116,9 @@ export class ValueNames {
     if (!isQuoted && DESCRIPTION.test(text)) this.log.guess(`${quote(text)} may stand for another value. Quote it if it does not`, source);
     const known = this.find(text);
     if (known !== undefined) return known;
-    if (isLeftover && !isNoOp)
+    // In `Accept(3, next slot)`, the words describe the slot, and the value is missing.
+    const describesSlot = !isQuoted && fieldKeyOf(/ (\p{L}+)$/u.exec(text)?.[1] ?? '') === 'slot';
+    if ((isLeftover || describesSlot) && !isNoOp)
       refuse(source.line, quote(source.text), 'one ballot and one value, with quotes around the value, as in “Accept(3, "meet at noon")”');
     const name = isNoOp ? NO_OP_KEYWORD : text.trim().replace(/\s+/g, '_');
     if (!VALUE_PATTERN.test(name)) refuse(source.line, `the value ${quote(text)}`, 'a value of 1 to 40 characters, as in “Accept(3, X)”');

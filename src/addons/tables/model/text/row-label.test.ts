@@ -78,7 +78,7 @@ it('reads the forms that it suggests for state', () => {
 it.each([
   'S1 accepted: 1:x\nS2 accepted: 1:x\nS3 accepted: -',
   'Log of server S1: 1:x\nLog of server S2: 1:x\nLog of server S3: -',
-  'The old leader S1: 1:x\nS2: 1:x\nS3: -',
+  'The old\u00a0leader\u00a0S1: 1:x\nS2: 1:x\nS3: -',
   '| Node | 1 |\n|--|--|\n| **Surviving quorum member S1** | 1:x |\n| S2 | 1:x |\n| The slow follower (S3) | |',
   'S1 1:x\nS2 (in both quorums) 1:x\nS3 -',
   'S1: 1:x\nS2 (in both quorums): 1:x\nS3 (Paris): -',

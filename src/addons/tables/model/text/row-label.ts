@@ -100,7 +100,7 @@ function removeRepeatedLabel(text: string): UnlabeledText | null {
 
 /** Removes the words before a numbered name that entries follow. The entries keep their offsets. */
 function removeLeadingLabels(text: string): UnlabeledText | null {
-  const lines = splitLines(text);
+  const lines = splitLines(text.replaceAll('\u00a0', ' '));
   const rows = lines.flatMap((line, index) => {
     const { pipe = '', label = '', name = '', end = '' } = (isComment(line) ? null : LEADING_LABEL.exec(line))?.groups ?? {};
     const unlabeledText = pipe + name.padStart(line.length - end.length - pipe.length) + end;

@@ -27,7 +27,7 @@ function expectGridOrSentence(text: string): void {
   expect(new Set(grid.cells.map((row) => row.length)).size).toBe(1);
   const parsed = gridToTable(grid);
   if (parsed.ok) expect(parsed.table.rows).toHaveLength(grid.cells.length);
-  else expect(cellError).toMatch(/^Line [1-9]\d*, n\d+, [a-z \d]+: found/);
+  else expect(cellError).toMatch(/^Line [1-9]\d*, [^,]+, [a-z \d]+: found/);
 }
 
 describe('consecutive numbers above rows without names', () => {
@@ -322,8 +322,8 @@ it('reads the variables of Paxos acceptors', () => {
 
 it.each([
   ['', 'The text is empty'],
-  ['S1 1 1\n\nS2 1 x', 'Line 3, n2, index 2: found “x”; expected a term'],
-  ['S1,1,,2\nS2,1,1,2', 'n1, index 2: found nothing; expected a term, because a log has no gaps'],
+  ['S1 1 1\n\nS2 1 x', 'Line 3, S2, index 2: found “x”; expected a term'],
+  ['S1,1,,2\nS2,1,1,2', 'S1, index 2: found nothing; expected a term, because a log has no gaps'],
   ['node,promised,1\nn1,high,3 x', 'n1, promised: found “high”; expected a ballot'],
   ['node,promised,1\nn1,3,3', 'n1, slot 1: found “3”; expected a ballot and a value'],
   ['node,term,voted for\nn1,3,n2', 'n1, voted for: found “n2”'],
@@ -338,7 +338,7 @@ it.each([
   ['S1,1\nS2,1\nS3 1 2', 'Line 3: found “S3 1 2”; expected the same separators'],
   ['S1 1\nS2 1\nS1 1 2', 'found “S1” in two rows'],
   ['S1,"1"2\nS2,1', 'Line 1: found a stray quotation mark'],
-  ['index,S1,S2\n1,1,1\n2,x,', 'Line 3, n1, index 2: found “x”'],
+  ['index,S1,S2\n1,1,1\n2,x,', 'Line 3, S1, index 2: found “x”'],
   ['node,1,\n,Ballot,Wert\nA1,1,x', 'column 3: found the heading “Wert”'],
   ['node,NA,2\nS1,1,2', 'Line 1, column 2: found the heading “NA”'],
   ['Knoten Zusage Eintrag\nA1 3 1:x\nA2 3 -', 'Line 1: found the headings'],
