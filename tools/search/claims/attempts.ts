@@ -5,9 +5,12 @@ import { ensure } from './ensure.ts';
 import type { Message } from './run-record.ts';
 import type { Scene } from './scene.ts';
 
-/** None of the `candidates` may follow the attempt, except for the repetition that the latest event sends. */
+/** The scene of the step's own event. A caption is checked again in later scenes, in which further attempts can have followed. */
+export const sceneOfStep = (scene: Scene): Scene => scene.after(scene.claims[0]!.events.at(-1)!);
+
+/** None of the `candidates` may follow the attempt, except for the repetition that the step's event sends. */
 export function ensureLatestAttempt(attempt: Message, candidates: readonly Message[], scene: Scene): void {
-  const later = candidates.find(({ id, sentIn }) => id > attempt.id && sentIn < scene.count - 1);
+  const later = candidates.find(({ id, sentIn }) => id > attempt.id && sentIn < sceneOfStep(scene).event.number);
   ensure(later === undefined, `message ${later?.id} is a later attempt than message ${attempt.id}`);
 }
 

@@ -1,5 +1,5 @@
 // Checks of the claims about catching up and replaced entries.
-import { ensureLatestAttempt, findLoss } from './attempts.ts';
+import { ensureLatestAttempt, findLoss, sceneOfStep } from './attempts.ts';
 import { ensure, ensureEqual, ensureList, ensureSameSet, isEqual, range } from './ensure.ts';
 import { isAbove, knownEntryOf, knowsChosen, voteOf } from './nodes.ts';
 import { refusesRequest, restarts } from './rounds.ts';
@@ -60,7 +60,7 @@ export const REPAIR_CHECKS: Checks<RepairKind> = {
     const namesLaterAttempt = [...scene.siblings('entry-missed'), ...scene.siblings('entry-under-way')].some(
       ({ message }) => message.id > missed.id,
     );
-    if (!namesLaterAttempt) ensureLatestAttempt(missed, listAttemptsLike(missed, scene), scene);
+    if (!namesLaterAttempt) ensureLatestAttempt(missed, listAttemptsLike(missed, sceneOfStep(scene)), scene);
   },
   'commit-heard'(claim, scene) {
     const { from, message } = scene.eventOf(claim).ensureHandled([claim.message]);
