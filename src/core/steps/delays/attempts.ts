@@ -5,7 +5,7 @@ import type { AnyInFlightMessage } from '../../sim/index.ts';
 import { claim, toMessageRef, type Claims, type StepContext } from '../step-context.ts';
 import { claimMessageIfLost, listMessagesQueuedAt } from './waits.ts';
 
-export interface Attempt {
+interface Attempt {
   readonly flight: AnyInFlightMessage;
   /** A `doomed` message is still in flight, and will be lost. */
   readonly fate: AttemptFate | 'handled' | 'doomed';
