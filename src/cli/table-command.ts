@@ -22,6 +22,7 @@ import { displayNameOf, readInputBytes, readTraceSource, rejectWrongKind, prepar
 import { printStderr, printStdout, printJson } from './output.ts';
 import { printRunNotation } from './run-notation.ts';
 import { DEFAULT_PROTOCOL } from '../core/sim/protocol/protocol-registry.ts';
+import { wordReadingNotes } from '../addons/tables/model/text/reading-notes.ts';
 import { printDisplayedTable } from '../addons/tables/model/text/markdown-table.ts';
 import { TEXT_READER_TITLES, TEXT_READERS, type TextReader } from '../addons/tables/model/text-reader.ts';
 
@@ -53,7 +54,7 @@ export async function tableCommand(options: CommandOptions<'table'>): Promise<Ex
       protocol,
       table: print({}),
       readAs: reader,
-      reading,
+      reading: reading && { ...reading, notes: wordReadingNotes(reading.notes, {}) },
       ...('actors' in subject && {
         actors: subject.actors.map(({ name, idName = name, role }) => ({ name: idName, role, displayName: name })),
       }),

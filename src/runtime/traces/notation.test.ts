@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { withNotation } from '../../base/index.ts';
 import { COURSE_NOTATION, findDefaultNotation } from '../../base/notation/testing.ts';
-import { Moment } from '../../core/history/moment.ts';
+import { openSteppedScenario } from '../../core/steps/testing.ts';
 import { serializeSimState } from '../../core/history/snapshot.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/built-in-scenarios.ts';
 import { writeRunExport } from './replay-trace.ts';
@@ -22,14 +22,12 @@ describe('in a course’s notation', () => {
 
   for (const { id, text } of BUILT_IN_SCENARIOS)
     it(`${id} stores no names in its state`, { tags: [id === 'own-value' || id === 'two-proposers' ? 'slow' : 'soak'] }, () => {
-      const cursor = makeRunCursor({ name: 'A scenario', text });
-      const { course } = cursor;
-      cursor.to(cursor.end, () => undefined);
+      const { source, start } = openSteppedScenario(text);
       // A violation has words, and is worded again for display.
-      const events = cursor.moment.violation?.event ?? cursor.end;
+      const events = source.momentAt(start).violation?.event ?? start;
       const serialize = (): string => {
-        const moment = Moment.first(course.header);
-        while (moment.event < events) moment.step(course.journal);
+        const moment = source.momentAt(0);
+        while (moment.event < events) moment.step(source.journal);
         return serializeSimState(moment);
       };
       expect(withNotation({ names: 'S1', ballots: '25', values: 'plain' }, serialize)).toBe(serialize());

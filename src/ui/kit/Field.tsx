@@ -62,6 +62,17 @@ export function NumberField({ label, value, min, max, unit = '', sentence, note,
   );
 }
 
+/**
+ * Focuses the first invalid field of the open dialog, and returns whether there is one. Call it before an action that uses the fields,
+ * because an invalid field keeps its last valid value.
+ */
+export function focusInvalidField(): boolean {
+  const invalid = document.querySelector<HTMLElement>('[role="dialog"] [aria-invalid="true"]:enabled');
+  invalid?.closest('details')?.setAttribute('open', '');
+  invalid?.focus();
+  return invalid !== null;
+}
+
 /** Returns an error message unless the text is an integer in the range, in which case it returns ''. */
 export function validateIntegerInput(text: string, min: number, max: number, unit: string): string {
   const n = Number(text);

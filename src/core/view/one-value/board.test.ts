@@ -1,7 +1,7 @@
 // Draws runs of Paxos for one value at each screen size, and checks that the picture is complete, readable and true.
 import { describe, expect, it } from 'vitest';
 import { eachByTier } from '../../../base/tier-testing.ts';
-import { withNotation } from '../../../base/index.ts';
+import { nodeName, withNotation } from '../../../base/index.ts';
 import { BOARD_VIEWS } from '../../history/run-annotations.ts';
 import { drawRunFigure } from '../../print/run-figure.ts';
 import { openSteppedScenario } from '../../steps/testing.ts';
@@ -35,7 +35,7 @@ const listNames = (prefix: string, count: number): string[] => Array.from({ leng
 const allTextOf = (scene: BoardScene): string =>
   BOARD_VIEWS.flatMap((view) => [
     ...listTexts(drawBoardView(scene, view, SCREENS['1920×1080']!).shapes).map(({ text }) => text),
-    ...describeBoardView(scene, view).map((sentence) => sentence),
+    ...describeBoardView(scene, view),
   ]).join('\n');
 
 function findProblems(scene: BoardScene, area: BoardArea): string[] {
@@ -56,7 +56,7 @@ function findProblems(scene: BoardScene, area: BoardArea): string[] {
   for (const { id, oneValue, promised, disk } of scene.frame.nodes) {
     const { role, wanted, decision } = oneValue!;
     const isStatusFree = disk.sync === null && decision === null;
-    const facts = [`n${id}`, role === 'acceptor' && promised?.text, isStatusFree && wanted && `wants ${wanted}`];
+    const facts = [nodeName(id), role === 'acceptor' && promised?.text, isStatusFree && wanted && `wants ${wanted}`];
     for (const fact of facts) if (fact && !ofCluster.includes(fact)) problems.push(`${fact} is missing`);
   }
   return problems;
@@ -76,13 +76,13 @@ eachByTier(describe, { quick: 1, slow: 2 }, [
     ['Acceptor_', 'Proposer_', 'Learner'],
   ])('are readable on every screen with names such as %s1', (a, p, l) => {
     const names = [...listNames(a, acceptors), ...listNames(p, proposers), ...listNames(l, learners)].join();
-    const scenes = scenesOfSteps(openSteppedScenario(duel(acceptors, proposers, learners)));
-    expect(scenes.length).toBeGreaterThan(4);
-    const problems = withNotation({ names, values: 'plain' }, () =>
-      Object.entries(SCREENS).flatMap(([screen, area]) =>
+    const problems = withNotation({ names, values: 'plain' }, () => {
+      const scenes = scenesOfSteps(openSteppedScenario(duel(acceptors, proposers, learners)));
+      expect(scenes.length).toBeGreaterThan(4);
+      return Object.entries(SCREENS).flatMap(([screen, area]) =>
         scenes.flatMap((scene) => findProblems(scene, area)).map((problem) => `${screen}: ${problem}`),
-      ),
-    );
+      );
+    });
     expect([...new Set(problems)]).toEqual([]);
   });
 });

@@ -18,7 +18,7 @@ import { latestSimFrame } from '../../../ui/state/engine/frame-source.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Segmented, ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
-import { NumberField } from '../../../ui/kit/Field.tsx';
+import { focusInvalidField, NumberField } from '../../../ui/kit/Field.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { useLayoutMode } from '../../../ui/kit/layout-mode.ts';
 import {
@@ -133,7 +133,7 @@ function ExportForm({ frame }: { readonly frame: Frame }) {
           {working ? (
             <Button onClick={cancelExport}>Cancel the export</Button>
           ) : (
-            <Button variant="primary" disabled={start === null} onClick={() => void start?.()}>
+            <Button variant="primary" disabled={start === null} onClick={() => focusInvalidField() || void start?.()}>
               Export
             </Button>
           )}

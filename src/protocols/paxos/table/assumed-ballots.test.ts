@@ -5,7 +5,7 @@ import { samplesByTier } from '../../../base/tier-testing.ts';
 import { NAMES, WRITERS } from '../../../addons/tables/model/text/formats-testing.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
 import { tableToGrid } from '../../../addons/tables/model/table-grid.ts';
-import { readTableText } from '../../../addons/tables/model/text/table-text.ts';
+import { describeReading, readTableText } from '../../../addons/tables/model/text/table-text.ts';
 import { tableFromText } from '../../../addons/tables/model/testing.ts';
 import { PAXOS_TABLE_SOLVER as solver } from './paxos-table-solver.ts';
 import { randomPossibleTable } from './testing.ts';
@@ -28,7 +28,7 @@ it.each([
   const table = tableFromText(text);
   expect([1, 2, 3, 4, 5, 6, 7].filter((slot) => isChosen(table, 1, slot))).toEqual(chosen);
   const read = readTableText(text, 'raft');
-  expect(read.ok && read.value.reading.notes.join(' ')).toContain(assumption);
+  expect(read.ok && describeReading(read.value.reading, {}).join(' ')).toContain(assumption);
 });
 
 it.each([

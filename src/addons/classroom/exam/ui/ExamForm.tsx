@@ -5,7 +5,7 @@ import { pluralize } from '../../../../base/index.ts';
 import { Button, IconButton } from '../../../../ui/kit/Button.tsx';
 import { Segmented, Select, ToggleSwitch, type ChoiceOption } from '../../../../ui/kit/ChoiceControls.tsx';
 import { DialogMenu } from '../../../../ui/kit/DialogMenu.tsx';
-import { NumberField, TextField } from '../../../../ui/kit/Field.tsx';
+import { focusInvalidField, NumberField, TextField } from '../../../../ui/kit/Field.tsx';
 import { ErrorMessage, Status } from '../../../../ui/kit/Status.tsx';
 import { useSolverAccess } from '../../../../ui/state/controls/solver-access.ts';
 import type { ExamProgress } from '../job/exam-jobs.ts';
@@ -62,10 +62,7 @@ function describeProgress({ stage, variantsDone }: ExamProgress, total: number):
 
 /** A field with invalid text has not changed the request, so the saved exam would differ from the form. */
 function saveValidExam(): void {
-  const invalid = document.querySelector<HTMLElement>('.exam-form [aria-invalid="true"]');
-  if (invalid === null) return void saveExam();
-  invalid.closest('details')?.setAttribute('open', '');
-  invalid.focus();
+  if (!focusInvalidField()) return void saveExam();
   useExamStore.setState({ savedName: '', error: 'The exam is not saved. Correct the marked field.' });
 }
 

@@ -8,6 +8,7 @@ import { CONFIG_FIELDS, type ConfigFieldName, type WorldConfig } from '../../../
 import { protocolHelpOf, termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import { Button } from '../../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../../ui/kit/Dialog.tsx';
+import { focusInvalidField } from '../../../../ui/kit/Field.tsx';
 import { EmptyState } from '../../../../ui/kit/EmptyState.tsx';
 import { Status } from '../../../../ui/kit/Status.tsx';
 import { describeSetting, formatFieldValue } from '../../../../ui/panels/controls/field-values.ts';
@@ -58,7 +59,7 @@ export function MeasureDialog() {
             variant={working ? 'plain' : 'primary'}
             icon={working ? Square : ChartSpline}
             disabled={!working && !buildSweep(request, run).ok}
-            onClick={working ? stopSweep : start}
+            onClick={working ? stopSweep : () => focusInvalidField() || start()}
           >
             {working ? 'Stop' : 'Measure'}
           </Button>

@@ -1,5 +1,5 @@
 // Reads a text with one row of received messages for each acceptor, such as `S1: p1 a1A p2`. docs/reference/diagrams.md has the syntax.
-import { formatWordList, majorityOf, maxOf, spellNode, type Result } from '../../../../base/index.ts';
+import { majorityOf, maxOf, type Result } from '../../../../base/index.ts';
 import { MAX_TABLE_NODES } from '../../../../core/table/log-table.ts';
 import { familyOf } from '../text/node-rows.ts';
 import { isComment, isProse, REMARK_ADVICE, stripAnyMarkup } from '../../../../core/table/prose.ts';
@@ -65,7 +65,7 @@ function readRows(text: string): ParsedRows {
   const wanted = readWantedValues(allLines.filter(isWantedValueLine), ballots, (value) => unifyValue(value, written.flat()));
   const notes = [
     `Each row lists what one acceptor receives, in order. The columns do not fix the order across rows. A majority is ${majorityOf(rows.length)} of ${rows.length}.`,
-    ...(missing.length > 0 ? [`An acceptor without a row receives nothing: ${formatWordList(missing.map(spellNode))}.`] : []),
+    ...(missing.length > 0 ? [{ about: 'missing-acceptors', nodes: missing } as const] : []),
     ...wanted.notes,
     ...describeRemarks(grid, ignored),
     ...(grid.ignoredColumns.length > 0 ? [`Ignored columns: ${grid.ignoredColumns.join(', ')}.`] : []),

@@ -1,6 +1,6 @@
 // Gives a ballot to each vote that has `?` or `∞` instead, and states the assumption. If the assumed ballots could make a possible table
 // impossible, or hide that a value is chosen, the table is refused.
-import { formatWordList, majorityOf, maxOf, phrase } from '../../../../base/index.ts';
+import { formatWordList, groupBy, majorityOf, maxOf, phrase } from '../../../../base/index.ts';
 import { compareBallots, sameBallot, type Ballot } from '../../../../consensus/index.ts';
 import { MAX_TABLE_NODES } from '../../../../core/table/log-table.ts';
 import { isBlankCell, parseEntryCell, parsePromiseCell, splitBallotCell, splitEntryCell, splitUnnumberedVote } from '../table-grid.ts';
@@ -9,11 +9,12 @@ import type { NodeCells } from './table-numbering.ts';
 import { parseHeading, splitNumberedName } from './table-source.ts';
 import { quote, refuse } from '../../../../core/syntax/source-line.ts';
 import { spellTableBallot } from '../../../../core/table/table-value.ts';
+import type { ReadingNote } from './reading-notes.ts';
 
 interface CompletedRows<Row> {
   readonly rows: readonly Row[];
   /** The assumptions, as sentences. */
-  readonly notes: readonly string[];
+  readonly notes: readonly ReadingNote[];
 }
 
 interface Vote {
@@ -129,7 +130,7 @@ function checkChosenValue(votes: readonly Vote[], slot: number, nodes: number): 
 interface AssumedBallots {
   /** For each slot, the ballot of each value that lacks one. */
   readonly ballots: readonly ReadonlyMap<string, Ballot>[];
-  readonly notes: readonly string[];
+  readonly notes: readonly ReadingNote[];
 }
 
 /** Each value that supersedes another gets a ballot of its own, so that its Phase 1 quorum has to suit only one slot. */
@@ -168,7 +169,7 @@ function replaceInfinity(
 ): AssumedBallots {
   const ascending = stated.filter(({ round }) => round > 0).sort(compareBallots);
   let lastRound = ascending.at(-1)?.round ?? 0;
-  const slotsByBallot = new Map<string, string[]>();
+  const assumed: (readonly [Ballot, slot: string])[] = [];
   const ballots = slots.map((votes, i) => {
     const learners = votes.filter(({ isChosen }) => isChosen);
     if (learners.length === 0) return new Map<string, Ballot>();
@@ -194,14 +195,12 @@ function replaceInfinity(
         `the node’s own last vote in place of ∞, such as 3:${value}`,
       );
     lastRound = Math.max(lastRound, ballot.round);
-    const name = spellTableBallot(ballot);
-    slotsByBallot.set(name, [...(slotsByBallot.get(name) ?? []), String(i + firstNumber)]);
+    assumed.push([ballot, String(i + firstNumber)]);
     return new Map([[value, ballot]]);
   });
-  const uses = Array.from(
-    slotsByBallot,
-    ([name, list]) => `${name} in ${list.length > 1 ? 'slots' : 'slot'} ${formatWordList(list, MAX_LISTED_SLOTS)}`,
-  );
-  const assumption = `The answers assume that a node with ∞ accepted the value ${phrase('in:ballot')} the ${phrase('ballot')} of a majority: ${uses.join('; ')}.`;
-  return { ballots, notes: [`∞ is read as “chosen”. ${assumption}`] };
+  const uses = Array.from(groupBy(assumed, ([ballot]) => spellTableBallot(ballot)).values(), (group) => {
+    const list = group.map(([, slot]) => slot);
+    return [group[0]![0], `${list.length > 1 ? 'slots' : 'slot'} ${formatWordList(list, MAX_LISTED_SLOTS)}`] as const;
+  });
+  return { ballots, notes: [{ about: 'infinity', uses }] };
 }

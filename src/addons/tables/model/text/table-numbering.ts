@@ -1,7 +1,8 @@
 // Gives the nodes of a pasted table the numbers from 1, and renumbers the votes, ballots and terms to match.
-import { maxOf, formatWordList, spellNode, type NodeId, type Notation } from '../../../../base/index.ts';
+import { maxOf, spellNode, type NodeId, type Notation } from '../../../../base/index.ts';
 import { MAX_TABLE_NODES } from '../../../../core/table/log-table.ts';
 import { isBlankCell, splitBallotCell, splitEntryCell, splitUnnumberedVote, type WrittenBallot, type WrittenEntry } from '../table-grid.ts';
+import type { ReadingNote } from './reading-notes.ts';
 import { plainName, splitNumberedName } from './table-source.ts';
 import { quote, refuse } from '../../../../core/syntax/source-line.ts';
 import { isPlainValue } from '../../../../core/table/table-value.ts';
@@ -18,7 +19,7 @@ export interface NodeCells {
 
 interface RenumberedTable {
   readonly rows: readonly (NodeCells & { readonly node: NodeId })[];
-  readonly notes: readonly string[];
+  readonly notes: readonly ReadingNote[];
   /** The style of the ballots and values. */
   readonly notation: Notation;
 }
@@ -84,13 +85,11 @@ export function renumberTable(rows: readonly NodeCells[], terms: boolean, hasOwn
       log: entries.map((entry, slot) => (entry === null ? row.log[slot]! : `${format(entry)} ${entry.value ?? ''}`.trim())),
     };
   });
-  const renamed = Array.from(references, ([text, node]) => `${text} is ${spellNode(node)}`).sort();
   const proposers = [...new Set(ownerNodes.values())].filter((node) => node > maxOf(nodes)).sort((a, b) => a - b);
-  const notes = [
-    renamed.length > 0 ? `In the ${terms ? 'votes' : 'ballots'}, ${formatWordList(renamed)}.` : '',
-    proposers.length > 0 ? `Proposers without a row do not count toward a quorum: ${formatWordList(proposers.map(spellNode))}.` : '',
-    shift > 0 ? `The text counts ${terms ? 'terms' : 'rounds'} from 0, so each is 1 higher here.` : '',
-  ];
+  const notes: ReadingNote[] = [];
+  if (references.size > 0) notes.push({ about: 'references', place: terms ? 'votes' : 'ballots', nodes: [...references] });
+  if (proposers.length > 0) notes.push({ about: 'missing-proposers', nodes: proposers });
+  if (shift > 0) notes.push(`The text counts ${terms ? 'terms' : 'rounds'} from 0, so each is 1 higher here.`);
   const ownersAreNumbers = [...ownerNodes].every(([owner, node]) => owner === String(node));
   const hasPlainValues = rows.some((row) =>
     [...entriesOf(row, terms), ...row.log.map(splitUnnumberedVote)].some((entry) => isPlainValue(entry?.value ?? null)),

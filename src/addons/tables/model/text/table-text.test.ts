@@ -141,11 +141,15 @@ describe('Raft logs', () => {
     ],
   ])('say how they differ from the text: %j', (text, rows, note) => {
     expect(cellsOf(text)).toEqual(['raft', ...rows]);
-    expect(readingOf(text).notes.join(' ')).toContain(note);
+    expect(describeReading(readingOf(text), {}).join(' ')).toContain(note);
   });
 
   it('report how the nodes were renamed, and keep the row of an omitted node', () => {
     expect(cellsOf('S1 1\nS3 1')).toEqual(['raft', '||1', '||', '||1']);
+    expect(describeReading(readingOf('S1 1 (see n2)\nS3 1'), { names: 'S1' })).toEqual([
+      'Ignored remarks: “(see n2)”.',
+      'The text has no row for S2, which gets an empty log.',
+    ]);
     expect(describeReading(readingOf('S1 1\nS3 1'), {})).toEqual([
       'Renamed rows: S1 is now n1, S3 is now n3.',
       'The text has no row for n2, which gets an empty log.',

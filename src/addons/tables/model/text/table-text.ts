@@ -1,15 +1,14 @@
 // Reads a table of logs from pasted text or a file. docs/reference/tables.md describes the formats.
 import {
+  currentNotation,
   maxOf,
   errorResult,
   formatInteger,
   formatWordList,
   nodeNameIn,
   nodeNamesToField,
-  notateProse,
   ok,
   phrase,
-  spellNode,
   type Notation,
   type Result,
 } from '../../../../base/index.ts';
@@ -38,6 +37,7 @@ import { listTypedNames, namesToNotation, type NamedNode } from '../../../../cor
 import type { CellGrid, Column, TextRow } from './table-source.ts';
 import { catchRefusal, quote, refuse, TableTextError, toIgnoredLine, type SourceLine } from '../../../../core/syntax/source-line.ts';
 import { findTableLayout, type TableLayout } from './table-layout.ts';
+import { wordReadingNotes, type ReadingNote } from './reading-notes.ts';
 import { renumberTable, type NodeCells } from './table-numbering.ts';
 import { PROTOCOL_NAMES, type ProtocolName } from '../../../../core/sim/protocol/protocol-registry.ts';
 
@@ -53,8 +53,7 @@ export interface TableReading {
   /** The nodes that the text names, in the order of the text. */
   readonly names: readonly NamedNode[];
   readonly ignoredLines: readonly SourceLine[];
-  /** Sentences that say what else was renumbered, ignored or assumed. */
-  readonly notes: readonly string[];
+  readonly notes: readonly ReadingNote[];
 }
 
 export interface PastedTable {
@@ -111,10 +110,7 @@ export function describeReading({ names, notes }: TableReading, notation: Notati
   );
   const field = nodeNamesToField(typed);
   const cause = field.ok ? '' : ` The names cannot be kept: ${field.error}`;
-  // Omit a note such as “In the ballots, S1 is S1”, which results if the notation keeps the names.
-  const shown = notes
-    .map((note) => notateProse(note, notation))
-    .filter((note) => !/^In the \w+, (?:(\S+) is \1(?:, | and |\.))+$/.test(note));
+  const shown = wordReadingNotes(notes, { ...currentNotation(), ...notation });
   return renamed.length === 0 ? shown : [`Renamed rows: ${renamed.join(', ')}.${cause}`, ...shown];
 }
 
@@ -156,9 +152,7 @@ function readTable(text: string, defaultProtocol: ProtocolName): PastedTable {
   const notation = { ...namesToNotation(listTypedNames(names)), ...style };
   const parsed = gridToTable({ ...grid, notation });
   const invalid = parsed.ok ? undefined : parsed.errors[0]!;
-  const missing = byNode.flatMap((row, i) =>
-    row === undefined ? `The text has no row for ${spellNode(i + 1)}, which gets an empty log.` : [],
-  );
+  const missing = byNode.flatMap((row, i): ReadingNote[] => (row === undefined ? [{ about: 'missing-log', node: i + 1 }] : []));
   const reading = {
     names,
     ignoredLines: ignored.map(toIgnoredLine),
