@@ -271,9 +271,10 @@ export const quorumNoun = ({ members, needed, phase }: Electorate): string =>
 /** `a majority of the 5 members`. The members are listed unless they are the first nodes. */
 function nameQuorumOf(electorate: Electorate): string {
   const { members } = electorate;
-  const isPlain = members.length > 1 && members.every((m) => m <= members.length);
+  if (members.length === 1) return 'the only member';
+  const isPlain = members.every((m) => m <= members.length);
   const noun = quorumNoun(electorate);
-  const names = isPlain ? `${members.length} members` : `${agree(members, 'member', 'members')} ${formatNodeNames(members)}`;
+  const names = isPlain ? `${members.length} members` : `members ${formatNodeNames(members)}`;
   return noun === 'majority' ? `a majority of the ${names}` : `a ${noun} (${electorate.needed} of the ${names})`;
 }
 

@@ -117,8 +117,11 @@ export class StepMemory<P extends AnyProtocol> {
   isChangeReported = false;
   /** Whether this event or an earlier one has violated an invariant. */
   isPastViolation = false;
-  /** The event of the last power failure, or -1. It discards the messages in flight, so `messages` can lack later attempts of earlier ones. */
-  lastPowerFailure: EventNumber = -1;
+  /**
+   * The last event that discarded messages without a record, or -1: a power failure, or the crash of a node whose inbox was not empty.
+   * `messages` can then lack later attempts of earlier ones.
+   */
+  lastUnrecordedLoss: EventNumber = -1;
   /** The last checkpoint that each node has lost in a crash. */
   readonly lostCheckpoints = new Map<NodeId, { readonly slot: Slot; readonly event: EventNumber }>();
   /** The last checkpoint that each node has installed, and the time at which the node had finished saving it. */
@@ -141,6 +144,8 @@ export class StepMemory<P extends AnyProtocol> {
   private readonly milestones = new RecordMap<Milestone, true>();
   private readonly ideas = new Set<IdeaName>();
   private readonly expectedFollowUps = new RecordMap<FollowUp, EventNumber>();
+  /** The nodes whose inbox was not empty before this event. */
+  private readonly busyNodes = new Set<NodeId>();
   private readonly world: World<P>;
 
   /** `world` must be the object on which the later events are executed. */
@@ -148,6 +153,7 @@ export class StepMemory<P extends AnyProtocol> {
     this.world = world;
     this.configurations = [...configurations];
     for (const { id } of world.nodes) this.rereadNode(id);
+    this.rereadInboxes();
   }
 
   /** Call for every event, before its steps are found. `events` are those of the acting node. */
@@ -159,7 +165,7 @@ export class StepMemory<P extends AnyProtocol> {
     else if (happening.kind === 'input') this.topics.clear();
     if (events.some(({ kind }) => kind === 'recovered')) this.restarts.set(actor, event);
     if (happening.kind === 'input' && happening.input.kind === 'power-failure') {
-      this.lastPowerFailure = event;
+      this.lastUnrecordedLoss = event;
       for (const { id } of this.world.nodes) this.restarts.set(id, event);
     }
     if (happening.kind === 'input' && happening.input.kind === 'pause') this.syncWaits.delete(happening.input.node);
@@ -181,6 +187,7 @@ export class StepMemory<P extends AnyProtocol> {
     }
     for (const n of worldNotes) {
       if (n.kind === 'deferred' && happening.kind === 'deliver') this.expect({ kind: 'queued-message', messageId: happening.flight.id });
+      if (n.kind === 'crashed' && this.busyNodes.has(n.node)) this.lastUnrecordedLoss = event;
       if (n.kind === 'dropped')
         this.addMessage({ flight: n.flight, event, fate: 'lost', lossReason: this.isStopped(n.flight.to) ? 'down' : 'hand' });
     }
@@ -189,7 +196,8 @@ export class StepMemory<P extends AnyProtocol> {
   }
 
   /** Call for every event, after its steps are found. */
-  finishEvent({ actor, happening, notes }: EventRecord<P>): void {
+  finishEvent({ actor, happening, notes, worldNotes }: EventRecord<P>): void {
+    if (this.busyNodes.size > 0 || worldNotes.some((n) => n.kind === 'busy')) this.rereadInboxes();
     if (happening.kind === 'input') for (const { id } of this.world.nodes) this.rereadNode(id);
     else if (notes.length > 0 || this.roles.has(actor) || this.checkpointInProgressBefore(actor) !== undefined) this.rereadNode(actor);
   }
@@ -267,6 +275,11 @@ export class StepMemory<P extends AnyProtocol> {
     if (message.fate === 'handled') this.commitAnnouncements.set(to, message);
     if (message.fate === 'lost') this.lostAnnouncements.set(to, message);
     else this.lostAnnouncements.delete(to);
+  }
+
+  private rereadInboxes(): void {
+    this.busyNodes.clear();
+    for (const { id, inbox } of this.world.nodes) if (inbox.length > 0) this.busyNodes.add(id);
   }
 
   private rereadNode(id: NodeId): void {

@@ -389,6 +389,15 @@ it('rejects an earlier loss as the reason for a repeated snapshot', { tags: ['sl
   expect(findFault(record, repeated!.event, loss, repeated!.claims)).toMatch(/is a later attempt/);
 });
 
+it('blames no earlier loss for a resend whose last attempt waited in a node that has crashed', { tags: ['slow'] }, () => {
+  const losses = 'cut n1 -> n2; command k=7; run 20ms; heal; stall n2 2s; command k=8';
+  const script = `cluster 2 exact blocking-sync=yes check-quorum=no; timeout n1; run until leader n1; run 20ms; ${losses}; run 150ms; crash n2; restart n2; run 200ms; command k=9`;
+  const { explanations, rejected } = checkScript(script);
+  const resends = explanations.filter(({ claims }) => claims[0]!.kind === 'resend');
+  expect(resends.map(({ text }) => text.includes('was lost'))).toEqual([true, false]);
+  expect(rejected).toEqual([]);
+});
+
 it('describes why a Raft server ignores a late snapshot', { tags: ['slow'] }, () => {
   const { record } = checkScript(LATE_SNAPSHOT);
   const event = record.events.findLast(({ handled }) => handled?.message.type === 'InstallSnapshot')!;

@@ -26,7 +26,7 @@ function fateInFlight({ memory }: StepContext, { id, fate, waits }: AnyInFlightM
 export function findLatestAttempt(c: StepContext, matches: (flight: AnyInFlightMessage) => boolean): Attempt | undefined {
   const { world, memory, record } = c;
   const isAttempt = (flight: AnyInFlightMessage): boolean => flight.sentBy !== record.number && matches(flight);
-  const finished = memory.messages.filter(({ flight, event }) => event > memory.lastPowerFailure && isAttempt(flight));
+  const finished = memory.messages.filter(({ flight, event }) => event > memory.lastUnrecordedLoss && isAttempt(flight));
   const queued = world.nodes.flatMap(({ id }) => listMessagesQueuedAt(world, id)).filter(isAttempt);
   const inFlight = world.flights().filter(isAttempt);
   const attempts: Attempt[] = [

@@ -109,7 +109,7 @@ export function findMissingReply(c: StepContext, { asker, types, roleOf }: Excha
   const wasDown = lossReason === 'down' && flight.to === node;
   const isBlocked = lossReason === 'cut' || lossReason === 'standing-loss';
   const lasting = isBlocked ? (isRequest(flight) ? wayThere : wayBack) : null;
-  if (lasting === null && ignoresSent && event < memory.lastPowerFailure) return null;
+  if (lasting === null && ignoresSent && event < memory.lastUnrecordedLoss) return null;
   return lasting === null
     ? { missing: { node, reason: wasDown ? 'was-down' : 'lost', message: toMessageRef(flight) }, event }
     : { missing: lasting };

@@ -209,7 +209,7 @@ describe('at an election', () => {
   });
 
   it('the records follow the notation', () => {
-    const texts = withNotation(COURSE_NOTATION, () => textsOf(scene));
+    const texts = withNotation(COURSE_NOTATION, () => textsOf(sceneAt(run, scene.step!)));
     expect(texts.length).toBeGreaterThan(20);
     expect(texts.filter((text) => /\bn\d|\bvote/.test(text))).toEqual([]);
   });

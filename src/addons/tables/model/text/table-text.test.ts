@@ -146,8 +146,8 @@ describe('Raft logs', () => {
 
   it('report how the nodes were renamed, and keep the row of an omitted node', () => {
     expect(cellsOf('S1 1\nS3 1')).toEqual(['raft', '||1', '||', '||1']);
-    expect(describeReading(readingOf('S1 1 (see n2)\nS3 1'), { names: 'S1' })).toEqual([
-      'Ignored remarks: “(see n2)”.',
+    expect(describeReading(readingOf('S1 1 1 (leader after n2)\nS3 1'), { names: 'S1' })).toEqual([
+      'Ignored remarks: “(leader after n2)”.',
       'The text has no row for S2, which gets an empty log.',
     ]);
     expect(describeReading(readingOf('S1 1\nS3 1'), {})).toEqual([

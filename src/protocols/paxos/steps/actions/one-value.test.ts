@@ -1,14 +1,16 @@
-import { describe, expect, it } from 'vitest';
-import { withNotation } from '../../../../base/index.ts';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { setCurrentNotation } from '../../../../base/index.ts';
 import { openSteppedScenario } from '../../../../core/steps/testing.ts';
 import { answerWhy, type WhyQuestion } from '../../../../core/steps/why/answer-why.ts';
 import type { Step } from '../../../../core/view/board/step.ts';
 
 const MAX_STEPS = 20;
 
+beforeAll(() => setCurrentNotation({ values: 'plain' }));
+afterAll(() => setCurrentNotation({}));
+
 const stepsOf = (lines: readonly string[]): Step[] => [...openSteppedScenario(lines.join('\n')).index.between(0, 500)];
-const display = (text: string): string => withNotation({ values: 'plain' }, () => text);
-const textOf = ({ headline, sentences }: Step): string => display([headline, ...sentences].join(' '));
+const textOf = ({ headline, sentences }: Step): string => [headline, ...sentences].join(' ');
 
 describe.each([
   ['automatic delivery', false, []],
@@ -45,7 +47,7 @@ describe.each([
       'Y was chosen in ballot 4.n5.',
     ],
   ])('explains %s', (_case, lines, selection, outcome) => {
-    const headlines = stepsOf([...first, ...lines, ...accept('n5', 'n3 n4 n5')]).map(({ headline }) => display(headline));
+    const headlines = stepsOf([...first, ...lines, ...accept('n5', 'n3 n4 n5')]).map(({ headline }) => headline);
     expect(headlines).toContain(selection);
     expect(headlines.at(-1)).toBe(outcome);
     expect(headlines.length).toBeLessThanOrEqual(MAX_STEPS);
@@ -68,7 +70,7 @@ it('shows the delay of a whole broadcast as one step', () => {
 });
 
 it('says when a broken rule lets a second value be chosen, and again in the summary', () => {
-  const steps = stepsOf(['one-phase']).filter(({ headline }) => display(headline) === 'Both tea and milk are chosen.');
+  const steps = stepsOf(['one-phase']).filter(({ headline }) => headline === 'Both tea and milk are chosen.');
   expect(steps.map(({ kind }) => kind)).toEqual(['conflicting-choice', 'summary']);
 });
 
