@@ -47,7 +47,7 @@ test(
     await dialog.getByRole('radio', { name: 'Terms and rules' }).click();
     await expect(dialog.getByRole('row', { name: /^ballot term/ })).toBeVisible();
     const { takeOver } = (await lab.frame()).counters.beside!;
-    await expect(dialog.getByRole('row', { name: /^An election/ })).toContainText(`for n1’s ballot ${takeOver!.ballot}`);
+    await expect(dialog.getByRole('row', { name: /^An election/ })).toContainText(`for n1’s ballot ${takeOver!.ballot.round}.n1`);
     await dialog.getByRole('button', { name: 'What if this run used Raft?' }).click();
     await expect(page.getByRole('dialog', { name: /^What if/ })).toContainText('Raft');
   },

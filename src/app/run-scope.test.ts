@@ -1,6 +1,7 @@
 // Checks across features that results and notices end with their run.
 // @module-tag slow
 import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { DEFAULT_CONFIG } from '../core/sim/index.ts';
 import { startExploring, useExploration } from '../addons/verification/explore/state/exploration.ts';
 import { playCounterexample, startRandomSearch, useRandomSearch } from '../addons/verification/search/state/search.ts';
 import { useWhatIf } from '../addons/experiments/what-if/state/what-if.ts';
@@ -30,7 +31,7 @@ beforeEach(() => {
   useRunState.setState({
     notices: [],
     run: { storage: { kind: 'indexeddb' }, bookmarks: [], branches: [{ id: 1, current: true }] } as never,
-    frame: { event: 0, at: 0, config: {} } as never,
+    frame: { event: 0, at: 0, config: DEFAULT_CONFIG } as never,
   });
 });
 

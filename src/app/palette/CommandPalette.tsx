@@ -144,10 +144,10 @@ function ResultSummary({ result: { entry, location, snippet, stemScores } }: { r
   );
 }
 
-/** Lessons, the user guide and authored texts keep their own wording in every notation. */
+/** Only the prose of built-in scenarios and assignments is converted. Lessons, the guide and a user's texts keep their own names. */
 function toDisplayedText({ kind, isAuthored = false }: PaletteEntry, text: string): string {
-  if (isAuthored || kind === 'Lesson' || kind === 'Guide') return text;
-  return kind === 'Scenario' || kind === 'Assignment' ? notateForOtherRun(text) : text;
+  const isBuiltInRun = !isAuthored && (kind === 'Scenario' || kind === 'Assignment');
+  return isBuiltInRun ? notateForOtherRun(text) : text;
 }
 
 function describeResults({ results, matchCount, unknownWords }: PaletteResults): string {

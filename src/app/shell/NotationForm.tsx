@@ -1,4 +1,4 @@
-// Chooses the course's notation. Its own labels are examples, which the current notation must not convert.
+// Chooses the course's notation.
 import { useState } from 'react';
 import {
   DEFAULT_NOTATION,

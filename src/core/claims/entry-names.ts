@@ -1,11 +1,11 @@
 // How a step names commands and log entries. The page finds these names in a caption to color them.
 import { currentNotation, parseNodeName, truncateText } from '../../base/index.ts';
-import { formatShortOperation, type Entry, type Operation } from '../../consensus/index.ts';
+import { formatShortOperation, spellOperation, type Entry, type Operation } from '../../consensus/index.ts';
 
 /** A plain value that is also the name of a node keeps its key, so that a step does not say “You send B to A”. */
 function keepKeyOfAmbiguousValue(operation: Operation): string {
-  const text = formatShortOperation(operation);
-  return operation.op === 'put' && parseNodeName(operation.value, currentNotation()) !== null ? text : text;
+  const isAmbiguous = operation.op === 'put' && parseNodeName(operation.value, currentNotation()) !== null;
+  return isAmbiguous ? spellOperation(operation) : formatShortOperation(operation);
 }
 
 const MAX_KEY_CHARS = 28;

@@ -16,6 +16,7 @@ import {
 import {
   formatBallot,
   formatStateItem,
+  spellOperation,
   type Ballot,
   type Vote,
   type ReadMode,
@@ -260,9 +261,9 @@ export const captionEachNode = (nodes: readonly NodeId[], caption: string): NonN
 /** Returns `lead` followed by the keys and values, such as `x=1 and y=2`, or '' if there are no values to show. */
 export function describeValues(values: readonly (readonly [string, string])[] | null, lead: string): string {
   if (values === null || values.length === 0) return '';
-  const items = values.map(([key, value]) => formatStateItem(key, value));
+  if (values.length === 1) return `${lead} ${formatStateItem(...values[0]!)}`;
   // Among other keys, a plain value keeps its key.
-  return `${lead} ${items.length === 1 ? items[0]! : formatWordList(items)}`;
+  return `${lead} ${formatWordList(values.map(([key, value]) => spellOperation({ op: 'put', key, value })))}`;
 }
 
 export const quorumNoun = ({ members, needed, phase }: Electorate): string =>

@@ -20,10 +20,10 @@ export function violatingRunToScenario(
   title = `${found.violation.invariant} is violated`,
   notation?: string,
 ): Result<string> {
-  const actions = tryParse('The run', () => transcribe(found));
-  if (!actions.ok) return actions;
   const { header } = found;
-  const lines = [...(notation === undefined ? [] : [`notation ${notation}`]), ...printRunHeader(header), '', ...actions.value, ''];
+  const body = tryParse('The run', () => [...printRunHeader(header), '', ...transcribe(found), '']);
+  if (!body.ok) return body;
+  const lines = [...(notation === undefined ? [] : [`notation ${notation}`]), ...body.value];
   const write = ({ says, facts }: Violation): string =>
     insertEngineDirective(
       [`title ${title}`, `about ${says}`, '', ...facts.map((fact) => `# ${fact}`), ...lines].join('\n'),

@@ -63,11 +63,11 @@ export function NumberField({ label, value, min, max, unit = '', sentence, note,
 }
 
 /**
- * Focuses the first invalid field of the open dialog, and returns whether there is one. Call it before an action that uses the fields,
+ * Focuses the first invalid field in a container, and returns whether there is one. Call it before an action that uses the fields,
  * because an invalid field keeps its last valid value.
  */
-export function focusInvalidField(): boolean {
-  const invalid = document.querySelector<HTMLElement>('[role="dialog"] [aria-invalid="true"]:enabled');
+export function focusInvalidField(container = '[role="dialog"]'): boolean {
+  const invalid = document.querySelector<HTMLElement>(`${container} [aria-invalid="true"]:enabled`);
   invalid?.closest('details')?.setAttribute('open', '');
   invalid?.focus();
   return invalid !== null;

@@ -117,7 +117,7 @@ export async function openCodeFile(file: File): Promise<OpenRunResult> {
 }
 
 async function readCodeFile(file: File): Promise<Result<string>> {
-  const name = file.name;
+  const { name } = file;
   const tooLong = errorResult(`${name} is longer than the limit of ${formatInteger(MAX_SOURCE_LENGTH)} characters for code.`);
   if (file.size > MAX_SOURCE_LENGTH * MAX_BYTES_PER_CHARACTER) return tooLong;
   const { decodeSourceFile } = await import('../../../runtime/files/file-text.ts');

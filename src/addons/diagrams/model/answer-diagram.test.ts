@@ -9,7 +9,7 @@ function answer(text: string, choices?: ClusterChoices) {
   const [possible, chosen] = answerDiagram(read.value);
   const { verdict, reason, scenario } = possible!.findings[0]!;
   const chosenReason = chosen?.findings.at(-1)?.reason ?? '';
-  return { verdict, reason: reason, scenario, chosen: chosen?.summary ?? '', chosenReason };
+  return { verdict, reason, scenario, chosen: chosen?.summary ?? '', chosenReason };
 }
 
 describe.each([

@@ -39,7 +39,7 @@ export function readMessageText(text: string, reader: MessageReader, choices?: C
   const subject = read.value;
   if ('rows' in subject) return ok({ subject, reading: subject.reading, notation: subject.notation });
   const notes = [describeActors(subject), ...subject.assumptions];
-  // The sentences about a sequence have the text's own names, which no notation may convert.
+  // A sequence has the text's own names, so the reader's notation does not apply.
   return ok({
     subject,
     reading: { names: [], ignoredLines: subject.ignoredLines, notes },

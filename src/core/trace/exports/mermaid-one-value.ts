@@ -214,7 +214,6 @@ export class OneValueMermaidWriter implements ExportWriter {
     const { detail } = messageContentOf(message);
     if (detail?.kind === 'promised' && happening.kind === 'deliver') {
       const request = happening.flight.message;
-      // After “=”, the notation would take the ballot for a value, and would not convert it.
       return `Reject ${request.type}(${formatBallot(messageBallotOf(request)!)}, promised ${formatBallot(detail.ballot)})`;
     }
     const ballot = formatBallot(messageBallotOf(message)!);

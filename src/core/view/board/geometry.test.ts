@@ -1,7 +1,7 @@
 // Draws every step of a failover at each screen size, and checks that the picture can be read.
-import { beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { eachByTier } from '../../../base/tier-testing.ts';
-import { withNotation, type Notation } from '../../../base/index.ts';
+import { nodeName, perNotation, withNotation, type Notation } from '../../../base/index.ts';
 import { formatBallot } from '../../../consensus/index.ts';
 import { openSteppedScenario } from '../../steps/testing.ts';
 import { makeLogCell, spellOutCell } from '../labels.ts';
@@ -71,7 +71,7 @@ function findProblems(scene: BoardScene, area: BoardArea): string[] {
     if (size < (area.minFontSize ?? MIN_TEXT_PIXELS)) problems.push(`${text} is too small`);
     if (words.some((other) => other !== drawn && overlapArea(other, drawn) > 0)) problems.push(`${text} overlaps other text`);
     for (const [id, node] of layout.nodes)
-      if (text !== `n${id}` && distanceToBox(node, drawn) < layout.radius) problems.push(`${text} covers n${id}`);
+      if (text !== nodeName(id) && distanceToBox(node, drawn) < layout.radius) problems.push(`${text} covers n${id}`);
   }
   return problems.map((problem) => `${scene.step!.kind} at ${scene.frame.event}: ${problem}`);
 }
@@ -84,8 +84,7 @@ eachByTier(
   { quick: 1, slow: ({ protocol, nodes }) => protocol === 'raft' && nodes === 5 },
   FAILOVERS,
 )('a failover in $protocol with $nodes nodes', ({ protocol, nodes }) => {
-  let scenes: BoardScene[];
-  beforeAll(() => void (scenes = scenesOfSteps(openFailover(protocol, nodes))));
+  const listScenes = perNotation(() => scenesOfSteps(openFailover(protocol, nodes)));
 
   const isMostCrowded = protocol === 'multi-paxos' && nodes === 9;
   const isPhone = (screen: string): boolean => screen === '390×664';
@@ -94,10 +93,10 @@ eachByTier(
     isMostCrowded ? { quick: isPhone, slow: isPhone } : { slow: (screen) => isPhone(screen) || screen.endsWith('projector') },
     Object.keys(SCREENS),
   )('is readable on %s', (screen) => {
-    const kinds = scenes.map(({ step }) => step!.kind);
+    const kinds = listScenes().map(({ step }) => step!.kind);
     expect(kinds).toEqual(expect.arrayContaining(['elected', 'checkpoint-installed', ...(protocol === 'raft' ? [] : ['fill'])]));
     const problems = NOTATIONS.flatMap((notation) =>
-      withNotation(notation, () => scenes.flatMap((scene) => findProblems(scene, SCREENS[screen]!))),
+      withNotation(notation, () => listScenes().flatMap((scene) => findProblems(scene, SCREENS[screen]!))),
     );
     expect(problems).toEqual([]);
   });

@@ -92,7 +92,6 @@ export function makeGroupShape(x: number, y: number, shapes: readonly ImageShape
   return { kind: 'group', x, y, shapes, ...more };
 }
 
-/** Converts the text to the current notation. */
 export function textShape(x: number, y: number, text: string, size: number, fill: string, more: Partial<TextShape> = {}): TextShape {
   return { ...more, kind: 'text', x, y, text: text, size, fill };
 }

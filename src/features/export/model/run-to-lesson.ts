@@ -67,7 +67,7 @@ export function convertRunToLessonText(
 /** Gives a bookmark the texts that the board shows for it. As there, whatever could answer its question comes after the answer. */
 function withCaptionAsText(bookmark: Bookmark, frame: CaptionSource): Bookmark {
   const slide = composeSlide(frame.board?.step ?? null, bookmark, false);
-  const [sentence, reason] = [slide.sentence, slide.reason ?? ''];
+  const { sentence, reason = '' } = slide;
   const title = slideTexts(slide, frame).headline;
   const { question, text } = bookmark;
   if (question === undefined) return { ...bookmark, title, text: [reason, text].filter(Boolean).join('\n') };

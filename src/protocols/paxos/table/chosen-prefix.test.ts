@@ -33,7 +33,7 @@ it('states the assumption, and names an invalid cell by its slot', () => {
   const read = readTableText(startingAt(135).replace('3:inc', '3:a b c'), DEFAULT_PROTOCOL);
   assert(read.ok);
   expect(read.value.reading.notes.join()).toContain('Slots 1–134 are assumed to be chosen');
-  expect(read.value.cellError).toMatch(/^Line 2, n1, slot 136:/);
+  expect(read.value.cellError).toMatch(/^Line 2, S1, slot 136:/);
 });
 
 it('assumes nothing about an empty column', () => {

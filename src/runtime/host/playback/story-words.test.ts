@@ -53,7 +53,7 @@ const ONE_VALUE_TERMS: Glossary = {
   chosen: 'is chosen when',
   'proposers?': 'the proposers offer values',
   'ballots?': 'A ballot is',
-  '\\d\\.[nP]\\d': '1.n4 is round 1, by n4',
+  '\\d\\.[nP]\\d': '1.P1 is round 1, by P1',
   Accept: 'Accept asks',
   'promise[sd]?': 'a promise to reject',
   fsync: 'fsync makes',

@@ -40,7 +40,7 @@ export function toTableGrid(table: LogTable): TableGrid {
       state: stateColumns.map(({ read }) => read(row) ?? '?'),
       cells: slots.map((slot) => {
         const entry = row.entries[slot - 1] ?? null;
-        return entry === null ? null : { value: entry.value && entry.value, ballot: format(entry.ballot) };
+        return entry === null ? null : { value: entry.value, ballot: format(entry.ballot) };
       }),
     })),
   };

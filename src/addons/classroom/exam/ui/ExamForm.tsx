@@ -62,7 +62,7 @@ function describeProgress({ stage, variantsDone }: ExamProgress, total: number):
 
 /** A field with invalid text has not changed the request, so the saved exam would differ from the form. */
 function saveValidExam(): void {
-  if (!focusInvalidField()) return void saveExam();
+  if (!focusInvalidField('.exam-form')) return void saveExam();
   useExamStore.setState({ savedName: '', error: 'The exam is not saved. Correct the marked field.' });
 }
 

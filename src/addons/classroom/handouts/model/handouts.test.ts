@@ -36,7 +36,7 @@ it('draws the figure of a question without the caption and the global view', { t
 
 it('draws a figure in the course’s notation, unless the lesson’s text has the default names', { tags: ['slow'] }, () => {
   const draw = (source: Lesson): string => {
-    const [frame] = generateLessonFrames(source);
+    const frame = withNotation({ names: 'S1' }, () => generateLessonFrames(source).next().value);
     const question = { step: { ...source.stops[0]!, worksheet: { details: [] } }, text: [], ask: 'Why?' };
     return toSvg(withNotation({ names: 'S1' }, () => drawQuestionFigure(source, question, frame!, 'both')!));
   };

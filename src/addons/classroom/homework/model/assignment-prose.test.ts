@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { withNotation } from '../../../../base/index.ts';
+import { notateProse, withNotation } from '../../../../base/index.ts';
 import { COURSE_NOTATION, findDefaultNotation } from '../../../../base/notation/testing.ts';
 import { readChallengeStartState } from '../../../../runtime/traces/grade.ts';
 import { readGradingAssignment } from '../job/load-assignment.ts';
@@ -15,7 +15,7 @@ it.each(BUILT_IN_ASSIGNMENTS)('a variant of $id has its prose in the course’s 
   withNotation(COURSE_NOTATION, () => {
     const { question, hints } = assignmentProseInNotation(variant, student, config.nodes);
     expect(question.match(/\d+/g)).toEqual(variant.question.match(/\d+/g));
-    expect(findDefaultNotation([builtInAssignmentInNotation(id).description, question, ...hints].map((each) => each))).toEqual([]);
+    expect(findDefaultNotation([notateProse(builtInAssignmentInNotation(id).description), question, ...hints])).toEqual([]);
   });
 });
 

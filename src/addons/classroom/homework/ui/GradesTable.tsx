@@ -75,7 +75,7 @@ function GoalCells({ row, goals }: { readonly row: GradeRow; readonly goals: rea
   if (error !== '')
     return (
       <td colSpan={Math.max(1, goals.length)} className="grades-refused">
-        {row.graded === null ? error : error}
+        {error}
       </td>
     );
   if (graded?.grade.verdict === 'manual')

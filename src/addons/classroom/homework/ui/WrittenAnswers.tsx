@@ -22,7 +22,7 @@ import {
 import { gradingErrorOf, type GradeRow } from './grade-rows.ts';
 import { STORAGE_WARNINGS, useStorageStatus } from '../../../../ui/state/persistence/storage-status.ts';
 import { PointsField } from './PointsField.tsx';
-import { pluralize, truncateText } from '../../../../base/index.ts';
+import { notateProse, pluralize, truncateText } from '../../../../base/index.ts';
 import { NoticeList } from '../../../../ui/kit/Notices.tsx';
 import type { PageNotice } from '../../../../ui/state/engine/run-state.ts';
 
@@ -35,7 +35,7 @@ export function WrittenAnswers({ rows, assignment }: { readonly rows: readonly G
     <div className="kit-stack-loose grades-written">
       {question !== '' && (
         <p className="assignment-question" dir="auto">
-          {question}
+          {notateProse(question)}
         </p>
       )}
       <div className="kit-row-wrap">

@@ -293,7 +293,7 @@ function CourseCard({ item, lesson }: { readonly item: CourseItem; readonly less
 }
 
 function LessonOfLecture({ lesson }: { readonly lesson: CourseItem }) {
-  const title = lesson.title;
+  const { title } = lesson;
   const isDone = useIsEntryDone(lesson);
   return (
     <>

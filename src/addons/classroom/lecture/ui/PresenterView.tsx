@@ -82,7 +82,7 @@ function PresenterNotes({ bookmark, isOpen, readOnly }: CurrentBookmark & { read
   const step = useRunState(({ frame }) => frame?.board?.step ?? null);
   const slide = composeSlide(step, bookmark, true);
   const { sentence: title, question } = slide;
-  const text = bookmark.text;
+  const { text } = bookmark;
   return (
     <section aria-label="Now">
       <h2 className="desk-sentence">

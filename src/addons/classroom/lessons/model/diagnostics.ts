@@ -16,9 +16,8 @@ export class DiagnosticCollector {
   readonly errors: LessonDiagnostic[] = [];
   readonly warnings: LessonDiagnostic[] = [];
 
-  /** An error quotes the lesson's syntax, so the reader's notation must not convert it. */
   error(line: number, message: string): void {
-    this.errors.push({ line, message: message });
+    this.errors.push({ line, message });
   }
 
   warn(line: number, message: string): void {

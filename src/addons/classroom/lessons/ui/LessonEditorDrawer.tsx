@@ -88,9 +88,7 @@ function LessonEditor({ stored }: { readonly stored: UserLesson }) {
   const parsed = parseUserLesson(id)!;
   const stop = Math.max(0, parsed.stopLines.filter((start) => start <= line).length - 1);
   const runResult = useLivePreview(id, parsed, stop);
-  // The cached errors may have been protected for another notation.
-  const syntaxErrors = parsed.errors.map((error) => ({ ...error, message: error.message }));
-  const errors = runResult === null ? syntaxErrors : [...syntaxErrors, runResult];
+  const errors = runResult === null ? parsed.errors : [...parsed.errors, runResult];
   const phone = useLayoutMode() === 'phone';
   return (
     <div className="writing">

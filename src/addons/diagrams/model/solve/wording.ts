@@ -1,4 +1,4 @@
-// Names the actors, ballots and messages of an example as its text does. No notation converts these names.
+// Names the actors, ballots and messages of an example as its text does.
 import { formatWordList, phrase } from '../../../../base/index.ts';
 import type { ActorIndex, BallotIndex } from '../sequence.ts';
 import type { Completion } from './completion.ts';
