@@ -10,7 +10,7 @@ import { exportMessagePictures } from '../features/export/job/message-pictures-j
 import { exportLectureSlides } from '../features/export/job/slides-job.ts';
 import { unwrapOrReject } from '../runtime/host/rejected-error.ts';
 import { makeRunCursor } from '../runtime/traces/run-walker.ts';
-import { CLI_EXPORT_FORMAT_IDS } from './commands.ts';
+import type { CLI_EXPORT_FORMAT_IDS } from './commands.ts';
 import { runCli } from './testing.ts';
 
 const TITLE = 'Plan n1 for v=add';

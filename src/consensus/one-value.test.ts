@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { NOOP, type Entry } from './entry.ts';
-import { BARE_VALUE_KEY } from './entry.ts';
+import { BARE_VALUE_KEY, NOOP, type Entry } from './entry.ts';
 import { valueEntry, valueOfEntry } from './one-value.ts';
 
 it('valueOfEntry is the inverse of valueEntry, and returns null for an entry that writes no value', () => {

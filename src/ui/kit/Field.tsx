@@ -67,7 +67,7 @@ export function NumberField({ label, value, min, max, unit = '', sentence, note,
  * because an invalid field keeps its last valid value.
  */
 export function focusInvalidField(container = '[role="dialog"]'): boolean {
-  const invalid = document.querySelector<HTMLElement>(`${container} [aria-invalid="true"]:enabled`);
+  const invalid = document.querySelector<HTMLElement>(`${container} [aria-invalid="true"]:not([disabled])`);
   invalid?.closest('details')?.setAttribute('open', '');
   invalid?.focus();
   return invalid !== null;
