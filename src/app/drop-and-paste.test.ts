@@ -87,6 +87,7 @@ test.each([
   '<b>Node</b>,1,2\nA,1,1\nB,1,',
   'Alice 1 1 2\nBob 1 1',
   'a: [1, 1]\nb: [1]',
+  'slot  1  2\nA     x  y\nB     x',
 ])('gives %j to the reader of tables, whatever its names', (text) => {
   expect(classifyImportedText(text)).toEqual({ kind: 'table' });
 });

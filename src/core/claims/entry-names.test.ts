@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { withNotation } from '../../base/index.ts';
 import { nameOperation } from './entry-names.ts';
-import { describeValues } from './parts.ts';
+import { describeValues, sentenceCase } from './parts.ts';
 
 const inPlainValues = (write: () => string): string => withNotation({ names: 'A', values: 'plain' }, write);
 
@@ -18,3 +18,9 @@ it('keeps the key of a plain value among other keys', () => {
   expect(inPlainValues(() => describeValues([['v', 'add']], 'It has'))).toBe('It has add');
   expect(inPlainValues(() => describeValues(Object.entries({ v: 'add', x: '1' }), 'It has'))).toBe('It has v=add and x=1');
 });
+
+it.each([
+  ['a no-op was dropped.', 'A no-op was dropped.'],
+  ['your read got its reply.', 'Your read got its reply.'],
+  ['a was dropped.', 'a was dropped.'],
+])('capitalizes “%s” only if it starts with a word', (text, sentence) => expect(sentenceCase(text)).toBe(sentence));

@@ -240,8 +240,9 @@ export function nameEntries(slots: readonly SlotEntry[]): string {
 export const joinClauses = (clauses: readonly string[]): string =>
   clauses.map((clause, i) => (i > 0 && i === clauses.length - 1 ? `and ${clause}` : clause)).join(', ');
 
-/** Capitalizes a sentence, unless it starts with a name or a user's value, such as `n1` or `x=1`. */
-export const sentenceCase = (text: string): string => (/^(?:a|the|you|your) /.test(text) ? capitalize(text) : text);
+/** Capitalizes a sentence, unless it starts with a name or a user's value, such as `n1`, `x=1` or `a`. */
+export const sentenceCase = (text: string): string =>
+  /^(?:a (?:no-op|batch|read)\b|(?:the|you|your) )/.test(text) ? capitalize(text) : text;
 
 /** Names a message without its receiver: `the Accept from n1`, or `your delayed Request`. */
 export function nameReceivedMessage({ type, from }: MessageRef, adjective = ''): string {

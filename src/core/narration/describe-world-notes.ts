@@ -133,7 +133,8 @@ const DESCRIBERS: { readonly [K in WorldNote['kind']]: NoteDescriber<WorldNoteOf
   refused(n, c) {
     const h = c.record.happening;
     const prefix = h.kind === 'input' ? `“${describeInput(h.input, termsOf(c.world.config))}” has no effect: ` : '';
-    const why = prefix === '' ? n.why : lowercaseFirst(n.why);
+    const startsWithName = c.world.nodes.some(({ id }) => n.why.startsWith(nodeName(id)));
+    const why = prefix === '' || startsWithName ? n.why : lowercaseFirst(n.why);
     return fixedSentence(`${prefix}${why}`, { weight: 99, topics: ['input'], interest: 'notable' });
   },
 };

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { withNotation } from '../../base/index.ts';
 import { parseCondition } from './condition.ts';
 import { describeCondition } from './describe-condition.ts';
 import { termsOf } from '../sim/protocol/protocol-catalog.ts';
@@ -25,4 +26,14 @@ it.each([
 ])('describes “%s” without a slot in Paxos for one value', (goal, sentence) => {
   const read = parseCondition(goal);
   expect(read.ok && describeCondition(read.value, termsOf({ oneValue: true }))).toBe(sentence);
+});
+
+it.each([
+  ['chosen 3 v=milk in fact', 'milk is chosen in slot 3'],
+  ['leader n1', 'a leads'],
+  ['leader', 'A node leads'],
+])('keeps the case of a name or a value in %s', (text, sentence) => {
+  const read = parseCondition(text);
+  if (!read.ok) throw new Error(read.error);
+  expect(withNotation({ names: 'a', values: 'plain' }, () => describeCondition(read.value, paxosTerms()))).toBe(sentence);
 });

@@ -7,6 +7,7 @@ import {
   pluralize,
   formatInteger,
   formatAddress,
+  withDefaultNotation,
   type Address,
   type Terms,
   formatInSlot,
@@ -19,8 +20,9 @@ import { formatMessagePattern } from './message-pattern.ts';
 /** Returns one sentence without a final period, such as `n2 has applied slot 9`. */
 export function describeCondition(c: ScenarioCondition, t: Terms): string {
   const text = describeClause(c, t);
-  // Do not capitalize node names, client names or commands.
-  return /^(?!del )[a-z]+ /.test(text) ? capitalize(text) : text;
+  // Names, commands and values keep their case. Only the default notation tells them from words.
+  const startsWithWord = /^(?!del )[a-z]+ /.test(withDefaultNotation(() => describeClause(c, t)));
+  return startsWithWord ? capitalize(text) : text;
 }
 
 const describeActor = (a: Address | null, fallback = 'a node'): string => {

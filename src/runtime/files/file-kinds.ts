@@ -102,6 +102,8 @@ function classifyTextWithMessages(text: string, cleaned: string, isScenario: boo
 }
 
 export const opensInTableEditor = (kind: FileKind | null): boolean => kind === 'table' || kind === 'sequence';
+/** Such as `slot 1 2 3`. The rows below it need no numbers. */
+const SLOT_HEADINGS = /^\s*(?:\p{L}+\s+)?(?:0\s+)?1\s+2(?:\s+\d+)*\s*$/u;
 
 /** Whether the reader of tables should get a text of no evident kind. Two adjacent rows suffice, because that reader names any mistake. */
 export function mayBeTable(text: string): boolean {
@@ -109,7 +111,7 @@ export function mayBeTable(text: string): boolean {
   if (MARKDOWN_SUBHEADING.test(text.slice(0, MAX_SCENARIO_CHARACTERS)) && !text.trimStart().startsWith('#')) return false;
   const lines = splitLines(text.slice(0, MAX_SCENARIO_CHARACTERS)).map((line) => line.slice(0, 200));
   const isRow = (line = ''): boolean => NAMED_ROW.test(line) || GRID_LINE.test(line);
-  return lines.some((line, i) => isRow(line) && isRow(lines[i + 1]));
+  return lines.some((line, i) => (isRow(line) && isRow(lines[i + 1])) || (SLOT_HEADINGS.test(line) && Boolean(lines[i + 1])));
 }
 
 /** Whether a text of no evident kind is worth giving to the parsers of scenarios and traces, which then name its first mistake. */

@@ -136,3 +136,8 @@ it('says which replies have yet to reach a proposer', () => {
   expect(allTextOf(sceneAtEnd(`${start}crash n1\ncrash n2\nrun 30ms`))).toContain('awaits 1 promise');
   expect(allTextOf(sceneAtEnd(`${start}run 100ms`))).not.toContain('awaits');
 });
+
+it('calls no value chosen that only a quorum of the rule switch small-quorum has', () => {
+  const text = allTextOf(sceneAtEnd('cluster 3 exact one-value=yes break=small-quorum\nisolate n1\npropose n1 tea\nrun until violation'));
+  expect(text).toContain('Chosen: nothing yet');
+});

@@ -42,8 +42,7 @@ export function projectOneValueNode({ config }: World<MultiPaxos>, { id, node, s
 
 /** Assumes that the members have never changed. The lowest ballot comes first. */
 export function listVotesWithQuorum({ nodes, config }: World<MultiPaxos>, slot: Slot): Vote[] {
-  const { node } = nodes[0]!;
-  const needed = config.rules ? configuredQuorumSize(config, 'phase2') : requiredVotes(node, node.settings, 'phase2');
+  const needed = configuredQuorumSize(config, 'phase2');
   const votes = nodes
     .slice(0, config.nodes)
     .flatMap((n) => (readStoredVotes(n, slot, slot).get(slot) ?? []).map((vote) => ({ ...vote, voter: n.id })))

@@ -9,7 +9,7 @@ import { CONFIG_FIELDS, type ConfigFieldName } from '../../../../core/sim/config
 import { modeOf, termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import type { AnyEventRecord, Violation, SimulationInput, AnyWorld, InvariantChecks } from '../../../../core/sim/types.ts';
 import { GoalTracker } from '../../../../core/scenario/goal-tracker.ts';
-import { nodesWithRole } from '../../../../consensus/index.ts';
+import { formatSpelledEntry, nodesWithRole } from '../../../../consensus/index.ts';
 import { isInputAllowed } from '../../../../core/sim/input-kinds.ts';
 
 /** The state at the start of an assignment. `record` is the last event before the start, if there is such an event. */
@@ -118,7 +118,7 @@ function listSends(goals: readonly ScenarioCondition[]): readonly BlindStrategy[
     const [key = '', value = ''] = write.split('=');
     return { kind: 'command', operation: { op: 'put', key, value } };
   });
-  return writes.length === 0 ? [NO_ACTION] : [NO_ACTION, { phrases: [`send ${writes.join(' and ')}`], steps }];
+  return writes.length === 0 ? [NO_ACTION] : [NO_ACTION, { phrases: [`send ${writes.map(formatSpelledEntry).join(' and ')}`], steps }];
 }
 
 function listElections(world: AnyWorld): readonly BlindStrategy[] {
@@ -141,7 +141,7 @@ function listProposals({ config }: AnyWorld, goals: readonly ScenarioCondition[]
   const proposals = nodesWithRole(config, config.proposers > 0 ? 'proposer' : 'acceptor').flatMap((node) =>
     writes.length === 0
       ? propose(node, 'any', 'any value')
-      : writes.map((write) => propose(node, write.slice(write.indexOf('=') + 1), write)),
+      : writes.map((write) => propose(node, write.slice(write.indexOf('=') + 1), formatSpelledEntry(write))),
   );
   return [NO_ACTION, ...proposals];
 }

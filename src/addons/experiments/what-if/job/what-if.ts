@@ -137,6 +137,8 @@ const toActionDescription = (step: WhatIfAction): WhatIfActionDescription => ({
 /** Builds the view data for a what-if comparison. Both runs are identical up to event `from`. */
 function toWhatIfViewModel(result: WhatIfResult, from: number, tracks: readonly TimelineMarkerCollector[]): WhatIfViewModel {
   const { actions, sides, until, difference, verdict, repetitions, caveats } = result;
+  // One violation proves a fault, whatever other seeds do.
+  const isViolated = sides.some(({ timeline }) => timeline.live.violation !== null);
   return {
     actions: actions.map((_, i) => replayOutcomeOf(result, i, from)),
     sides: sides.map(({ timeline }, i) => {
@@ -145,7 +147,7 @@ function toWhatIfViewModel(result: WhatIfResult, from: number, tracks: readonly 
     }),
     until,
     difference,
-    verdict: [...verdict.map(({ text }) => text), ...(repetitions === null ? [] : [describeSeedRepetitions(repetitions)])],
+    verdict: [...verdict.map(({ text }) => text), ...(repetitions === null || isViolated ? [] : [describeSeedRepetitions(repetitions)])],
     seedTable: buildSeedTable(repetitions),
     caveats,
   };

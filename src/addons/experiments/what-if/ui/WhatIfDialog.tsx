@@ -1,6 +1,6 @@
 // What-if dialog: replays the run's actions with different settings. Shows the setup form first, then both runs compared.
 import { ClipboardCopy, FolderOpen, GitCompareArrows, Link, SlidersHorizontal } from 'lucide-react';
-import { useEffect, type KeyboardEvent } from 'react';
+import { useEffect, useRef, type KeyboardEvent } from 'react';
 import { formatInteger } from '../../../../base/index.ts';
 import { Button } from '../../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../../ui/kit/Dialog.tsx';
@@ -44,6 +44,9 @@ function WhatIfDialogContent() {
   const phone = useLayoutMode() === 'phone';
   const shape = usePhoneLayout();
   const ready = stage === 'ready' && result !== null;
+  // The result starts with its verdict, however far the form was scrolled.
+  const content = useRef<HTMLDivElement>(null);
+  useEffect(() => void content.current?.parentElement?.scrollTo({ top: 0 }), [ready]);
   return (
     <Dialog
       onClose={dismissWhatIfDialog}
@@ -52,7 +55,13 @@ function WhatIfDialogContent() {
       text={ready ? undefined : DIALOG_TEXT}
       actions={ready ? <ResultActions /> : <SetupActions />}
     >
-      <div className="what-if" data-stage={stage} data-shape={ready && phone ? shape : undefined} onKeyDown={ready ? onKey : undefined}>
+      <div
+        ref={content}
+        className="what-if"
+        data-stage={stage}
+        data-shape={ready && phone ? shape : undefined}
+        onKeyDown={ready ? onKey : undefined}
+      >
         {ready ? <WhatIfComparison result={result} change={change} /> : <WhatIfForm />}
         {error !== '' && (
           <p className="what-if-error" role="alert">

@@ -148,7 +148,7 @@ function resolveAmbiguousColumns(columns: readonly Column[]): Column[] {
 function findHeadings(rows: Rows, format: SplitText['format']): { headings?: TextRow; lowerHeadings?: TextRow; first: number } {
   const contentBelow = (index: number): Rows => rows.slice(index + 1).filter((row) => !isRemark(row));
   const isHeading = (row: TextRow, i: number): boolean =>
-    isHeadingRow(row, contentBelow(i), i === 0 && format === 'markdown') || hasUnknownHeadings(row);
+    isHeadingRow(row, contentBelow(i), i === 0 && format === 'markdown', rows[i + 1]) || hasUnknownHeadings(row);
   const index = rows.slice(0, MAX_TITLE_ROWS + 1).findIndex(isHeading);
   // Only titles come before the headings. After a log, a row that looks like headings is a log or a remark.
   const isLog = (row: TextRow): boolean =>
@@ -204,7 +204,7 @@ function readColumn(heading: string, subheading: string, index: number, previous
   return previous?.kind === 'log' ? previous : previous?.kind === 'slot' ? { kind: 'slot', slot: previous.slot! + 1 } : null;
 }
 
-function isHeadingRow(row: TextRow, below: Rows, isMarkdownHead: boolean): boolean {
+function isHeadingRow(row: TextRow, below: Rows, isMarkdownHead: boolean, next?: TextRow): boolean {
   const corner = row.cells[0]!;
   if (NODE_NAME.test(corner) || below.length === 0 || (isPageNumber(row) && !/^\d+$/.test(corner))) return false;
   const cells = filledCellsOf(row);
@@ -221,7 +221,7 @@ function isHeadingRow(row: TextRow, below: Rows, isMarkdownHead: boolean): boole
   const filled = below.filter((other) => hasEntries(other));
   const names = filled.map((other) => other.cells[0]!);
   // Above `Ballot` and `Value`, each number heads two columns.
-  const headsPairs = below[0]!.cells[0] === '' && below[0]!.cells.some((cell) => kindOf(cell) === 'value');
+  const headsPairs = next?.cells[0] === '' && next.cells.some((cell) => kindOf(cell) === 'value');
   const coversEveryRow = headsPairs || filled.every((other) => filledCellsOf(other).length <= cells.length + (isName(corner) ? 0 : 1));
   // A word that is neither a role nor a name like the others may be `Node` in another language.
   if (isName(corner)) {
