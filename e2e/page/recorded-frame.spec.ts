@@ -43,7 +43,8 @@ test.describe('with reduced motion', () => {
 
 test('a press shows that it waits, and then acts on the recorded step', async ({ lab, page }) => {
   const release = await openWithoutEngine(page);
-  const second = await page.locator('.step-cell').nth(1).getAttribute('title');
+  // The cells become buttons once the bar has been measured.
+  const second = await page.locator('button.step-cell').nth(1).getAttribute('title');
   await lab.button('Next').click();
   await expect(lab.button('Next')).toHaveAttribute('aria-busy', 'true');
   await expect(page.getByRole('status').filter({ hasText: WAITING })).toBeVisible();
