@@ -118,7 +118,10 @@ function ensureLeaseKnowledge({ node, reason, isLeaseAssumed }: Claim<'no-campai
   if (reason !== 'lease') return ensure(isLeaseAssumed === undefined, 'the reason is no lease');
   const { sim, state } = scene.node(node);
   const period = Math.ceil(state.settings.leaseMicros * (1 + state.settings.driftBoundPpm / 1e6));
-  const restart = scene.past.findLast(({ input }) => restarts(input, node));
+  // Free space restarts only a node that its full disk has stopped.
+  const restart = scene.past.findLast(
+    ({ input, before }) => restarts(input, node) && (input?.kind !== 'free-disk' || before[node - 1]!.status === 'damaged'),
+  );
   const readyAt = restart === undefined ? null : clockOf(scene.after(restart.number).node(node), restart.at);
   if (isLeaseAssumed === true)
     return ensure(readyAt !== null && localTime(sim.clock, scene.event.at) - readyAt <= period, 'the node has not restarted recently');
