@@ -79,6 +79,6 @@ it('does not say that tea stays chosen if it had only one vote', async () => {
   await pressNextUntil(page);
   await page.request('input', { input: { kind: 'propose', node: 5, value: 'milk' } });
   const headlines = (await pressNextUntil(page)).map(({ headline }) => headline).join(' ');
-  expect(headlines).toContain('in case v=tea is already chosen');
+  expect(headlines).toContain('in case tea is already chosen');
   expect(headlines).not.toContain('stays chosen');
 });
