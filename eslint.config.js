@@ -185,11 +185,12 @@ const RETURN_TYPE_RULE = {
 
 const LIVE_WORDING_RULE = {
   create: (context) => ({
-    'CallExpression[callee.name=/^(phrase|fillPhrases|byVocabulary|articleAOr|notateProse|nodeName|format(Address|Ballot))$/]:not(:function *)': (node) =>
-      context.report({
-        node,
-        message: 'A module constant would keep its words and names when the notation changes. Use a function or perNotation.',
-      }),
+    'CallExpression[callee.name=/^(phrase|fillPhrases|byVocabulary|articleAOr|notateProse|nodeName|format(Address|Ballot))$/]:not(:function *)':
+      (node) =>
+        context.report({
+          node,
+          message: 'A module constant would keep its words and names when the notation changes. Use a function or perNotation.',
+        }),
   }),
 };
 
