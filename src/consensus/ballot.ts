@@ -27,7 +27,7 @@ const writeBallot = (b: Ballot, notation: Notation): string =>
 /** Formats a ballot for display: `3.n2` in the default notation, a Raft term as `t3`, and `NO_BALLOT` as `none`. */
 export const formatBallot = (ballot: Ballot): string => writeBallot(ballot, currentNotation());
 
-/** Spells a ballot for a file or a comparison. */
+/** Writes a ballot in the default notation, for text that is stored or compared. */
 export const spellBallot = (ballot: Ballot): string => writeBallot(ballot, {});
 
 /** An entry that a node stores in a slot, with the ballot or term in which it was proposed. */

@@ -45,7 +45,7 @@ function formatUnlabeledBallot(notation: Notation, round: number, owner: NodeId)
   return `${round}.${notation.ballots === '2.5' || longestNameLength(notation) > MAX_OWNER_NAME_LENGTH ? owner : nodeNameIn(notation, owner)}`;
 }
 
-/** Parses a ballot in this notation, or as `2.n5` or `2.5`. A label is read only if it has a dot, because `3` can be a slot. */
+/** Parses a ballot in this notation, or as `2.n5` or `2.5`. A custom label must contain a dot, because `3` could be a slot. */
 export function parseBallotIn(notation: Notation, word: string): { readonly round: number; readonly node: NodeId } | null {
   const labeled = listBallotLabels(notation).find(([, label]) => label === word && /^\d+\.\d+$/.test(label));
   if (labeled !== undefined) return parseBallotIn({}, labeled[0]);

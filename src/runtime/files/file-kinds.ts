@@ -102,7 +102,7 @@ function classifyTextWithMessages(text: string, cleaned: string, isScenario: boo
 }
 
 export const opensInTableEditor = (kind: FileKind | null): boolean => kind === 'table' || kind === 'sequence';
-/** Such as `slot 1 2 3`. The rows below it need no numbers. */
+/** Matches a header row of slot numbers, such as `slot 1 2 3`. */
 const SLOT_HEADINGS = /^\s*(?:\p{L}+\s+)?(?:0\s+)?1\s+2(?:\s+\d+)*\s*$/u;
 
 /** Whether the reader of tables should get a text of no evident kind. Two adjacent rows suffice, because that reader names any mistake. */

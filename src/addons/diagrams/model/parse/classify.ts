@@ -115,7 +115,7 @@ class ArrowClassifier {
     return message;
   }
 
-  /** A replica's “Propose” only passes a command on, if its receiver sends the Accepts and its sender needs the word for no phase. */
+  /** Whether this “Propose” forwards a command to the leader, instead of being a message of Phase 1 or Phase 2. */
   private isRequestToLeader(arrow: Arrow): boolean {
     const { from, to } = arrow;
     const isProposal = (other: Arrow): boolean => other.from === from && this.words.get(other)?.word === 'propose';

@@ -28,7 +28,7 @@ export interface VectorClockLog {
 /** The events of each host, by their number on that host. */
 type EventsByHost = ReadonlyMap<string, ReadonlyMap<number, LoggedEvent>>;
 
-/** A clock's entry that names an event which is not in the log. */
+/** An event that a vector clock refers to, but that is missing from the log. */
 interface MissingCause {
   readonly effect: LoggedEvent;
   readonly host: string;
