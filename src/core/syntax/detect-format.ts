@@ -4,9 +4,9 @@
 const SNIFF_LENGTH = 4_000;
 
 /** Typographic quotes count, so that the parser of the format reports them. Escaped quotes do not, because they are inside a string. */
-const FORMAT_TAG = /["“”]format["“”]\s*:\s*["“”]synod-(trace|scenario|backup|answers|events)["“”]/;
+const FORMAT_TAG = /["“”]format["“”]\s*:\s*["“”]synod-(trace|lecture|scenario|backup|answers|events)["“”]/;
 
-type FormatTag = 'trace' | 'scenario' | 'backup' | 'answers' | 'events';
+type FormatTag = 'trace' | 'lecture' | 'scenario' | 'backup' | 'answers' | 'events';
 
 export const findFormatTag = (json: string): FormatTag | undefined => FORMAT_TAG.exec(json)?.[1] as FormatTag | undefined;
 

@@ -15,6 +15,7 @@ import { OPENED_FILES_MESSAGE } from './opened-files.ts';
 
 const FILE_KINDS = {
   trace: { label: 'a saved run', advice: 'Open it in the page, or use “synod show”. For “synod check”, export it with “--format events”.' },
+  lecture: { label: 'a lecture with parts', advice: 'Open it in the page, or use “synod export”.' },
   scenario: {
     label: 'a scenario',
     advice: 'Open it in the page, or use “synod run”. For “synod check”, export it with “--format events”.',

@@ -1,0 +1,35 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { MAX_LECTURE_PARTS, readLectureFile, writeLectureFile } from './lecture-file.ts';
+
+const LECTURE = { title: 'Week 3: “failover” <b>', parts: ['{"format":"synod-trace"}\n', 'שלום\n'] };
+const errorOf = (text) => readLectureFile(text, 'week3').error;
+
+describe('a lecture file', () => {
+  it('keeps the title and the order of the parts', () => {
+    expect(readLectureFile(writeLectureFile(LECTURE), 'week3')).toEqual({ ok: true, value: LECTURE });
+  });
+
+  it('is refused if it is cut anywhere', () => {
+    const text = writeLectureFile(LECTURE).trimEnd();
+    for (let length = 0; length < text.length; length++) expect(errorOf(text.slice(0, length))).toMatch(/incomplete or damaged/);
+  });
+
+  it('names a newer version, and each limit', () => {
+    expect(errorOf('{"format":"synod-lecture","version":2}')).toMatch(/newer version/);
+    expect(errorOf(writeLectureFile({ ...LECTURE, parts: [] }))).toBe('week3 has no parts.');
+    expect(errorOf(writeLectureFile({ ...LECTURE, parts: Array(MAX_LECTURE_PARTS + 1).fill('') }))).toMatch(/limit of 100 parts/);
+    expect(errorOf(writeLectureFile({ ...LECTURE, title: 'x'.repeat(201) }))).toMatch(/limit of 200 characters/);
+  });
+
+  it('accepts only a title and a list of texts', () => {
+    const fields = fc.record({ title: fc.oneof(fc.string(), fc.jsonValue()), parts: fc.oneof(fc.array(fc.string()), fc.jsonValue()) });
+    fc.assert(
+      fc.property(fields, (body) => {
+        const read = readLectureFile(JSON.stringify({ format: 'synod-lecture', version: 1, ...body }), 'week3');
+        const hasParts = Array.isArray(body.parts) && body.parts.length > 0 && body.parts.every((part) => typeof part === 'string');
+        expect(read.ok).toBe(typeof body.title === 'string' && hasParts);
+      }),
+    );
+  });
+});

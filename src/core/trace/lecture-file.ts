@@ -1,0 +1,37 @@
+// The file of a lecture with several parts: a title, and a run file for each part. docs/reference/lectures.md describes the format.
+import * as v from 'valibot';
+import { errorResult, ok, type Result } from '../../base/index.ts';
+import { ANNOTATION_LIMITS } from '../history/run-annotations.ts';
+
+const FORMAT = 'synod-lecture';
+const VERSION = 1;
+
+export const LECTURE_FILE_EXTENSION = '.synod-lecture.json';
+export const MAX_LECTURE_PARTS = 100;
+
+export interface LectureFile {
+  readonly title: string;
+  /** The trace of each part, in the order of presentation. */
+  readonly parts: readonly string[];
+}
+
+export const writeLectureFile = ({ title, parts }: LectureFile): string =>
+  `${JSON.stringify({ format: FORMAT, version: VERSION, title, parts }, null, 1)}\n`;
+
+const HeaderSchema = v.object({ format: v.literal(FORMAT), version: v.pipe(v.number(), v.integer(), v.minValue(1)) });
+const BodySchema = v.object({ title: v.string(), parts: v.array(v.string()) });
+
+/** Checks the list only. The reader of traces checks each part when it opens. */
+export function readLectureFile(text: string, name: string): Result<LectureFile> {
+  const damaged = errorResult(`${name} is incomplete or damaged. Copy or download it again.`);
+  const json = v.safeParse(v.pipe(v.string(), v.parseJson()), text);
+  if (!json.success || !v.is(HeaderSchema, json.output)) return damaged;
+  if (json.output.version > VERSION) return errorResult(`${name} was made by a newer version of Synod. Update Synod and try again.`);
+  if (!v.is(BodySchema, json.output)) return damaged;
+  const { title, parts } = json.output;
+  if (title.length > ANNOTATION_LIMITS.title)
+    return errorResult(`The title in ${name} is longer than the limit of ${ANNOTATION_LIMITS.title} characters.`);
+  if (parts.length === 0) return errorResult(`${name} has no parts.`);
+  if (parts.length > MAX_LECTURE_PARTS) return errorResult(`${name} has more than the limit of ${MAX_LECTURE_PARTS} parts.`);
+  return ok({ title, parts });
+}
