@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findLecture, type LectureRun } from './lecture.ts';
+import { findLecture, findRunStart, type LectureRun } from './lecture.ts';
 
 const stop = (branch: number, event: number) => ({ branch, event, title: '', text: '' });
 
@@ -31,4 +31,18 @@ it('survives the removal of the branch that it ended on', () => {
 
 it('is the current branch while no step is selected', () => {
   expect(findLecture({ ...RUN, bookmarks: [], current: 3 })).toEqual({ branch: 3, stops: [], end: undefined });
+});
+
+it('starts a run at its first selected step, or else where its scenario opens, or else at its first step', () => {
+  const scenario = { branches: RUN.branches, current: 1, bookmarks: [], introduction: { event: 15 } };
+  expect(findRunStart({ ...RUN, introduction: { event: 5 } })).toBe(RUN.bookmarks[0]);
+  expect(findRunStart(scenario)).toEqual({ branch: 1, event: 15 });
+  expect(findRunStart({ ...scenario, current: 2 })).toEqual({ branch: 1, event: 15 });
+  expect(findRunStart({ ...scenario, introduction: undefined })).toEqual({ branch: 1, event: 0 });
+});
+
+it('does not start at an opening that the branch never reaches, or that lies after a bookmark', () => {
+  const scenario = { branches: RUN.branches, current: 1, bookmarks: [], introduction: { event: 15 } };
+  expect(findRunStart({ ...scenario, current: 3 })).toEqual({ branch: 1, event: 0 });
+  expect(findRunStart({ ...scenario, bookmarks: [stop(1, 10)] })).toEqual(stop(1, 10));
 });

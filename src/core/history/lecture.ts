@@ -1,6 +1,13 @@
 // Finds a run's lecture among its branches. The result does not depend on a detour that the user has taken since.
 import type { EventNumber } from '../../base/index.ts';
-import { compareBookmarkPositions, type Bookmark, type BranchPoint, type RunAnnotations } from './run-annotations.ts';
+import {
+  compareBookmarkPositions,
+  type Bookmark,
+  type BookmarkLocation,
+  type BranchPoint,
+  type Introduction,
+  type RunAnnotations,
+} from './run-annotations.ts';
 import type { RunBranch } from './run.ts';
 
 export type BranchLink = Pick<RunBranch, 'id' | 'parent' | 'forkEvent'>;
@@ -9,6 +16,7 @@ export interface LectureRun<B extends Bookmark = Bookmark> extends Pick<RunAnnot
   readonly bookmarks: readonly B[];
   readonly branches: readonly BranchLink[];
   readonly current: number;
+  readonly introduction?: Pick<Introduction, 'event'> | undefined;
 }
 
 /** A branch's path is the branch, plus each ancestor up to the fork. Maps each branch on it to its last event on that path. */
@@ -58,4 +66,23 @@ export function findLecture<B extends Bookmark>(run: LectureRun<B>): Lecture<B> 
   if (last === undefined) return { branch: run.current, stops, end: undefined };
   if (run.lecture !== undefined) return { branch: last.branch, stops, end: { branch: last.branch, event: last.event } };
   return { branch: stopsOf(run.current).includes(last) ? run.current : last.branch, stops, end: undefined };
+}
+
+/** Returns where a run is presented from: its first selected step, or else where its scenario opens, or else its first step. */
+export function findRunStart(run: LectureRun): BookmarkLocation {
+  const { branch, stops, end } = findLecture(run);
+  if (end !== undefined) return stops[0]!;
+  const opening = findScenarioOpening(run, branch);
+  // Without a selection, bookmarks only annotate steps. The start must not skip one of them.
+  return stops[0] !== undefined && stops[0].event < opening.event ? stops[0] : opening;
+}
+
+/** Returns the first step if the run has no scenario, or if `branch` leaves the scenario before it opens. */
+export function findScenarioOpening(
+  { branches, introduction }: Pick<LectureRun, 'branches' | 'introduction'>,
+  branch: number,
+): BranchPoint {
+  const [root, lastSharedEvent] = [...branchPathOf(branches, branch)].at(-1)!;
+  const event = introduction?.event ?? 0;
+  return { branch: root, event: event <= lastSharedEvent ? event : 0 };
 }

@@ -261,6 +261,8 @@ export interface RunViewModel {
   readonly submittedCode?: string;
   readonly lecture?: LectureContent;
   readonly lectureEnd?: BranchPoint;
+  /** Where the run's scenario opens. */
+  readonly introduction?: { readonly event: EventNumber };
   /** The `try` lines of the run's scenario. Never empty. */
   readonly suggestions?: readonly string[];
   /** Bookmarks of all branches, sorted by branch and event. */

@@ -253,6 +253,7 @@ function runFrame(run: LiveRun): RunViewModel {
     ...(t.annotations.lectureEnd && { lectureEnd: t.annotations.lectureEnd }),
     ...(t.annotations.submittedCode !== '' && { submittedCode: t.annotations.submittedCode }),
     ...(t.annotations.privateNotes !== '' && { privateNotes: t.annotations.privateNotes }),
+    ...(t.annotations.introduction && { introduction: { event: t.annotations.introduction.event } }),
     ...(suggestions.length > 0 && { suggestions }),
     bookmarks: t.annotations.bookmarks().map(toBookmarkViewModel),
     session: recorder.session,

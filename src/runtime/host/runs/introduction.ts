@@ -11,9 +11,10 @@ import type { LiveRun } from '../live-run.ts';
 const toStoredLine = (text: string): string => truncateText(text.replace(/\p{Cc}/gu, ' '), ANNOTATION_LIMITS.introductionText);
 
 /** A story has no introduction, because its own captions and buttons guide the user. */
-export function makeIntroduction({ header, description, suggestions, opening }: LoadedScenario): Introduction | undefined {
+export function makeIntroduction({ header, description, suggestions, opening, startEvent }: LoadedScenario): Introduction | undefined {
   const stored = suggestions.filter((text) => text !== '').slice(0, ANNOTATION_LIMITS.suggestions);
-  if (header.storyId !== undefined || (description === '' && stored.length === 0)) return undefined;
+  const isPlain = description === '' && stored.length === 0 && opening.event === startEvent;
+  if (header.storyId !== undefined || isPlain) return undefined;
   return { event: opening.event, description: toStoredLine(description), suggestions: stored.map(toStoredLine) };
 }
 
