@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { buildStandalonePage, type EmbeddedRun } from './standalone-page.ts';
+import { readLectureFile, writeLectureFile } from './lecture-file.ts';
+import { buildStandalonePage, findEmbeddedTrace, standaloneTemplateNameOf, type EmbeddedRun } from './standalone-page.ts';
 
 const TEMPLATE = `<!doctype html><html><head><title>Synod</title></head><body>
 <script type="application/x-ndjson" id="synod-run"></script><script>code()</script></body></html>`;
@@ -30,6 +31,19 @@ describe('the standalone page', () => {
     expect(page.match(/<\/title>/g)).toHaveLength(1);
     expect(page).not.toContain('<!--');
     expect(JSON.parse(traceIn(page))).toEqual({ title: HOSTILE });
+  });
+
+  it('keeps every part of a lecture', () => {
+    const lecture = { title: HOSTILE, parts: [`${JSON.stringify({ title: HOSTILE })}\n`, '{"title":"\\u003c"}\n'] };
+    const page = fill(TEMPLATE, { trace: writeLectureFile(lecture) });
+    expect(page.match(/<\/?script/g)).toHaveLength(4);
+    expect(readLectureFile(findEmbeddedTrace(page), 'The page')).toEqual({ ok: true, value: lecture });
+  });
+
+  it('has the sandbox only if a part of its lecture has rule code', () => {
+    const templateFor = (...parts: string[]): string => standaloneTemplateNameOf(run({ trace: writeLectureFile({ title: 'T', parts }) }));
+    expect(templateFor('{"config":{}}')).toBe('stand-alone.html');
+    expect(templateFor('{"config":{}}', '{"config":{"rules":{"api":1}}}')).toBe('stand-alone-code.html');
   });
 
   it('replaces an already embedded run', () => {

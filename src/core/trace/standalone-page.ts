@@ -2,6 +2,7 @@
 // so escaping it as \u003c preserves the trace and keeps it inert in HTML.
 import { ok, errorResult, type EventNumber, type Result } from '../../base/index.ts';
 import { hasRuleCode } from '../syntax/has-rule-code.ts';
+import { readLectureFile } from './lecture-file.ts';
 
 /** File name of the standalone template, served next to the app's own page. */
 export const STANDALONE_HTML_FILENAME = 'stand-alone.html';
@@ -12,7 +13,7 @@ export const EMBEDDED_RUN_ELEMENT_ID = 'synod-run';
 
 /** The run and opening options embedded in a standalone page. */
 export interface EmbeddedRun {
-  /** Contents of the trace file, or '' if `fragment` opens the page's content. */
+  /** Contents of a trace file or a lecture file, or '' if `fragment` opens the page's content. */
   readonly trace: string;
   readonly title: string;
   /** The event at which the page opens paused, or null to play from the start. */
@@ -28,8 +29,11 @@ export interface EmbeddedRun {
 /** An assignment of Build Paxos levels contains no code, but needs the sandbox for the code that students write. */
 const LEVEL_GOAL = /goal +level /;
 
-export const standaloneTemplateNameOf = ({ trace, includesCode = false }: EmbeddedRun): string =>
-  includesCode || hasRuleCode(trace) || LEVEL_GOAL.test(trace) ? STANDALONE_CODE_HTML_FILENAME : STANDALONE_HTML_FILENAME;
+export function standaloneTemplateNameOf({ trace, includesCode = false }: EmbeddedRun): string {
+  const lecture = readLectureFile(trace, '');
+  const needsSandbox = (lecture.ok ? lecture.value.parts : [trace]).some((run) => hasRuleCode(run) || LEVEL_GOAL.test(run));
+  return includesCode || needsSandbox ? STANDALONE_CODE_HTML_FILENAME : STANDALONE_HTML_FILENAME;
+}
 
 const RUN_BEGINS = `<script type="application/x-ndjson" id="${EMBEDDED_RUN_ELEMENT_ID}"`;
 const RUN_ENDS = '</script>';
@@ -45,7 +49,7 @@ export function buildStandalonePage(template: string, run: EmbeddedRun): Result<
     : ok(filled);
 }
 
-/** Returns the trace that `buildStandalonePage` embedded, or '' if the page has none. */
+/** Returns the trace or the lecture file that `buildStandalonePage` embedded, or '' if the page has none. */
 export function findEmbeddedTrace(page: string): string {
   const from = page.indexOf(RUN_BEGINS);
   return from < 0 ? '' : page.slice(page.indexOf('>', from) + 1, page.indexOf(RUN_ENDS, from));
