@@ -103,6 +103,8 @@ const requestSchema = v.variant('type', [
   withoutFields('retry-storage'),
   // Exports a stored run as trace text.
   withFields('save-run', { run: shortText }),
+  // Exports a stored run as `shared-trace` exports the lecture of the open run.
+  withFields('shared-run', { run: shortText, isForLink: v.optional(v.boolean()) }),
   // Starts a new run. The previous run stays stored. Lessons and assignments set `ignoresStory`, because they start at the scenario's end.
   // `hasIntroduction` keeps the description and the suggestions with the run. The page sets it for a scenario that the user has chosen.
   withFields('open-scenario', {

@@ -47,6 +47,7 @@ interface ReplyValues {
   /** Null if the run cannot be read. */
   'identify-work': string | null;
   'save-run': ReplyValues['save'];
+  'shared-run': ReplyValues['save'];
   save: { readonly name: string; readonly text: string };
   link: { readonly text: string; readonly event: EventNumber };
   /** The timeline position before a `step` request, so that a seek can return to it. */

@@ -22,7 +22,8 @@ import { prepareTraceExport, toTraceFile } from './export-trace.ts';
 import { makeWarningNotice, timelineFromFile } from './open-file.ts';
 import { loadOldRuns } from '../../engines/load-old-runs.ts';
 import { timelineFromTrace } from './replay-trace.ts';
-import { findSharedExtent, listSharedSteps, prepareSharedTrace } from './shared-extent.ts';
+import { findSharedExtent, listSharedSteps, prepareSharedTrace, toSharedSource, type SharedSource } from './shared-extent.ts';
+import type { EngineReplies } from '../protocol.ts';
 import { inheritNotation } from '../../../core/scenario/role-notation.ts';
 
 /** Maximum state digests per branch in a share link, because digests do not compress. */
@@ -134,6 +135,17 @@ export const openHandlers = {
         ? toTraceFile(prepareTraceExport(context.run.timeline))
         : withStoredRun(context, id, ({ executed }) => toTraceFile(prepareTraceExport(executed.timeline))),
     ),
+
+  'shared-run': (context, { run: id, isForLink = false }) =>
+    context.queue.run(() => {
+      const share = (run: SharedSource): EngineReplies['save'] =>
+        toTraceFile(prepareSharedTrace(run, 'lecture', isForLink ? MAX_LINK_DIGESTS : Infinity));
+      if (context.run?.recorder.id === id) return share(context.run);
+      return withStoredRun(context, id, async ({ opened, executed: { timeline } }) => {
+        await opened.store.past.recall(timeline);
+        return share(toSharedSource(timeline));
+      });
+    }),
 } satisfies Partial<RequestHandlerMap>;
 
 const libraryOf = (context: HandlerContext): RunLibrary => {

@@ -3,6 +3,9 @@ import type { EventNumber } from '../../../base/index.ts';
 import { pendingInputs, uninheritedInputs, type Branch, storedEndOf } from '../../../core/history/branch.ts';
 import { findLecture, listPathBookmarks } from '../../../core/history/lecture.ts';
 import type { Bookmark, BranchPoint } from '../../../core/history/run-annotations.ts';
+import type { Timeline } from '../../../core/history/timeline.ts';
+import { parseAssignment } from '../../../core/scenario/assignment.ts';
+import { isOldEngine } from '../../../core/sim/engines.ts';
 import { scriptEndOf } from '../../../core/sim/script-mark.ts';
 import { tryToAdvance } from '../../../core/steps/block-scan.ts';
 import { toMarker } from '../../../core/steps/display/project-board.ts';
@@ -14,6 +17,7 @@ import { attachStops, listLectureSteps } from '../../../core/view/board/sequence
 import { LAST_STEP_INDEX } from '../../../core/view/board/step.ts';
 import { prepareTraceExport } from './export-trace.ts';
 import type { LiveRun } from '../live-run.ts';
+import { StepCursor } from '../playback/step-cursor.ts';
 import type { ShareScope } from '../protocol.ts';
 import {
   countQuestions,
@@ -37,6 +41,16 @@ const MAX_SCANNED_EVENTS = 200_000;
 /** Counting delays a link and a file, so it is limited to a part of the blocks that the step index caches. */
 const MAX_COUNTED_EVENTS = 24 * BLOCK_EVENTS;
 
+export type SharedSource = Pick<LiveRun, 'timeline' | 'steps' | 'isOld' | 'isAssignment'>;
+
+/** For a stored run that is not open. */
+export const toSharedSource = (timeline: Timeline): SharedSource => ({
+  timeline,
+  steps: new StepCursor(timeline),
+  isOld: isOldEngine(timeline.header.config.engine),
+  isAssignment: timeline.annotations.bookmarks().some(({ text }) => parseAssignment(text) !== null),
+});
+
 interface SharedBranch {
   readonly branch: Branch;
   readonly stops: readonly Bookmark[];
@@ -45,7 +59,7 @@ interface SharedBranch {
   readonly tip: EventNumber;
 }
 
-function findSharedBranch(run: LiveRun, scope: ShareScope): SharedBranch {
+function findSharedBranch(run: SharedSource, scope: ShareScope): SharedBranch {
   const { timeline } = run;
   const data = timeline.run();
   // The steps ahead would solve a part of an assignment.
@@ -62,7 +76,7 @@ function findSharedBranch(run: LiveRun, scope: ShareScope): SharedBranch {
 }
 
 /** Returns the event by which the planned inputs have taken effect. A run with clients never settles, so it ends with its plan. */
-function findListedEnd({ timeline, steps, isOld }: LiveRun, branch: Branch): EventNumber {
+function findListedEnd({ timeline, steps, isOld }: SharedSource, branch: Branch): EventNumber {
   if (isOld) return storedEndOf(branch);
   const { journal, tipEvent } = branch;
   if (branch.halt !== null || timeline.endOf(branch).load.isHeavy) return tipEvent;
@@ -109,7 +123,7 @@ function countLectureSteps(index: StepIndex, range: StepRange, stops: readonly B
 }
 
 /** Returns the complete run. Its current branch is the shared one, executed to the end of its listed steps. */
-export function prepareSharedTrace(run: LiveRun, scope: ShareScope, maxDigests: number): TraceFile {
+export function prepareSharedTrace(run: SharedSource, scope: ShareScope, maxDigests: number): TraceFile {
   const { branch, lectureEnd, tip } = findSharedBranch(run, scope);
   const played = prepareTraceExport(run.timeline, maxDigests, lectureEnd);
   const shared = { ...played.run, current: branch.id };

@@ -52,6 +52,16 @@ const SCHEMAS = {
     /** The run from which “Break this line” derived this one. */
     original: v.optional(v.string()),
   }),
+  /** A lecture with several parts. `parts` has the IDs of runs on `site`. */
+  lecture: v.object({
+    site: v.string(),
+    title: v.string(),
+    parts: v.array(v.string()),
+    /** Milliseconds since 1970. Orders the list of lectures. */
+    created: v.number(),
+    /** A checksum of the file or link from which the lecture came. */
+    file: v.optional(v.string()),
+  }),
   /** Keyed by draft: the source of rule code. See `codeVersionKey` for a draft's other versions. */
   code: v.string(),
   /** Keyed by lesson: the furthest lesson stop reached, and the answer chosen at each stop. */
@@ -123,6 +133,7 @@ export function applyContentEdit(items: Map<string, unknown>, key: string, befor
   if (after === null) return;
   if (kind === 'progress') items.set(key, mergeProgress(...([current, before ?? NO_PROGRESS, after] as Versions<'progress'>)));
   else if (kind === 'practice') items.set(key, mergeCounts(...([current, before ?? NO_ATTEMPTS, after] as Versions<'practice'>)));
+  else if (kind === 'lecture') items.set(key, mergeLectures(...([current, before ?? current, after] as Versions<'lecture'>)));
   else items.set(key, after);
   if (kind === 'code' && current !== after) items.set(codeVersionKey(key, current), current);
   if (kind !== 'lesson') return;
@@ -146,6 +157,17 @@ function mergeProgress(...[current, before, after]: Versions<'progress'>): Conte
     done: after.done === before.done ? current.done : after.done,
   };
 }
+
+/** Applies the parts that the other tab has added or removed to this tab's list. */
+const mergeLectures = (...[current, before, after]: Versions<'lecture'>): ContentItem<'lecture'> => ({
+  ...after,
+  title: after.title === before.title ? current.title : after.title,
+  parts: sameJson(after.parts, before.parts)
+    ? current.parts
+    : [...new Set([...after.parts, ...current.parts])].filter(
+        (run) => !before.parts.includes(run) || (current.parts.includes(run) && after.parts.includes(run)),
+      ),
+});
 
 const mergeCounts = (...[current, before, after]: Versions<'practice'>): ContentItem<'practice'> => ({
   right: Math.max(0, current.right + after.right - before.right),
