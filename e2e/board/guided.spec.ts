@@ -115,7 +115,8 @@ test('the choice of all panels is remembered, and so is the guided view', async 
 test('a run without bookmarks is presented by its steps', async ({ lab, page }) => {
   await lab.open('#world=failover');
   await lab.button('Teach').click();
-  await page.getByRole('menuitem', { name: /this screen/i }).click();
+  await page.getByRole('menuitem', { name: /^Present/ }).click();
+  await lab.button(/^Present on this screen/).click();
   const caption = page.locator('.hall-sentence');
   await expect(page.locator('.hall-caption').getByRole('group', { name: 'Things to try' })).toContainText('Press Next');
   for (const text of ['A leader failover', 'now chosen', 'times out', 'sends Prepare', 'becomes the leader', 'adopts']) {

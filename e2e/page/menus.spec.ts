@@ -30,6 +30,16 @@ test('Compare leads to four comparisons, and focus returns to the menu', { tag: 
   await expect(lab.menuButton('Tools')).toBeFocused();
 });
 
+test('the keys of commands that no header menu lists still work', async ({ lab, page }) => {
+  await lab.openWorld(HEALTHY_SCENARIO);
+  for (const [i, name] of ['Cluster', 'Network', 'Disks', 'Clients'].entries()) {
+    await page.keyboard.press(`Shift+Digit${i + 3}`);
+    await expect(lab.drawer(name)).toBeVisible();
+  }
+  const [projector] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('Shift+F')]);
+  await expect(projector.locator('.board')).toBeVisible();
+});
+
 test.describe('on a short phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
@@ -42,6 +52,6 @@ test.describe('on a short phone', () => {
     await page.goto('#lesson=leader-dies');
     await expect(page.locator('.lesson-body')).toBeVisible();
     await expect(lab.menuButton('Teach')).toBeInViewport({ ratio: 1 });
-    await expect((await lab.openDrawer('Disks')).locator('.drawer-body')).toBeFocused();
+    await expect((await lab.openDrawer('Metrics')).locator('.drawer-body')).toBeFocused();
   });
 });

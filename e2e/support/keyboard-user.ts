@@ -1,6 +1,6 @@
 // Operates the page by keyboard alone: reaches each control with Tab and uses the keys for its role.
 import { expect, type Locator, type Page } from '@playwright/test';
-import type { LabPage } from './lab.ts';
+import { EXPERIMENT_TABS, type LabPage } from './lab.ts';
 
 /** Maximum number of Tab presses to reach an element. */
 const MAX_TAB_STOPS = 160;
@@ -82,10 +82,13 @@ export class KeyboardPageDriver {
 
   /** Opens a drawer from a header menu. */
   async drawerFromMenu(menu: string, name: string): Promise<Locator> {
+    const tab = EXPERIMENT_TABS[name];
     await this.lab.menuButton(menu).press('ArrowDown');
-    await this.page.getByRole('menuitem', { name: new RegExp(`^${name}`) }).press('Enter');
+    await this.page.getByRole('menuitem', { name: new RegExp(`^${tab === undefined ? name : 'Experiment'}`) }).press('Enter');
+    await expect(this.page.locator('.drawer-body')).toBeFocused();
+    if (tab !== undefined) await this.page.locator('.drawer-head').getByRole('radio', { name: tab }).press('Space');
     const drawer = this.lab.drawer(name);
-    await expect(drawer.locator('.drawer-body')).toBeFocused();
+    await expect(drawer).toBeVisible();
     await expect(drawer.locator('.drawer-waiting')).toHaveCount(0);
     return drawer;
   }

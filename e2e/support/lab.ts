@@ -80,6 +80,21 @@ const DRAWERS_BY_MENU: Readonly<Record<string, readonly string[]>> = {
   Teach: ['Lecture and notes', 'Write a lesson'],
 };
 
+/** The labels of the tabs of Tools > Experiment, by the titles of their drawers. */
+export const EXPERIMENT_TABS: Readonly<Record<string, string>> = {
+  Cluster: 'Cluster',
+  Network: 'Network',
+  Disks: 'Disks',
+  Clients: 'Clients',
+  'Break a rule': 'Rules',
+};
+
+/** The menu entries that open a dialog with further commands. */
+const CHOOSERS: Readonly<Record<string, readonly string[]>> = {
+  Present: ['Present on two screens', 'Present on this screen'],
+  Homework: ['Make an assignment', 'Grade submissions', 'Exams and handouts'],
+};
+
 const MAX_NEXT_PRESSES = 50;
 
 export interface DownloadedFile {
@@ -336,10 +351,14 @@ export class LabPage {
       .first();
   }
 
-  /** Opens a header menu and clicks the entry that starts with `entry`. */
+  /** Opens a header menu and clicks the entry that starts with `entry`. Reaches a tab or a command of a chooser through its menu entry. */
   async choose(menu: string, entry: string): Promise<void> {
+    const tab = EXPERIMENT_TABS[entry];
+    const chooser = Object.keys(CHOOSERS).find((key) => CHOOSERS[key]!.some((label) => entry.startsWith(label)));
     await this.menuButton(menu).click();
-    await this.page.getByRole('menuitem', { name: new RegExp(`^${entry}`) }).click();
+    await this.page.getByRole('menuitem', { name: new RegExp(`^${tab === undefined ? (chooser ?? entry) : 'Experiment'}`) }).click();
+    if (tab !== undefined) await this.page.locator('.drawer-head').getByRole('radio', { name: tab }).click();
+    if (chooser !== undefined) await this.page.getByRole('dialog', { name: chooser }).getByRole('button', { name: entry }).click();
   }
 
   showAllPanels(): Promise<void> {

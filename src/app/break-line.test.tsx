@@ -9,7 +9,7 @@ import { engine } from '../ui/state/engine/engine-client.ts';
 import { useRunState } from '../ui/state/engine/run-state.ts';
 import { useUiState } from '../ui/state/ui-state.ts';
 import { WORKER_JOB_LOADERS } from './jobs.ts';
-import { closePage, currentFrame, openDrawer, openScenario, renderPage } from './page-testing.tsx';
+import { closePage, currentFrame, openExperimentTab, openScenario, renderPage } from './page-testing.tsx';
 
 const TAKEOVER = `cluster 3 exact
 holds n1 promised 1.n1, voted 1 1.n1 x=1
@@ -67,7 +67,7 @@ it('breaks a line, opens the result at the break, and returns to the original ru
 
 it('offers the stored example if the run does not use the line', async () => {
   await openScenario(TAKEOVER);
-  const drawer = await openDrawer('Tools', 'Break a rule');
+  const drawer = await openExperimentTab('Rules');
   fireEvent.click(drawer.getByRole('switch', { name: 'Overwrite lease' }));
   fireEvent.click(drawer.getByRole('button', { name: /^Find what/ }));
   await drawer.findByText('The line does not matter in this run: leases are off (lease=0).', {}, SEARCH_TIME);

@@ -14,6 +14,7 @@ import {
   currentFrame,
   menuButton,
   openDrawer,
+  openExperimentTab,
   openScenario,
   renderPage,
   runUntil,
@@ -65,7 +66,7 @@ describe('the Disks drawer', () => {
   it('slows down commits when the disks get slower', { tags: ['soak'] }, async () => {
     await openScenario(HEALTHY.replace('clients=2', 'clients=1 jitter=0ms reads=0%'));
     const fast = await commitLatency();
-    const drawer = await openDrawer('Tools', 'Disks');
+    const drawer = await openExperimentTab('Disks');
     const event = await waitForFrame();
     fireEvent.click(drawer.getByRole('radio', { name: /^Spinning/ }));
     await waitFor(() => expect(currentFrame().config.syncMicros).toBeGreaterThan(5_000));
@@ -78,7 +79,7 @@ describe('the Disks drawer', () => {
   });
 
   it('changes one node’s latency by keyboard, and resets it', { tags: ['soak'] }, async () => {
-    const drawer = await openDrawer('Tools', 'Disks');
+    const drawer = await openExperimentTab('Disks');
     fireEvent.click(drawer.getByRole('radio', { name: 'Each node' }));
     press(drawer.getByRole('slider', { name: 'n2' }), 'PageUp', 10);
     await waitFor(() => expect(node(2).disk.syncMicros).toBeGreaterThan(2_000));
@@ -91,7 +92,7 @@ describe('the Disks drawer', () => {
 
 describe('the other drawers', () => {
   it('partition the leader from the others, and heal the partition', async () => {
-    const drawer = await openDrawer('Tools', 'Network');
+    const drawer = await openExperimentTab('Network');
     fireEvent.click(drawer.getByRole('button', { name: 'Leader alone' }));
     fireEvent.click(drawer.getByRole('button', { name: 'Partition the network' }));
     await waitFor(() => expect(currentFrame().cuts).toHaveLength(4));
@@ -103,7 +104,7 @@ describe('the other drawers', () => {
   });
 
   it('change and reset the loss rate during a run', async () => {
-    const drawer = await openDrawer('Tools', 'Network');
+    const drawer = await openExperimentTab('Network');
     press(drawer.getByRole('slider', { name: 'Loss' }), 'PageUp', 3);
     await waitFor(() => expect(currentFrame().config.lossPpm).toBeGreaterThan(0));
     await settle();
@@ -112,7 +113,7 @@ describe('the other drawers', () => {
   });
 
   it('offer a new run for seven nodes', async () => {
-    const drawer = await openDrawer('Tools', 'Cluster');
+    const drawer = await openExperimentTab('Cluster');
     press(drawer.getByRole('slider', { name: 'Nodes' }), 'ArrowRight', 4);
     const offer = await drawer.findByRole('region', { name: 'New run' });
     expect(offer.textContent).toContain('7');
@@ -124,7 +125,7 @@ describe('the other drawers', () => {
   });
 
   it('ask before a rule is disabled, and then show a warning', async () => {
-    const drawer = await openDrawer('Tools', 'Break a rule');
+    const drawer = await openExperimentTab('Rules');
     fireEvent.click(drawer.getByRole('switch', { name: 'Own value' }));
     fireEvent.click(drawer.getByRole('button', { name: 'Start the unsafe run' }));
     fireEvent.click(within(await screen.findByRole('dialog')).getByRole('button', { name: 'Start anyway' }));
@@ -156,7 +157,7 @@ describe('the command form', () => {
   const acknowledgedOwn = () => currentFrame().clients.reduce((sum, c) => sum + (c.name.startsWith('you') ? c.acknowledged : 0), 0);
 
   it('sends a command that is chosen, applied on every node, and answered', async () => {
-    const drawer = await openDrawer('Tools', 'Clients');
+    const drawer = await openExperimentTab('Clients');
     type(drawer.getByRole('textbox', { name: 'Key' }), 'key');
     type(drawer.getByRole('textbox', { name: 'Value' }), '42');
     fireEvent.click(drawer.getByRole('button', { name: 'Send' }));
@@ -176,7 +177,7 @@ describe('the command form', () => {
   });
 
   it('also sends get, delete and compare-and-set through the log', { tags: ['soak'] }, async () => {
-    const drawer = await openDrawer('Tools', 'Clients');
+    const drawer = await openExperimentTab('Clients');
     type(drawer.getByRole('textbox', { name: 'Key' }), 'mine');
     for (const [operation, text] of Object.entries({ put: 'mine=5', get: '5', 'compare-and-set': 'mine', delete: 'mine' })) {
       fireEvent.click(drawer.getByRole('radio', { name: operation }));
@@ -193,7 +194,7 @@ describe('the command form', () => {
 
   it('shows an error next to an invalid field, and sends nothing', async () => {
     const event = await waitForFrame();
-    const drawer = await openDrawer('Tools', 'Clients');
+    const drawer = await openExperimentTab('Clients');
     type(drawer.getByRole('textbox', { name: 'Key' }), 'two words');
     fireEvent.click(drawer.getByRole('button', { name: 'Send' }));
     expect((await drawer.findByRole('alert')).textContent).toContain('Enter a key without spaces.');
@@ -203,7 +204,7 @@ describe('the command form', () => {
 
 describe('the menus', () => {
   it('crash, restart, isolate and heal', async () => {
-    const drawer = await openDrawer('Tools', 'Cluster');
+    const drawer = await openExperimentTab('Cluster');
     expect(document.activeElement?.className).toContain('drawer-body');
     fireEvent.click(drawer.getByRole('button', { name: 'Crash n2' }));
     await waitFor(() => expect(card(2).dataset['status']).toBe('crashed'));
@@ -305,7 +306,7 @@ describe('an assignment’s allowed actions', () => {
     const branch = useRunState.getState().run!.branches[0]!.id;
     const text = 'Elect n2.\n\ngoal leader n2\nallow partitions sync';
     await act(() => engine.request('put-bookmark', { bookmark: { branch, event, title: 'A task', text } }));
-    const cluster = await openDrawer('Tools', 'Cluster');
+    const cluster = await openExperimentTab('Cluster');
     const isLocked = (name: string) => cluster.getByRole('button', { name }).getAttribute('aria-disabled') === 'true';
     expect(['Crash n1', 'Power failure', 'Add a node', 'Isolate n1'].map(isLocked)).toEqual([true, true, true, false]);
     const crash = cluster.getByRole('button', { name: 'Crash n1' });

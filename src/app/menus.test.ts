@@ -1,16 +1,18 @@
 // The size of the header's menus, and the menu paths that the docs and the built-in texts name.
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { getCommand, listMenuSections, TASK_MENU_GROUPS, TASK_MENUS, type MenuName } from '../ui/state/controls/commands.ts';
+import { getCommand, listMenuSections, TASK_MENUS, type MenuName } from '../ui/state/controls/commands.ts';
+import { featureRegistry } from '../ui/state/feature-registry.ts';
 import './features.ts';
+import { listDrawerTabs } from './shell/drawer-groups.ts';
 
 const labelsOf = (menu: MenuName): readonly string[] =>
   listMenuSections(menu)
     .flat()
     .map((id) => getCommand(id).label.replace('…', ''));
 
-it('has at most 25 entries in the task menus', () => {
-  expect(TASK_MENU_GROUPS.flatMap(labelsOf).length).toBeLessThanOrEqual(25);
+it('has at most 18 entries in the task menus', () => {
+  expect(TASK_MENUS.flatMap(labelsOf).length).toBeLessThanOrEqual(18);
 });
 
 it('sorts the entries of all features into sections', () => {
@@ -19,15 +21,23 @@ it('sorts the entries of all features into sections', () => {
     ['runs', 'open'],
   ]);
   expect(listMenuSections('Compare')).toEqual([['whatIf', 'measure', 'branches', 'compare']]);
+  expect(listMenuSections('Present')).toEqual([['lecture', 'lectureOnOneScreen']]);
+  expect(listMenuSections('Homework')).toEqual([['makeAssignment', 'grade', 'handouts']]);
 });
 
 const helpDrawer = readFileSync('src/app/shell/HelpDrawer.tsx', 'utf8');
 const ENTRIES: ReadonlyMap<string, readonly string[]> = new Map([
-  ...Object.entries({ ...TASK_MENUS, Share: ['Share'] as const }).map(([menu, groups]) => [menu, groups.flatMap(labelsOf)] as const),
+  ...([...TASK_MENUS, 'Share', 'Present', 'Homework'] as const).map((menu) => [menu, labelsOf(menu)] as const),
+  [
+    'Experiment',
+    listDrawerTabs('cluster')
+      .map((name) => featureRegistry.drawers.get(name)!)
+      .map(({ tabLabel, title }) => tabLabel ?? title),
+  ],
   ['Help', [...helpDrawer.matchAll(/command="(\w+)"/g)].map(([, id]) => getCommand(id as never).label.replace('…', ''))],
 ]);
 /** Includes the menus of earlier releases, which no text may name. */
-const MENU = `(${[...ENTRIES.keys(), 'Setup', 'Faults', 'File', 'Experiment', 'Analyze'].join('|')})`;
+const MENU = `(${[...ENTRIES.keys(), 'Setup', 'Faults', 'File', 'Analyze'].join('|')})`;
 
 /** Returns the paths such as "Learn > Practice" and the phrases such as "the Teach menu" that lead nowhere. */
 function findWrongMenuPaths(source: string): readonly string[] {

@@ -135,3 +135,11 @@ export async function openDrawer(menu: string, name: string): Promise<BoundFunct
   await settle();
   return within(screen.getByRole('complementary', { name }));
 }
+
+/** Opens a tab of Tools > Experiment, and returns queries for its content. */
+export async function openExperimentTab(tab: string): Promise<BoundFunctions<typeof queries>> {
+  await chooseMenuEntry('Tools', 'Experiment');
+  fireEvent.click(await within(await screen.findByRole('radiogroup', { name: 'Section' })).findByRole('radio', { name: tab }));
+  await settle();
+  return within(document.getElementById('drawer')!);
+}

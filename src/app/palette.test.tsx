@@ -126,6 +126,19 @@ describe('the palette’s entries', () => {
     expect(findFirst(1, 'crash the l')).toEqual(['Command crashLeader']);
   });
 
+  it.each([
+    ['Network', 'network'],
+    ['Break a rule', 'breakRule'],
+    ['Present on two screens', 'lecture'],
+    ['Present on this screen', 'lectureOnOneScreen'],
+    ['Make an assignment', 'makeAssignment'],
+    ['Grade submissions', 'grade'],
+    ['Exams and handouts', 'handouts'],
+    ['Continue learning', 'continuePath'],
+  ])('for “%s”, which no header menu lists, begin with its command', (query, id) => {
+    expect(findFirst(1, query)).toEqual([`Command ${id}`]);
+  });
+
   it.each(['asdf qwer', 'best pizza in town', 'how do I bake a cake?', '?!'])('do not match “%s”', (query) => {
     expect(findFirst(1, query)).toEqual([]);
   });

@@ -5,35 +5,36 @@ import { openDialogAfterTransitions } from '../../ui/state/runs/run-scope.ts';
 import { currentMode } from '../../ui/state/engine/run-mode.ts';
 
 export const TOOL_COMMANDS = {
+  experiment: {
+    label: 'Experiment',
+    tooltip: () => `Change the cluster, network${currentMode().hasClients ? ', disks or clients' : ' or disks'}, or break a rule.`,
+    menu: { name: 'Tools', order: 10 },
+    ...opensDrawer('cluster'),
+  },
   cluster: {
     label: 'Cluster',
     tooltip: () => (currentMode().hasLog ? 'Size, node faults, members, elections and checkpoints.' : 'Size, node faults and backoff.'),
-    menu: { name: 'Experiment', order: 10 },
     ...opensDrawer('cluster'),
   },
   network: {
     label: 'Network',
     tooltip: 'Latency, message loss, partitions and regions.',
-    menu: { name: 'Experiment', order: 11 },
     ...opensDrawer('network'),
   },
   disks: {
     label: 'Disks',
     tooltip: 'fsync latency, group commit and disk faults.',
-    menu: { name: 'Experiment', order: 12 },
     ...opensDrawer('disks'),
   },
   clients: {
     label: 'Clients',
     requires: 'hasClients',
     tooltip: 'Set the load, or send your own commands.',
-    menu: { name: 'Experiment', order: 13 },
     ...opensDrawer('clients'),
   },
   breakRule: {
     label: 'Break a rule',
     tooltip: 'Disable a safety rule and see what goes wrong.',
-    menu: { name: 'Experiment', order: 14 },
     ...opensDrawer('break-rule'),
   },
   nodeFaults: {
@@ -51,21 +52,33 @@ export const TOOL_COMMANDS = {
   invariants: {
     label: 'Invariants',
     tooltip: () => `Check safety${currentMode().hasClients ? ' and linearizability' : ''}, or search for a violation.`,
-    menu: { name: 'Analyze', order: 10 },
+    menu: { name: 'Tools', order: 20 },
     ...opensDrawer('checks'),
   },
   metrics: {
     label: 'Metrics',
     requires: 'hasClients',
     tooltip: 'Latency, throughput and message counts.',
-    menu: { name: 'Analyze', order: 11 },
+    menu: { name: 'Tools', order: 21 },
     ...opensDrawer('numbers'),
   },
   comparisons: {
     label: 'Compare…',
     tooltip: () => (currentMode().hasLog ? 'Settings, branches, regions, or Multi-Paxos and Raft.' : 'Two branches of this run.'),
-    menu: { name: 'Analyze', order: 12 },
+    menu: { name: 'Tools', order: 22 },
     run: () => openDialogAfterTransitions('comparisons'),
+  },
+  presenting: {
+    label: 'Present…',
+    tooltip: 'Show this run to a class, on one screen or two.',
+    menu: { name: 'Teach', order: 19 },
+    run: () => openDialogAfterTransitions('presenting'),
+  },
+  homework: {
+    label: 'Homework…',
+    tooltip: 'Assignments, grading, exams and handouts.',
+    menu: { name: 'Teach', order: 31 },
+    run: () => openDialogAfterTransitions('homework'),
   },
   help: { label: 'Help', ...opensDrawer('help') },
 } satisfies Record<string, AppCommand>;

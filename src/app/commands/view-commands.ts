@@ -31,7 +31,7 @@ export const VIEW_COMMANDS = {
   allPanels: {
     label: 'All panels',
     tooltip: 'Adds the event list, the inspector and a timeline.',
-    menu: { name: 'Layout', order: 10 },
+    menu: { name: 'Tools', order: 30 },
     isChecked: () => useUiState.getState().view === 'panels',
     run: showAllPanels,
   },

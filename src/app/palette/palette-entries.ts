@@ -9,7 +9,7 @@ import {
   listMenuSections,
   resolveAppCommandText,
   runCommand,
-  TASK_MENU_GROUPS,
+  TASK_MENUS,
   isCommandOffered,
 } from '../../ui/state/controls/commands.ts';
 import { featureRegistry, type CommandId } from '../../ui/state/feature-registry.ts';
@@ -74,7 +74,7 @@ export const listPaletteEntries = (course: Course | null = null): readonly Palet
 function listCommandEntries(): readonly PaletteEntry[] {
   const terms = currentTerms();
   const state = useRunState.getState();
-  const inMenus = TASK_MENU_GROUPS.flatMap((name) => listMenuSections(name).flat());
+  const inMenus = TASK_MENUS.flatMap((name) => listMenuSections(name).flat());
   return [...new Set([...inMenus, ...featureRegistry.commands.keys()])]
     .filter((id) => isCommandOffered(id))
     .map((id) => [id, getCommand(id)] as const)

@@ -80,7 +80,7 @@ function HeaderMenus() {
   const isHelpOpen = useUiState((c) => c.drawer === 'help');
   return (
     <>
-      {(Object.keys(TASK_MENUS) as (keyof typeof TASK_MENUS)[]).map((name) => (
+      {TASK_MENUS.map((name) => (
         <TaskMenu key={name} name={name} />
       ))}
       <IconButton
@@ -100,7 +100,7 @@ function HeaderMenus() {
         aria-expanded={isHelpOpen}
         onClick={() => toggleDrawer('help')}
       />
-      <CommandMenu groups={['Share']}>
+      <CommandMenu name="Share">
         <Button aria-label="Share">Share</Button>
       </CommandMenu>
     </>
@@ -110,7 +110,7 @@ function HeaderMenus() {
 function ProtocolMenu() {
   const { shortTitle } = useTerms();
   return (
-    <CommandMenu groups={['Protocol']}>
+    <CommandMenu name="Protocol">
       <Button variant="quiet" className="shell-protocol" aria-label={`Protocol: ${shortTitle}`}>
         <span translate="no">{shortTitle}</span>
         <ChevronDown className="kit-icon" aria-hidden />

@@ -3,21 +3,14 @@ import { type ReactElement } from 'react';
 import { Button } from '../../ui/kit/Button.tsx';
 import type { CommandId } from '../../ui/state/feature-registry.ts';
 import { Menu, type MenuItem } from '../../ui/kit/Menu.tsx';
-import {
-  getCommand,
-  listMenuSections,
-  resolveAppCommandText,
-  TASK_MENU_GROUPS,
-  TASK_MENUS,
-  type MenuName,
-} from '../../ui/state/controls/commands.ts';
+import { getCommand, listMenuSections, resolveAppCommandText, TASK_MENUS, type MenuName } from '../../ui/state/controls/commands.ts';
 import { useMode, useTerms } from '../../ui/state/engine/run-mode.ts';
 import { secondStageComponent } from '../../ui/panels/load-second-stage.ts';
 
 const OpenRunSummary = secondStageComponent((stage) => stage.OpenRunSummary);
 const SHARED_STEPS_NOTE: MenuItem = { note: <OpenRunSummary /> };
 
-export function CommandMenu({ groups, children }: { readonly groups: readonly MenuName[]; readonly children: ReactElement }) {
+export function CommandMenu({ name, children }: { readonly name: MenuName; readonly children: ReactElement }) {
   const texts = useTerms();
   useMode(); // The entries depend on the mode.
   const toItem = (command: CommandId): MenuItem => {
@@ -25,15 +18,17 @@ export function CommandMenu({ groups, children }: { readonly groups: readonly Me
     // Only some commands have an icon, so icons would misalign the labels.
     return { command, icon: undefined, sentence: tooltip && resolveAppCommandText(tooltip, texts) };
   };
-  const items =
-    groups.length > 1
-      ? listUnderHeadings(groups, toItem)
-      : listMenuSections(groups[0]!).flatMap((section): MenuItem[] => ['line', ...section.map(toItem)]);
-  return <Menu items={[...items.slice(1), ...(groups.includes('Share') ? [SHARED_STEPS_NOTE] : [])]}>{children}</Menu>;
+  const items = listMenuSections(name).flatMap((section): MenuItem[] => ['line', ...section.map(toItem)]);
+  return <Menu items={[...items.slice(1), ...(name === 'Share' ? [SHARED_STEPS_NOTE] : [])]}>{children}</Menu>;
 }
 
-const listUnderHeadings = (groups: readonly MenuName[], toItem: (command: CommandId) => MenuItem): MenuItem[] =>
-  groups.flatMap((heading): MenuItem[] => ['line', { heading }, ...listMenuSections(heading).flat().map(toItem)]);
+const listUnderHeading = (heading: MenuName): MenuItem[] => [
+  'line',
+  { heading },
+  ...listMenuSections(heading)
+    .flat()
+    .map((command) => ({ command, icon: undefined })),
+];
 
 /** A phone has one menu with everything, which leaves more room for the board. */
 export function PhoneMenu() {
@@ -41,7 +36,7 @@ export function PhoneMenu() {
   const items: MenuItem[] = [
     { command: 'palette', label: 'Search', icon: undefined },
     { command: 'help' },
-    ...listUnderHeadings([...TASK_MENU_GROUPS, 'Protocol', 'Share'], (command) => ({ command, icon: undefined })),
+    ...([...TASK_MENUS, 'Protocol', 'Share'] as const).flatMap(listUnderHeading),
     SHARED_STEPS_NOTE,
   ];
   return (
@@ -51,9 +46,9 @@ export function PhoneMenu() {
   );
 }
 
-export function TaskMenu({ name }: { readonly name: keyof typeof TASK_MENUS }) {
+export function TaskMenu({ name }: { readonly name: (typeof TASK_MENUS)[number] }) {
   return (
-    <CommandMenu groups={TASK_MENUS[name]}>
+    <CommandMenu name={name}>
       <Button variant="quiet" aria-label={name}>
         {name}
       </Button>

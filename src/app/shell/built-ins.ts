@@ -3,7 +3,7 @@ import type { Feature } from '../../ui/state/feature-registry.ts';
 import { lazyComponent } from '../../ui/state/page/lazy-component.ts';
 
 export const shellManifest: Feature<{
-  dialogs: 'keys' | 'legend' | 'until' | 'rules' | 'disk' | 'appearance' | 'comparisons' | 'propose';
+  dialogs: 'keys' | 'legend' | 'until' | 'rules' | 'disk' | 'appearance' | 'comparisons' | 'presenting' | 'homework' | 'propose';
   drawers: 'worlds' | 'cluster' | 'network' | 'disks' | 'clients' | 'break-rule' | 'checks' | 'numbers' | 'help';
 }> = {
   start: async () => (await import('../../ui/state/content/content.ts')).initContentStore(),
@@ -15,7 +15,9 @@ export const shellManifest: Feature<{
     disk: lazyComponent(async () => (await import('../../ui/panels/inspector/DiskDialog.tsx')).DiskDialog),
     propose: lazyComponent(async () => (await import('../../ui/panels/guided/ProposalDialog.tsx')).ProposalDialog),
     appearance: lazyComponent(async () => (await import('./AppearanceDialog.tsx')).AppearanceDialog),
-    comparisons: lazyComponent(async () => (await import('./CompareChooser.tsx')).CompareChooser),
+    comparisons: lazyComponent(async () => (await import('./CommandChooser.tsx')).CompareChooser),
+    presenting: lazyComponent(async () => (await import('./CommandChooser.tsx')).PresentChooser),
+    homework: lazyComponent(async () => (await import('./CommandChooser.tsx')).HomeworkChooser),
   },
   drawers: {
     worlds: {

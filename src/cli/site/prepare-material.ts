@@ -126,7 +126,7 @@ async function challengeToTrace(path: string, assignment: GradableAssignment, re
 async function prepareTrace(name: string, complete: string, reporter: ProgressReporter): Promise<Material | string> {
   const original = readTraceOrThrow({ name, text: complete }); // Only a valid trace has a student copy.
   if (original.run.header.student !== undefined || listOmittedContent(complete).includes('work'))
-    return 'it contains work on an assignment. Publish the file from Teach > Make an assignment instead.';
+    return 'it contains work on an assignment. Publish the file from Teach > Homework > Make an assignment instead.';
   const text = await copyForStudents(complete);
   const file = readTraceOrThrow({ name, text });
   const { title, author, notes, branches } = file.run;

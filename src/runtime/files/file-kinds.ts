@@ -24,12 +24,15 @@ const FILE_KINDS = {
   lesson: { label: 'a lesson', advice: 'Open it in the page, or use “synod lesson” or “synod handout”.' },
   code: { label: 'rule code', advice: 'Paste it into the editor of Build Paxos, or use “synod test”.' },
   backup: { label: 'a backup', advice: 'To restore it, choose Restore under My runs in the page.' },
-  answers: { label: 'a file of lesson answers', advice: 'To see it, add it under Teach > Grade submissions in the page.' },
+  answers: { label: 'a file of lesson answers', advice: 'To see it, add it under Teach > Homework > Grade submissions in the page.' },
   events: { label: 'a file of event lines', advice: 'Check it on the command line with “synod check”.' },
   history: { label: 'a client history', advice: 'Check it on the command line with “synod check”.' },
   log: { label: 'the log of another program', advice: 'To draw it, open it in the page, or use “synod export --format svg”.' },
   table: { label: 'a table of logs', advice: 'Paste it into the page, or use “synod table”.' },
-  gradebook: { label: 'a gradebook', advice: 'Add it under Teach > Grade submissions in the page, or use “synod grade --gradebook”.' },
+  gradebook: {
+    label: 'a gradebook',
+    advice: 'Add it under Teach > Homework > Grade submissions in the page, or use “synod grade --gradebook”.',
+  },
   sequence: { label: 'a sequence of Paxos messages', advice: 'Paste it into the page, or use “synod table”.' },
 } as const;
 

@@ -9,7 +9,7 @@ export const handoutsManifest: Feature<{ dialogs: 'handouts'; commands: 'handout
     handouts: {
       label: 'Exams and handouts…',
       tooltip: 'Exam variants with an answer key, handouts, teacher notes and Moodle quizzes.',
-      menu: { name: 'Teach', order: 31 },
+      menu: { name: 'Homework', order: 12 },
       run: () => openDialogAfterTransitions('handouts'),
     },
   },

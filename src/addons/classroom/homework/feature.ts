@@ -16,13 +16,13 @@ export const homeworkManifest: Feature<{
     makeAssignment: {
       label: 'Make an assignment…',
       tooltip: 'Set a question and goals, starting from the current event.',
-      menu: { name: 'Teach', order: 32 },
+      menu: { name: 'Homework', order: 10 },
       run: () => openDialogAfterTransitions('assign'),
     },
     grade: {
       label: 'Grade submissions…',
       tooltip: 'Check files, a folder or a ZIP from your students.',
-      menu: { name: 'Teach', order: 33 },
+      menu: { name: 'Homework', order: 11 },
       run: () => openDialogAfterTransitions('grades'),
     },
   },

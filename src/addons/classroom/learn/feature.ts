@@ -29,7 +29,6 @@ export const learnManifest: Feature<{
       label: 'Continue learning',
       tooltip: 'Start lesson 1, or open your first unfinished item.',
       keywords: 'beginner, new to Paxos, where do I start',
-      menu: { name: 'Learn', order: 10 },
       run: () => runTransition(async () => (await import('./state/path-progress.ts')).continuePath()),
     },
     lessons: {

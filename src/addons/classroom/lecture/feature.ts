@@ -32,7 +32,7 @@ export const lectureManifest: Feature<{
     lecture: {
       label: 'Present on two screens',
       tooltip: 'Opens a projector window. Your notes stay here.',
-      menu: { name: 'Teach', order: 11 },
+      menu: { name: 'Present', order: 10 },
       shortcut: { key: 'Shift+F', group: 'Page' },
       before: 'theme',
       run: () => startPresenting('two'),
@@ -40,7 +40,7 @@ export const lectureManifest: Feature<{
     lectureOnOneScreen: {
       label: 'Present on this screen',
       tooltip: 'Shows the audience view. Press Esc to end.',
-      menu: { name: 'Teach', order: 12 },
+      menu: { name: 'Present', order: 11 },
       run: () => startPresenting('one'),
     },
     endLecture: { label: 'End the lecture', run: async () => (await import('./state/lecture.ts')).endLecture() },

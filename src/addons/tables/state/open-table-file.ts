@@ -36,7 +36,7 @@ export async function openTableFile(file: File): Promise<OpenRunResult | null> {
   }
   const advice =
     /\.(csv|xlsx)$/i.test(file.name) && read.refusedText !== undefined
-      ? ' If the file is a gradebook, open it in Teach > Grade submissions.'
+      ? ' If the file is a gradebook, open it in Teach > Homework > Grade submissions.'
       : '';
   const { refusedText } = read;
   const review = (): void => {

@@ -16,18 +16,14 @@ export type AppCommandText = string | ((terms: Terms) => string);
 
 export const resolveAppCommandText = (text: AppCommandText, terms: Terms): string => (typeof text === 'string' ? text : text(terms));
 
-/** The header's task menus, in order, and the groups of commands in each. A menu with several groups shows their names as headings. */
-export const TASK_MENUS = {
-  Scenarios: ['Scenarios'],
-  Learn: ['Learn'],
-  Teach: ['Teach'],
-  Tools: ['Experiment', 'Analyze', 'Layout'],
-} as const;
+/** The header's task menus, in order. */
+export const TASK_MENUS = ['Scenarios', 'Learn', 'Teach', 'Tools'] as const;
 
-export const TASK_MENU_GROUPS = Object.values(TASK_MENUS).flat();
+/** A chooser is a dialog with a list of commands. The menu entry of the same name opens it. */
+export type ChooserName = 'Compare' | 'Present' | 'Homework';
 
-/** `Protocol` and `Share` are the header's other menus. `Compare` is the list in the dialog that Tools > Compare opens. */
-export type MenuName = (typeof TASK_MENU_GROUPS)[number] | 'Protocol' | 'Share' | 'Compare';
+/** `Protocol` and `Share` are the header's other menus. */
+export type MenuName = (typeof TASK_MENUS)[number] | ChooserName | 'Protocol' | 'Share';
 
 interface MenuPlacement {
   readonly name: MenuName;

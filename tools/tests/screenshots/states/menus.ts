@@ -19,6 +19,14 @@ const headerMenu =
     await expect(t.page.getByRole('menu')).toBeVisible();
   };
 
+const chooser =
+  (menu: string, entry: string): ScreenshotSetup =>
+  async (t) => {
+    await t.open();
+    await t.lab.choose(menu, entry);
+    await expect(t.page.getByRole('dialog')).toBeVisible();
+  };
+
 export const MENU_SCREENSHOTS: ScreenshotSetups = {
   'menu-node': async (t) => {
     await t.world('leader-dies');
@@ -41,11 +49,9 @@ export const MENU_SCREENSHOTS: ScreenshotSetups = {
     await rightClickCenter(t, t.page.locator('.cluster-body'));
   },
   ...Object.fromEntries(HEADER_MENUS.map((name) => [`menu-${name.toLowerCase()}`, headerMenu(name)])),
-  'menu-compare': async (t) => {
-    await t.open();
-    await t.lab.choose('Tools', 'Compare');
-    await expect(t.page.getByRole('dialog')).toBeVisible();
-  },
+  'menu-compare': chooser('Tools', 'Compare'),
+  'menu-present': chooser('Teach', 'Present'),
+  'menu-homework': chooser('Teach', 'Homework'),
   'menu-appearance': async (t) => {
     await t.open();
     await t.lab.command('Theme, panels and notation…');
