@@ -3,7 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { MAX_LECTURE_PARTS, readLectureFile, writeLectureFile } from './lecture-file.ts';
 
 const LECTURE = { title: 'Week 3: “failover” <b>', parts: ['{"format":"synod-trace"}\n', 'שלום\n'] };
-const errorOf = (text) => readLectureFile(text, 'week3').error;
+
+function errorOf(text: string): string | undefined {
+  const read = readLectureFile(text, 'week3');
+  return read.ok ? undefined : read.error;
+}
 
 describe('a lecture file', () => {
   it('keeps the title and the order of the parts', () => {
