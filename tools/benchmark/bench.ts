@@ -26,6 +26,7 @@ import {
 } from './bench-sections.ts';
 import { benchmarkTableSolvers } from './bench-tables.ts';
 import { benchmarkRuleCheck } from './bench-rule-code.ts';
+import { benchmarkCalls } from './calls/bench-calls.ts';
 
 async function main(): Promise<void> {
   const options = readArgumentsOrExit(BENCH_USAGE, parseBenchOptions);
@@ -34,7 +35,8 @@ async function main(): Promise<void> {
   const engine = parts.includes('node') ? await benchmarkEngine(options, print) : {};
   const app = parts.includes('firstStep') || parts.includes('load') ? await benchmarkApp(options) : {};
   for (const result of Object.values(app)) print('why' in result ? result.why : formatTable(result.name, result.figures));
-  if (options.json) process.stdout.write(`${JSON.stringify({ node: process.version, ...options, ...engine, ...app }, null, 1)}\n`);
+  const calls = parts.includes('calls') ? await benchmarkCalls(options, print) : [];
+  if (options.json) process.stdout.write(`${JSON.stringify({ node: process.version, ...options, ...engine, ...app, calls }, null, 1)}\n`);
 }
 
 async function benchmarkEngine(options: BenchOptions, print: (text: string) => void): Promise<object> {

@@ -43,7 +43,7 @@ test.describe('benchmarks', () => {
 
   testJob('bench', 'measures Node, the worker, a long run, the page and a baseline', async (script) => {
     type Section = { readonly figures: BenchMetric[] };
-    const output = await script.run(...SMALL, '--long', '150000', '--baseline', 'dist', '--json');
+    const output = await script.run(...SMALL, '--long', '150000', '--scale', '1', '--baseline', 'dist', '--json');
     const result = JSON.parse(output) as Section & Record<'paired' | 'browser' | 'firstStep' | 'board' | 'load' | 'page', Section>;
     const figures = [result, result.paired, result.browser, result.firstStep, result.board, result.load, result.page].flatMap(
       (section) => section.figures,
@@ -81,6 +81,11 @@ test.describe('benchmarks', () => {
     expect(output).toMatch(/^time to the first step : baseline +\d/m);
     expect(output).toMatch(/^baseline: animation frames +\d/m);
     expect(output).not.toMatch(/NaN|bare loop/);
+  });
+
+  testJob('bench', '--only', async (script) => {
+    const output = await script.run(...words('--only verify,library-read --rounds 1 --baseline dist'));
+    expect(output.match(/^\| \S+(?= \| .* \| [\d.]+ \/ [\d.]+ \| [\d.]+ \/ [\d.]+)/gm)).toEqual(['| verify', '| library-read']);
   });
 
   testJob('bench', '--first-step', async (script) => {
