@@ -26,7 +26,8 @@ function toCourseEntry(item: CourseEntry): PaletteEntry {
   const entry = { id: `course:${id}`, title, keywords: id, isAuthored: true, run: (): void => void openCourseLink(id) };
   if (isCourseMedia(item)) return { ...entry, kind: item.kind };
   const described: PaletteEntry = { ...entry, kind: item.kind === 'Run' ? 'Lecture' : item.kind, description: item.description };
-  const lesson = item.kind === 'Lesson' ? parseLesson(item.text).lesson : null;
+  if (item.kind !== 'Lesson') return described;
+  const { lesson } = parseLesson(item.text);
   if (lesson === null) return described;
   // The link stores or corrects the student's copy, which then holds the progress.
   const openStop = async (stop: number): Promise<void> => {

@@ -11,7 +11,7 @@ const STUDENT_COPY_SUFFIX = /(?<=.)[-_ ]+\(?student[-_ ]copy\)?( ?\(\d+\))?$/i;
 
 const withoutCopySuffix = (name: string): string => name.replace(STUDENT_COPY_SUFFIX, '');
 
-const stemOf = (path: string): string => basename(path).replace(/(\.synod)?\.\w+$/i, '');
+const stemOf = (path: string): string => basename(path).replace(/(\.synod(-lecture)?)?\.\w+$/i, '');
 
 /** Two leading digits only set the order, so that reordering a course keeps its addresses. */
 const itemNameOf = (path: string): string => stemOf(path).replace(ORDER_PREFIX, '');
@@ -65,6 +65,18 @@ export function nameItems(files: readonly PublishedFile[]): readonly ItemName[] 
     const aliases = [...new Set([releasedId, shortId, longId])].filter((alias) => alias !== id);
     return { id, aliases, releasedId, defaultTitle: toTitle(withoutCopySuffix(titleName)) };
   });
+}
+
+/** A part is named after its title, so that reordering a lecture keeps its addresses and the students' answers. */
+export function nameParts(titles: readonly string[]): readonly string[] {
+  const names = new Set<string>();
+  for (const title of titles) {
+    const stem = titleToLessonId(title) || 'part';
+    let name = stem;
+    for (let number = 2; names.has(name); number++) name = `${stem}-${number}`;
+    names.add(name);
+  }
+  return [...names];
 }
 
 const rankOf = ({ kind, releasedId, shortId }: IdCandidates): number =>

@@ -2,7 +2,7 @@
 // neither the file's comments nor private notes.
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { currentNotation, formatFragment, formatWordList, notationOf, printNotation, truncateText } from '../../base/index.ts';
+import { currentNotation, formatFragment, formatWordList, notationOf, pluralize, printNotation, truncateText } from '../../base/index.ts';
 import { ANNOTATION_LIMITS } from '../../core/history/run-annotations.ts';
 import { drainGenerator } from '../../core/history/searching.ts';
 import { printAssignment } from '../../core/scenario/assignment.ts';
@@ -10,14 +10,15 @@ import { declaredEngineVersion } from '../../core/scenario/engine-line.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 import { deflateText, toBase64url } from '../../core/trace/compression.ts';
 import { buildStandalonePage, standaloneTemplateNameOf, type EmbeddedRun } from '../../core/trace/standalone-page.ts';
+import { readLectureFile, writeLectureFile } from '../../core/trace/lecture-file.ts';
 import { writeTrace } from '../../core/trace/trace-file.ts';
 import { truncatedRunDigests, truncateRun } from '../../core/trace/truncate-run.ts';
 import { findAssignmentInTrace, loadAssignment, type GradableAssignment } from '../../addons/classroom/homework/job/load-assignment.ts';
 import type { CourseItem } from '../../addons/classroom/learn/model/course.ts';
 import { withEngineVersionField } from '../../addons/classroom/lessons/model/engine-field.ts';
 import { parseLesson } from '../../addons/classroom/lessons/model/parse-lesson.ts';
-import { detectTraceEngine, isTraceText } from '../../runtime/engines/trace-engine.ts';
-import { UserFacingError } from '../../runtime/host/rejected-error.ts';
+import { isTraceText } from '../../runtime/engines/trace-engine.ts';
+import { unwrapOrReject, UserFacingError } from '../../runtime/host/rejected-error.ts';
 import { loadCodeForText } from '../../runtime/engines/load-old-runs.ts';
 import { verifyTraceDigests } from '../../runtime/traces/replay-trace.ts';
 import { makeRunCursor } from '../../runtime/traces/run-walker.ts';
@@ -40,7 +41,8 @@ import { hasRuleCode } from '../../core/syntax/has-rule-code.ts';
 export interface Material {
   /** What students receive. */
   readonly item: Omit<CourseItem, 'id'>;
-  readonly engine: number;
+  /** Only a lecture file has parts. */
+  readonly parts?: readonly Material[];
   /** The traces or scenarios that a run or a lesson shows. */
   readonly runTexts: readonly string[];
   /** An assignment as published, and as written if it is a challenge. Only a challenge's scenario can start on another engine. */
@@ -58,6 +60,7 @@ export function isMarkdownFile(path: string, text: string): boolean {
 export async function prepareMaterial(path: string, text: string, reporter: ProgressReporter): Promise<Material | string> {
   if (isMarkdownFile(path, text)) return prepareLesson(path, text);
   const kind = classifyText(text);
+  if (kind === 'lecture') return prepareLecture(path, text, reporter);
   if (kind === 'challenge') {
     const challenge = await loadChallenge(path, text);
     const material = await prepareTrace(path, await challengeToTrace(path, challenge, reporter), reporter);
@@ -78,7 +81,25 @@ export function withTitle({ item }: Material, defaultTitle: string): Material['i
   return { ...item, title, text: writeTrace({ ...run, title }, digests) };
 }
 
-export async function prepareLesson(path: string, text: string): Promise<Material> {
+async function prepareLecture(path: string, text: string, reporter: ProgressReporter): Promise<Material | string> {
+  const { title, parts: traces } = unwrapOrReject(readLectureFile(text, path));
+  const parts: Material[] = [];
+  for (const [index, trace] of traces.entries()) {
+    const part = await prepareTrace(`${path}, part ${index + 1}`, trace, reporter);
+    if (typeof part === 'string' || part.item.kind === 'Assignment')
+      return `its part ${index + 1} is an assignment. Remove that part, and publish the file from Make an assignment instead.`;
+    parts.push(part);
+  }
+  const published = writeLectureFile({ title, parts: parts.map(({ item }) => item.text) });
+  return {
+    item: { kind: 'Run', title, description: pluralize(parts.length, 'part'), text: published },
+    parts,
+    runTexts: parts.flatMap(({ runTexts }) => runTexts),
+    challenges: [],
+  };
+}
+
+export async function prepareLesson(path: string, text: string): Promise<Material & { readonly engine: number }> {
   const read = parseLesson(text);
   const mistakes = await findLessonMistakes(read);
   if (read.lesson === null || mistakes.length > 0)
@@ -139,7 +160,6 @@ async function prepareTrace(name: string, complete: string, reporter: ProgressRe
   const description = truncateText(assignment?.question.split('\n')[0] ?? '', MAX_DESCRIPTION_LENGTH);
   return {
     item: { kind: assignment === null ? 'Run' : 'Assignment', title: assignment?.title ?? title, description, text },
-    engine: detectTraceEngine(text),
     runTexts: assignment === null ? [text] : [],
     challenges: assignment === null ? [] : [assignment],
   };

@@ -6,6 +6,7 @@ import { formatInteger, parseFragment } from '../../base/index.ts';
 import { drainGenerator } from '../../core/history/searching.ts';
 import { fromBase64url, inflateText } from '../../core/trace/compression.ts';
 import { describeVisibleNote, toStudentLesson } from '../../addons/classroom/lessons/model/student-lesson.ts';
+import { readLectureFile } from '../../core/trace/lecture-file.ts';
 import { findEmbeddedFragment, findEmbeddedTrace } from '../../core/trace/standalone-page.ts';
 import type { CourseMedia } from '../../addons/classroom/learn/model/course.ts';
 import { unwrapOrReject, UserFacingError } from '../../runtime/host/rejected-error.ts';
@@ -20,7 +21,7 @@ export interface PreparedMedia {
   readonly kind: CourseMedia['kind'];
   readonly content: Buffer;
   readonly checksum: string;
-  /** The run, assignment or lesson in a standalone page. */
+  /** The run, lecture, assignment or lesson in a standalone page. */
   readonly embedded: Material | null;
   /** Why the file is not for students, or null. It completes “it is listed, but …”. */
   readonly privateReason: string | null;
@@ -50,16 +51,16 @@ export async function prepareMedia(path: string, reporter: ProgressReporter): Pr
 
 async function inspectWebPage(path: string, media: PreparedMedia, reporter: ProgressReporter): Promise<PreparedMedia | string> {
   const html = media.content.toString();
-  const trace = findEmbeddedTrace(html);
-  if (trace === '') return inspectLessonPage(path, media, findEmbeddedFragment(html));
-  const material = await prepareMaterial(path, trace, reporter);
+  const text = findEmbeddedTrace(html);
+  if (text === '') return inspectLessonPage(path, media, findEmbeddedFragment(html));
+  const material = await prepareMaterial(path, text, reporter);
   if (typeof material === 'string') return material;
-  // Students get the page's own trace, not its student copy.
-  const embedded = material.item.kind === 'Run' ? { ...material, runTexts: [trace] } : material;
-  const privateReason =
-    listOmittedContent(trace).length === 0
-      ? null
-      : 'it contains private notes or actions outside its lecture. List the saved run instead, or export a student copy.';
+  // Students get the page's own traces, not their student copies.
+  const traces = material.parts === undefined ? [text] : unwrapOrReject(readLectureFile(text, path)).parts;
+  const embedded = material.item.kind === 'Run' ? { ...material, runTexts: traces } : material;
+  const privateReason = traces.every((trace) => listOmittedContent(trace).length === 0)
+    ? null
+    : 'it contains private notes or actions outside its lecture. List the saved run instead, or export a student copy.';
   return { ...media, embedded, privateReason };
 }
 

@@ -1,6 +1,13 @@
 // Builds a course from the files that `course.txt` lists. A listed file is never left out: if it must not be published, that is an error.
 import { notateProse, notationOf, printNotation } from '../../base/index.ts';
-import { isCourseMedia, MEDIA_FOLDER, type Course, type CourseEntry, type CourseItem } from '../../addons/classroom/learn/model/course.ts';
+import {
+  isCourseLecture,
+  isCourseMedia,
+  MEDIA_FOLDER,
+  type Course,
+  type CourseEntry,
+  type CourseItem,
+} from '../../addons/classroom/learn/model/course.ts';
 import { UserFacingError } from '../../runtime/host/rejected-error.ts';
 import { readRunSettings, readTraceOrThrow } from '../../runtime/traces/open-source.ts';
 import { printStderr } from '../output.ts';
@@ -8,7 +15,7 @@ import type { ProgressReporter } from '../progress-reporter.ts';
 import type { CourseSelection } from './course-files.ts';
 import { SETTINGS_FILE } from './course-settings.ts';
 import { withTitle, type Material } from './prepare-material.ts';
-import { nameItems, type ItemName } from './item-names.ts';
+import { nameItems, nameParts, type ItemName } from './item-names.ts';
 import { describeFileError, screenFiles, type PreparedFile } from './screen-files.ts';
 import { formatBookmarkQuestion } from '../../core/history/run-annotations.ts';
 import { parseLesson } from '../../addons/classroom/lessons/model/parse-lesson.ts';
@@ -30,30 +37,58 @@ export async function readCourse(selection: CourseSelection, reporter: ProgressR
   const { id, title, notation } = selection.settings;
   const names = nameItems(accepted.map((file) => ({ path: file.path, kind: 'item' in file ? file.item.kind : file.kind })));
   const entriesByPath = new Map<string, CourseEntry>();
+  const items: CourseItem[] = [];
   const mediaFiles = new Map<string, Buffer>();
   for (const [position, file] of accepted.entries()) {
     const name = names[position]!;
     try {
-      const entry = requireDistinct(file.path, toCourseEntry(file, name, position), entriesByPath);
-      entriesByPath.set(file.path, entry);
-      if ('item' in file) warnOfOtherNotation(file.path, file.item, notation);
-      else mediaFiles.set(MEDIA_FOLDER + name.releasedId, file.content);
+      const published = toPublishedFile(file, name, position);
+      entriesByPath.set(file.path, requireDistinct(file.path, published.entry, entriesByPath));
+      items.push(...published.items);
+      for (const item of published.items) warnOfOtherNotation(file.path, item, notation);
+      if ('content' in file) mediaFiles.set(MEDIA_FOLDER + name.releasedId, file.content);
     } catch (error) {
       errors.push(describeFileError(file.path, error));
     }
   }
   const entries = [...entriesByPath.values()];
-  const items = entries.filter((entry): entry is CourseItem => !isCourseMedia(entry));
-  return { course: { ...(id !== null && { id }), title, notation, items, media: entries.filter(isCourseMedia) }, mediaFiles, errors };
+  const [lectures, media] = [entries.filter(isCourseLecture), entries.filter(isCourseMedia)];
+  return {
+    course: { ...(id !== null && { id }), title, notation, items, ...(lectures.length > 0 && { lectures }), media },
+    mediaFiles,
+    errors,
+  };
 }
 
-function toCourseEntry(file: PreparedFile, { id, aliases, releasedId, defaultTitle }: ItemName, position: number): CourseEntry {
-  const ids = { id, ...(aliases.length > 0 && { aliases: [...aliases] }) };
-  if ('item' in file) return { ...ids, ...withTitle(file, defaultTitle) };
-  // The file keeps its released name, because other pages may link directly to it.
-  const url = `${MEDIA_FOLDER}${encodeURIComponent(releasedId)}?v=${file.checksum}`;
-  return { ...ids, kind: file.kind, title: defaultTitle, url, bytes: file.content.length, position };
+interface PublishedFile {
+  /** Its row in the course's list. */
+  readonly entry: CourseEntry;
+  /** What students' browsers store copies of. */
+  readonly items: readonly CourseItem[];
 }
+
+function toPublishedFile(file: PreparedFile, name: ItemName, position: number): PublishedFile {
+  const { releasedId, defaultTitle } = name;
+  const ids = idsOf(name);
+  if ('content' in file) {
+    // The file keeps its released name, because other pages may link directly to it.
+    const url = `${MEDIA_FOLDER}${encodeURIComponent(releasedId)}?v=${file.checksum}`;
+    return { entry: { ...ids, kind: file.kind, title: defaultTitle, url, bytes: file.content.length, position }, items: [] };
+  }
+  if (file.parts === undefined) {
+    const item = { ...ids, ...withTitle(file, defaultTitle) };
+    return { entry: item, items: [item] };
+  }
+  const partNames = nameParts(file.parts.map(({ item }) => item.title));
+  const items = file.parts.map((part, index) => ({ ...idsOf(name, `--${partNames[index]}`), ...withTitle(part, `Part ${index + 1}`) }));
+  const { title, description } = file.item;
+  return { entry: { ...ids, kind: 'Run', title: title || defaultTitle, description, parts: items.map(({ id }) => id) }, items };
+}
+
+const idsOf = ({ id, aliases }: ItemName, suffix = ''): Pick<CourseItem, 'id' | 'aliases'> => ({
+  id: id + suffix,
+  ...(aliases.length > 0 && { aliases: aliases.map((alias) => alias + suffix) }),
+});
 
 function warnOfOtherNotation(name: string, { kind, text }: Material['item'], line: string): void {
   const run = kind === 'Lesson' ? null : readTraceOrThrow({ name, text }).run;

@@ -3,9 +3,10 @@ import { dirname, join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { eachByTier } from '../../base/tier-testing.ts';
 import { readTrace, writeTrace } from '../../core/trace/trace-file.ts';
+import { writeLectureFile } from '../../core/trace/lecture-file.ts';
 import type { Run } from '../../core/history/run.ts';
 import { findAssignmentInTrace } from '../../addons/classroom/homework/job/load-assignment.ts';
-import { findByCourseId, listCourseEntries, type Course } from '../../addons/classroom/learn/model/course.ts';
+import { findByCourseId, listCourseEntries, listLectureParts, type Course } from '../../addons/classroom/learn/model/course.ts';
 import { readTraceOrThrow } from '../../runtime/traces/open-source.ts';
 import { withProgress } from '../progress-reporter.ts';
 import { runCli, useTempFolder } from '../testing.ts';
@@ -175,6 +176,48 @@ describe('a course folder', () => {
 const idsOf = ({ course }: { readonly course: Course }): string[] => course.items.map(({ id }) => id);
 const lessonWith = (scenario: string): string => `# Week 2\n\n## Step\n\n\`\`\`scenario\n${scenario}\`\`\`\n\nText.\n`;
 const NOTES = '# Marks\n\nFor the staff.\n\n## Results\n\nAda has 2 points.\n';
+
+describe('a lecture with several parts', () => {
+  const lectureOf = (...parts: string[]): string => writeLectureFile({ title: 'Failover', parts });
+
+  it('has one address, and a student copy of each part', async () => {
+    const noted = editTrace(await record(`title Election\n${START}`), ({ current }) => ({
+      bookmarks: [{ branch: current, event: 3, title: 'Prepare', text: 'SECRET' }],
+    }));
+    const { course, errors } = await read({
+      'intro.md': LESSON,
+      '02-week-3-student-copy.synod-lecture.json': lectureOf(noted, await record(SOLUTION), noted),
+      'slides.pdf': '%PDF-1.7',
+    });
+    expect(errors).toEqual([]);
+    expect(listCourseEntries(course).map(({ id, title }) => `${id} ${title}`)).toEqual([
+      'intro Majorities',
+      'week-3 Failover',
+      'slides.pdf Slides',
+    ]);
+    expect(listLectureParts(course, course.lectures![0]!).map(({ id, title }) => `${id} ${title}`)).toEqual([
+      'week-3--election Election',
+      'week-3--week-2 Week 2',
+      'week-3--election-2 Election',
+    ]);
+    expect(JSON.stringify(course)).not.toContain('SECRET');
+  });
+
+  it('is refused if a part is damaged, is an assignment, or solves one', { tags: ['slow'] }, async () => {
+    const [start, assignment] = [await record(START), (await read({ 'a.txt': CHALLENGE })).course.items[0]!.text];
+    const { errors } = await read({
+      'homework.txt': CHALLENGE,
+      'damaged.synod-lecture.json': lectureOf(start, start.slice(0, 200)),
+      'task.synod-lecture.json': lectureOf(start, assignment),
+      'solution.synod-lecture.json': lectureOf(start, await record(SOLUTION)),
+    });
+    expect(errors.toSorted()).toEqual([
+      expect.stringMatching(/damaged\.synod-lecture\.json, part 2/),
+      expect.stringContaining('it solves the assignment “Elect n3”'),
+      expect.stringContaining('its part 2 is an assignment'),
+    ]);
+  });
+});
 
 describe('the list in course.txt', () => {
   it('selects the files and their order, and the others are named but not read', { tags: ['slow'] }, async () => {
@@ -414,13 +457,17 @@ describe('media files', () => {
     expect(await findRefusal('a.html', await handout('worksheet'))).toBeNull();
   });
 
-  it('checks the run in a web page for notes and solutions', async () => {
+  it('checks each run in a web page for notes and solutions', async () => {
     const trace = await record(START);
     const withNote = (text: string): string =>
       editTrace(trace, ({ current }) => ({ bookmarks: [{ branch: current, event: 3, title: '1 < 2', text }] }));
     expect(await findRefusal('a.html', toPage(withNote('')))).toBeNull();
     expect(await findRefusal('a.html', toPage(withNote('SECRET')))).toContain('it contains private notes');
     expect(await findRefusal('a.html', toPage(await record(SOLUTION)))).toContain('it solves the assignment');
+    const withPart = (part: string): string => toPage(writeLectureFile({ title: 'A', parts: [trace, part] }));
+    expect(await findRefusal('a.html', withPart(withNote('')))).toBeNull();
+    expect(await findRefusal('a.html', withPart(withNote('SECRET')))).toContain('it contains private notes');
+    expect(await findRefusal('a.html', withPart(await record(SOLUTION)))).toContain('it solves the assignment');
   });
 
   it('checks the lesson in a web page for comments and solutions', async () => {

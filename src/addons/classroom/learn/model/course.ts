@@ -20,6 +20,18 @@ const CourseItemSchema = v.object({
 });
 export type CourseItem = v.InferOutput<typeof CourseItemSchema>;
 
+/** A lecture with several parts. Each part is an item, so it is stored and corrected like any other run. */
+const CourseLectureSchema = v.object({
+  id: v.string(),
+  aliases: AliasesSchema,
+  kind: v.literal('Run'),
+  title: v.string(),
+  description: v.string(),
+  /** The IDs of its items, in order. */
+  parts: v.array(v.string()),
+});
+export type CourseLecture = v.InferOutput<typeof CourseLectureSchema>;
+
 /** A file that the browser displays itself, such as slides or a picture. */
 const CourseMediaSchema = v.object({
   /** Ends in the file's extension, unlike the ID of an item. */
@@ -41,22 +53,31 @@ export const CourseSchema = v.object({
   title: v.string(),
   notation: v.string(),
   items: v.array(CourseItemSchema),
+  lectures: v.exactOptional(v.array(CourseLectureSchema)),
   /** Separate from `items`, because an open page of release 0.2.0 rejects a course with an unknown kind of item. */
   media: v.exactOptional(v.array(CourseMediaSchema)),
 });
 export type Course = v.InferOutput<typeof CourseSchema>;
 
-export type CourseEntry = CourseItem | CourseMedia;
+export type CourseEntry = CourseItem | CourseLecture | CourseMedia;
 
 export const isCourseMedia = (entry: CourseEntry): entry is CourseMedia => 'url' in entry;
+export const isCourseLecture = (entry: CourseEntry): entry is CourseLecture => 'parts' in entry;
+export const isCourseItem = (entry: CourseEntry): entry is CourseItem => 'text' in entry;
+
+export const findLectureOfPart = ({ lectures = [] }: Course, item: string): CourseLecture | undefined =>
+  lectures.find(({ parts }) => parts.includes(item));
+
+export const listLectureParts = ({ items }: Course, { parts }: CourseLecture): CourseItem[] =>
+  parts.flatMap((part) => items.find(({ id }) => id === part) ?? []);
 
 /** The file keeps the released kind `Run` for a lecture. */
 export const kindLabelOf = ({ kind }: Pick<CourseEntry, 'kind'>): string => (kind === 'Run' ? 'Lecture' : kind);
 
-/** Returns the items and the media files in the teacher's order. */
-export function listCourseEntries({ items, media = [] }: Course): CourseEntry[] {
-  const entries: CourseEntry[] = [...items];
-  for (const file of media) entries.splice(file.position, 0, file);
+/** Returns the material in the teacher's order. A lecture takes the place of its parts. */
+export function listCourseEntries(course: Course): CourseEntry[] {
+  const entries: CourseEntry[] = [...new Set(course.items.map((item) => findLectureOfPart(course, item.id) ?? item))];
+  for (const file of course.media ?? []) entries.splice(file.position, 0, file);
   return entries;
 }
 
@@ -70,11 +91,11 @@ export interface CourseRow {
 /** A lesson that was exported from a lecture has its title, and shares its row. */
 export function listCourseRows(course: Course): CourseRow[] {
   const entries = listCourseEntries(course);
-  const find = (kind: CourseItem['kind'], title: string): CourseItem | undefined =>
-    course.items.find((entry) => entry.kind === kind && entry.title === title);
+  const findLecture = (title: string): CourseEntry | undefined => entries.find((entry) => entry.kind === 'Run' && entry.title === title);
+  const findLesson = (title: string): CourseItem | undefined => course.items.find((item) => item.kind === 'Lesson' && item.title === title);
   return entries
-    .filter(({ kind, title }) => kind !== 'Lesson' || find('Run', title) === undefined)
-    .map((entry) => ({ entry, lesson: entry === find('Run', entry.title) ? find('Lesson', entry.title) : undefined }));
+    .filter(({ kind, title }) => kind !== 'Lesson' || findLecture(title) === undefined)
+    .map((entry) => ({ entry, lesson: entry === findLecture(entry.title) ? findLesson(entry.title) : undefined }));
 }
 
 /** Ignores case, accents and Unicode normalization, which a typed address does not share with the ID. */

@@ -6,11 +6,12 @@ import { engine } from '../../../../ui/state/engine/engine-client.ts';
 import { dismissNotice, showNotice } from '../../../../ui/state/page/notices.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { leaveLesson, useUiState, closeDrawer } from '../../../../ui/state/ui-state.ts';
-import { findByCourseId, type Course, type CourseItem } from '../model/course.ts';
+import { findByCourseId, isCourseLecture, type Course, type CourseItem } from '../model/course.ts';
 import { announcedCourse, applyCourseNotation } from './announced-course.ts';
 import { showAssignment } from './path-progress.ts';
 import { afterTransitions, runTransition } from '../../../../ui/state/playback/transitions.ts';
 import { useOpenCourseItem } from './open-item.ts';
+import { findPartToResume, selectCourseLecture } from './course-lecture.ts';
 import { openCourseLesson } from './course-lessons.ts';
 import { showCopyAt } from './correct-copy.ts';
 import { correctOpenRun, openCourseRun } from './course-runs.ts';
@@ -31,6 +32,11 @@ import { fetchCourse } from './fetch-course.ts';
 const SERVER_TIMEOUT_MS = 10_000;
 
 export const useCourse = create<{ readonly course: Course | null; readonly error: string }>()(() => ({ course: null, error: '' }));
+
+const followCourseLecture = (): void => selectCourseLecture(useCourse.getState().course);
+for (const store of [useCourse, useOpenCourseItem]) store.subscribe(followCourseLecture);
+// A correction can replace the student's copy with another run.
+useRunState.subscribe((now, before) => now.run?.id !== before.run?.id && followCourseLecture());
 
 export async function loadCourse(): Promise<Course | null> {
   dismissNotice('course-copy');
@@ -65,7 +71,7 @@ async function loadAndMigrateCourse(): Promise<Course | null> {
 /** Opens `#course=ID`. The front page shows any ID that is not an item's. A run opens at `event`, or else where it was left. */
 export async function openCourseLink(id: string, params: FragmentParams = new Map()): Promise<boolean> {
   const course = await runTransition(loadAndMigrateCourse);
-  const item = findByCourseId(course?.items ?? [], id);
+  const item = course === null ? undefined : await runTransition(() => findItemToOpen(course, id));
   if (item !== undefined) return runTransition(() => openCourseItem(item, params)).finally(closeCoursePage);
   if (course !== null || announcedCourse !== null) {
     showCoursePage(id);
@@ -74,6 +80,11 @@ export async function openCourseLink(id: string, params: FragmentParams = new Ma
   const text = useCourse.getState().error;
   showNotice({ id: 'open', tone: 'error', title: `“${truncateText(id, 60) || 'The course'}” was not opened`, text });
   return false;
+}
+
+async function findItemToOpen(course: Course, id: string): Promise<CourseItem | undefined> {
+  const entry = findByCourseId([...course.items, ...(course.lectures ?? [])], id);
+  return entry !== undefined && isCourseLecture(entry) ? findPartToResume(course, entry) : entry;
 }
 
 async function openCourseItem(item: CourseItem, params: FragmentParams): Promise<boolean> {
@@ -110,6 +121,8 @@ export async function resumeCourseItem(reloaded: FragmentParams): Promise<boolea
   const id = reloaded.get('course') ?? '';
   if (id !== '' && id !== useOpenCourseItem.getState().id) await openCourseLink(id, reloaded);
   else await correctOpenItem();
+  // A presentation is not corrected, but it needs the other parts of its lecture.
+  if (useCourse.getState().course === null && useOpenCourseItem.getState().id !== null) await loadCourse();
   // My runs, the Back button and closing the course's front page all show a copy without its address.
   const correctSoon = (): void => void afterTransitions(correctOpenItem);
   useUiState.subscribe((now, before) => now.dialog === null && before.dialog !== null && correctSoon());

@@ -4,12 +4,12 @@ import { useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { parseLesson } from '../../lessons/model/parse-lesson.ts';
 import { carryProgress } from '../../lessons/state/carry-progress.ts';
-import { isCourseMedia, type CourseEntry } from '../model/course.ts';
+import { isCourseItem, type CourseEntry } from '../model/course.ts';
 import { findStoredLesson, progressIdOf } from './course-origin.ts';
 
 /** A correction reaches the student's copy only when it opens, but a lesson with a changed question must lose its mark before that. */
 export function useIsEntryDone(entry: CourseEntry): boolean {
-  const item = isCourseMedia(entry) ? null : entry;
+  const item = isCourseItem(entry) ? entry : null;
   const progressId = useUserLessons(() => (item === null ? '' : progressIdOf(item)));
   const storedText = useUserLessons(() => (item?.kind === 'Lesson' ? findStoredLesson(item)?.text : undefined));
   const progress = useUiState((state) => state.lessons[progressId]);

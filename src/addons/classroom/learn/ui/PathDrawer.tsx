@@ -2,6 +2,7 @@
 import { CircleCheck, ClipboardList, FolderOpen, Link, PencilLine, Play, RotateCcw, Trash2 } from 'lucide-react';
 import { useEffect, useState, type ReactNode } from 'react';
 import { formatFragment, formatWordList, pluralize } from '../../../../base/index.ts';
+import { writeLectureFile } from '../../../../core/trace/lecture-file.ts';
 import { Button, ToolButton } from '../../../../ui/kit/Button.tsx';
 import { Segmented } from '../../../../ui/kit/ChoiceControls.tsx';
 import { CommandButton } from '../../../../ui/kit/CommandButton.tsx';
@@ -25,7 +26,15 @@ import { BlockMarkdown } from '../../lessons/ui/LessonProse.tsx';
 import { ReviewQuestions } from '../../lessons/ui/LessonSummary.tsx';
 import { LEVELS } from '../../../build-paxos/model/ladder/levels.ts';
 import { countPassedLevels } from '../../../build-paxos/state/level-progress.ts';
-import { isCourseMedia, kindLabelOf, listCourseRows, type CourseItem } from '../model/course.ts';
+import {
+  isCourseLecture,
+  isCourseMedia,
+  kindLabelOf,
+  listCourseRows,
+  listLectureParts,
+  type CourseItem,
+  type CourseLecture,
+} from '../model/course.ts';
 import {
   CORE_ITEMS,
   findUnfinishedItem,
@@ -276,7 +285,7 @@ export function CourseSection() {
   );
 }
 
-function CourseCard({ item, lesson }: { readonly item: CourseItem; readonly lesson: CourseItem | undefined }) {
+function CourseCard({ item, lesson }: { readonly item: CourseItem | CourseLecture; readonly lesson: CourseItem | undefined }) {
   const { id, title, description } = item;
   const isDone = useIsEntryDone(item);
   return (
@@ -313,7 +322,12 @@ function LessonOfLecture({ lesson }: { readonly lesson: CourseItem }) {
   );
 }
 
-const copyLink = (item: CourseItem): Promise<void> =>
+const textOf = (item: CourseItem | CourseLecture): string =>
+  isCourseLecture(item)
+    ? writeLectureFile({ title: item.title, parts: listLectureParts(useCourse.getState().course!, item).map(({ text }) => text) })
+    : item.text;
+
+const copyLink = (item: CourseItem | CourseLecture): Promise<void> =>
   copyShareLink({
     subject: kindLabelOf(item).toLowerCase(),
     description: 'The link opens the latest published version.',
@@ -325,6 +339,6 @@ const copyLink = (item: CourseItem): Promise<void> =>
       page:
         item.kind === 'Lesson'
           ? { trace: '', event: null, fragment: await formatLessonFragment(item.text) }
-          : { trace: item.text, event: null, fragment: '' },
+          : { trace: textOf(item), event: null, fragment: '' },
     }),
   });
