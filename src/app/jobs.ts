@@ -44,7 +44,10 @@ export const WORKER_JOB_LOADERS = {
       assignment,
       ...runs,
     ]),
-  exportFile: async () => withRunCode((await import('../features/export/job/export.ts')).exportFile, ({ trace }) => [trace]),
+  exportFile: async () =>
+    withRunCode((await import('../features/export/job/export.ts')).exportFile, ({ trace, job }) =>
+      job.kind === 'deck' ? job.lecture.parts : [trace],
+    ),
   replayDiagram: async () => withRunCode((await import('../features/export/job/export.ts')).replayDiagram, ({ text }) => [text]),
   createDocumentPdf: async () => (await import('../runtime/pdf/browser-pdf.ts')).createDocumentPdf,
   solveTable: async () => (await import('../addons/tables/job/table-jobs.ts')).solveTable,

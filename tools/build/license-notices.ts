@@ -6,11 +6,15 @@ import type { Plugin } from 'vite';
 
 export const LICENSE_NOTICES_FILE = 'licences.txt';
 /** The PDF writer loads these fonts by URL, so they are not among the modules of a build. */
-const PDF_FONTS = fileURLToPath(new URL('../../node_modules/dejavu-fonts-ttf', import.meta.url));
+const PDF_FONTS = 'dejavu-fonts-ttf';
+/** The browser build of JSZip, which writes PowerPoint files, is one module that contains these packages. */
+const PACKAGES_IN_JSZIP = ['immediate', 'lie', 'pako', 'setimmediate'];
+
+const findPackageFolder = (name: string): string => fileURLToPath(new URL(`../../node_modules/${name}`, import.meta.url));
 
 /** Add the `workers` plugin to the worker builds, so that their libraries are listed in the same file. */
 export function licenseNoticePlugins(): { readonly main: Plugin; readonly workers: Plugin } {
-  const folders = new Set([PDF_FONTS]);
+  const folders = new Set([PDF_FONTS, ...PACKAGES_IN_JSZIP].map(findPackageFolder));
   const collect = (modules: Iterable<string>): void => {
     for (const id of modules) folders.add(packageOf(id) ?? '');
   };

@@ -20,6 +20,7 @@ const replace = (find: RegExp, path: string): Alias => ({
 });
 
 const WITHOUT_PDF = replace(/^.*\/browser-pdf\.ts$/, 'runtime/pdf/browser-pdf-unavailable.ts');
+const WITHOUT_POWERPOINT = replace(/^.*\/write-pptx\.ts$/, 'features/export/job/pptx/write-pptx-unavailable.ts');
 
 export const STANDALONE_TEMPLATES: readonly StandaloneTemplate[] = [
   {
@@ -27,6 +28,7 @@ export const STANDALONE_TEMPLATES: readonly StandaloneTemplate[] = [
     isCached: true,
     aliases: [
       WITHOUT_PDF,
+      WITHOUT_POWERPOINT,
       replace(/^.*\/(start-sandbox|job\/check-draft|judge-level)\.ts$/, 'runtime/sandbox/sandbox-unavailable.ts'),
       replace(/^.*\/(open-editor|RuleEditorPanel|EditRuleButton)\.tsx?$/, 'addons/build-paxos/state/editor-unavailable.ts'),
     ],
@@ -37,7 +39,7 @@ export const STANDALONE_TEMPLATES: readonly StandaloneTemplate[] = [
     fileName: STANDALONE_CODE_HTML_FILENAME,
     // This template is large, and few visitors need it.
     isCached: false,
-    aliases: [WITHOUT_PDF, replace(/^#quickjs-binary$/, 'runtime/sandbox/binary-inline.ts')],
+    aliases: [WITHOUT_PDF, WITHOUT_POWERPOINT, replace(/^#quickjs-binary$/, 'runtime/sandbox/binary-inline.ts')],
     plugins: [singleBinaryPlugin],
     scriptSources: ["'wasm-unsafe-eval'"],
   },

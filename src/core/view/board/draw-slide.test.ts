@@ -4,7 +4,7 @@ import { ballotColor } from '../drawing/colors.ts';
 import { splitByColor, type VectorImage } from '../drawing/shapes.ts';
 import { toSvg } from '../drawing/to-svg.ts';
 import { openFailover, sceneAtEnd, scenesOfSteps } from './cluster-testing.ts';
-import { composeSlide, drawLectureSlide, type LectureSlideContent } from './draw-slide.ts';
+import { composeSlide, drawLectureSlide, layOutLectureSlide, type LectureSlideContent } from './draw-slide.ts';
 
 describe('the caption of a slide', () => {
   const scenes = scenesOfSteps(openFailover('multi-paxos', 3));
@@ -57,7 +57,7 @@ it.each([
   ['cluster', 1],
 ] as const)('puts the view %s on %i cards', (view, count) => {
   const { frame, colors } = sceneAtEnd('cluster 3\ntimeout n1\nrun 100ms');
-  const { shapes } = drawLectureSlide(frame, composeSlide(null, null, false), { theme: 'light', view });
+  const { shapes } = layOutLectureSlide(frame, composeSlide(null, null, false), { theme: 'light', view }).board;
   const parts = shapes.flatMap((shape) => (shape.kind === 'group' ? shape.shapes : []));
   expect(parts.filter((shape) => shape.kind === 'rect' && shape.fill === colors.surface)).toHaveLength(count);
 });

@@ -2,6 +2,7 @@
 import type { EventNumber, Micros } from '../../../base/index.ts';
 import type { Audience } from '../../../core/scenario/student-copy.ts';
 import type { ExportId } from '../../../core/trace/exports/formats.ts';
+import type { LectureFile } from '../../../core/trace/lecture-file.ts';
 import type { BoardView, Bookmark } from '../../../core/history/run-annotations.ts';
 import type { StepRange } from '../../../core/view/board/shared-steps.ts';
 import type { VideoFormat } from '../model/video-timing.ts';
@@ -61,16 +62,34 @@ export type LectureSource = ({ readonly bookmarks: readonly Bookmark[] } | (Step
   readonly view?: BoardView;
 };
 
-/** Exports one slide per bookmark or step, plus one per answer to a question, as a PDF or a ZIP of images. */
-export interface LectureSlidesJob {
-  readonly kind: 'slides';
-  readonly as: 'pdf' | 'svg' | 'png';
+/** `svg` and `png` give a ZIP of images, and `pptx` a PowerPoint file. */
+export type SlidesFormat = 'pdf' | 'pptx' | 'svg' | 'png';
+
+export interface SlidesOptions {
+  readonly as: SlidesFormat;
   readonly theme: ImageTheme;
-  readonly source: LectureSource;
+  /** For students, the slides have no answers. */
   readonly audience: Audience;
+  /** Makes a PowerPoint file a teacher copy, which has the private notes of the bookmarks as speaker notes. */
+  readonly hasSpeakerNotes?: boolean;
+  /** Leaves out the texts and the title slides. It does not apply to PowerPoint, whose texts are separate from the board anyway. */
   readonly isBoardOnly?: boolean;
+}
+
+/** Exports one slide per bookmark or step of the request's trace, plus one per answer to a question. */
+export interface LectureSlidesJob extends SlidesOptions {
+  readonly kind: 'slides';
+  readonly source: LectureSource;
   /** Replaces the title in the footer of the last slide, to say that the lecture goes on. */
   readonly endNote?: string;
+}
+
+/** Exports a lecture with several parts as one deck. Without answers, each part stops at its first question. */
+export interface DeckJob extends SlidesOptions {
+  readonly kind: 'deck';
+  readonly lecture: LectureFile;
+  /** The view of steps whose bookmark names none. The default is the cluster and the log. */
+  readonly view?: BoardView;
 }
 
 export interface VideoExportJob extends ExportImageStyle, EventRange {
@@ -103,7 +122,7 @@ interface LessonExportJob {
   readonly range: StepRange | null;
 }
 
-export type ExportJob = ImageExportJob | MessagePicturesJob | LectureSlidesJob | VideoExportJob | TextExportJob | LessonExportJob;
+export type ExportJob = ImageExportJob | MessagePicturesJob | LectureSlidesJob | DeckJob | VideoExportJob | TextExportJob | LessonExportJob;
 
 /** A font loaded by the page, needed for raster images. */
 export interface FontSource {

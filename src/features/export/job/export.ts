@@ -18,7 +18,7 @@ import type {
 import { exportImageFile } from './image-job.ts';
 import { traceToLessonText } from './lesson.ts';
 import { exportMessagePictures } from './message-pictures-job.ts';
-import { exportLectureSlides } from './slides-job.ts';
+import { exportDeck, exportLectureSlides } from './slides-job.ts';
 import { exportVideo } from './video-job.ts';
 import { LAST_STEP_INDEX } from '../../../core/view/board/step.ts';
 
@@ -52,7 +52,8 @@ async function createFile({ job, title, trace, fonts }: ExportRequest, report: P
     const note = 'Open the file in Synod to take the lesson or to add questions.';
     return { file: new Blob([traceToLessonText(source, job.range)], { type: 'text/markdown' }), extension: '.md', note };
   }
-  if (job.as === 'png' || job.kind === 'video') await loadFonts(fonts);
+  if (job.as === 'png' || job.as === 'pptx' || job.kind === 'video') await loadFonts(fonts);
+  if (job.kind === 'deck') return exportDeck(job, report);
   if (job.kind === 'image') return exportImageFile(job);
   const cursor = makeRunCursor(source);
   if (job.kind === 'messages') return exportMessagePictures(job, title, cursor, report);
@@ -70,9 +71,10 @@ export function replayDiagram({ text, to, position = { index: LAST_STEP_INDEX },
 export function exportFileName({ job, title }: ExportRequest): string {
   const name = titleToFileName(title);
   if (job.kind === 'image') return `${name}-${job.name}`;
-  if ((job.kind === 'slides' || job.kind === 'video') && job.audience === 'students') return `${name}-student-copy`;
-  if (job.kind === 'slides' || (job.kind === 'video' && job.source !== undefined))
-    return name.endsWith('-lecture') ? name : `${name}-lecture`;
+  const isSlides = job.kind === 'slides' || job.kind === 'deck';
+  if (isSlides && job.as === 'pptx' && job.hasSpeakerNotes === true) return `${name}-teacher-copy`;
+  if ((isSlides || job.kind === 'video') && job.audience === 'students') return `${name}-student-copy`;
+  if (isSlides || (job.kind === 'video' && job.source !== undefined)) return name.endsWith('-lecture') ? name : `${name}-lecture`;
   return job.kind === 'text' || job.kind === 'lesson' ? name : `${name}-events-${job.from}-${job.to}`;
 }
 

@@ -20,7 +20,7 @@ export async function exportImageFile({ as, scale: wantedScale, pages }: ImageEx
 export const encodePdf = async (title: string, pages: Iterable<VectorImage>, showsAnswers = false): Promise<Blob> =>
   (await import('../../../runtime/pdf/browser-pdf.ts')).createImagesPdf(title, pages, showsAnswers);
 
-async function encodeImage(picture: VectorImage, as: 'svg' | 'png', scale: number): Promise<Blob> {
+export async function encodeImage(picture: VectorImage, as: 'svg' | 'png', scale: number): Promise<Blob> {
   if (as === 'svg') return new Blob([toSvg(picture)], { type: 'image/svg+xml' });
   const { canvas, context } = makeCanvas(Math.round(picture.width * scale), Math.round(picture.height * scale));
   paintImage(context, picture, scale);

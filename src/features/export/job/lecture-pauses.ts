@@ -14,7 +14,7 @@ import { MAX_EXPORTED_STEPS, TOO_MANY_STEPS_MESSAGE } from '../model/video-timin
 import type { LectureSource } from './export-types.ts';
 import { showsPlainState } from '../../../core/history/step-position.ts';
 
-interface PauseOnBoard extends LecturePause {
+export interface PauseOnBoard extends LecturePause {
   readonly view: BoardView;
   readonly slots: LogViewport | undefined;
 }

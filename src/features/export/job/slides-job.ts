@@ -1,42 +1,46 @@
-// Exports a run's steps and bookmarks as slides.
-import { drawLectureSlide } from '../../../core/view/board/draw-slide.ts';
+// Exports the steps of a run, or of all parts of a lecture, as slides.
+import { currentNotation } from '../../../base/index.ts';
 import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
 import type { ProgressCallback, RunCursor } from '../../../runtime/traces/trace-operations.ts';
 import { describeSlides } from '../model/export-plan.ts';
-import type { ExportedFile, LectureSlidesJob } from './export-types.ts';
-import { encodePdf, ImageZipWriter } from './image-job.ts';
-import { listPauses, seekToPause } from './lecture-pauses.ts';
+import type { DeckJob, ExportedFile, LectureSlidesJob, SlidesOptions } from './export-types.ts';
+import { encodeImage, encodePdf, ImageZipWriter } from './image-job.ts';
+import { listPauses } from './lecture-pauses.ts';
+import { planLectureDeck } from './plan-deck.ts';
+import { countDeckSlides, drawDeck, showsAnswers, type Deck } from './slide-deck.ts';
 
 /** Scale factor for rasterized slides, high enough for projectors and print. */
 const RASTER_SCALE = 2;
 
-export async function exportLectureSlides(
-  { as, theme, source, audience, isBoardOnly = false, endNote }: LectureSlidesJob,
+export function exportLectureSlides(
+  job: LectureSlidesJob,
   title: string,
   cursor: RunCursor,
   report: ProgressCallback,
 ): Promise<ExportedFile> {
+  const { source, audience, endNote = '' } = job;
   const pauses = listPauses(source, cursor, audience);
-  const count = pauses.reduce((sum, pause) => sum + pause.stills.length, 0);
-  function* drawSlides(): Generator<VectorImage> {
-    let drawn = 0;
-    for (const pause of pauses)
-      for (const { shown } of pause.stills) {
-        const footer = { title: (drawn + 1 === count && endNote) || title, page: `${drawn + 1} / ${count}` };
-        yield drawLectureSlide(seekToPause(cursor, pause, report), shown, {
-          theme,
-          view: pause.view,
-          footer,
-          progress: (drawn + 1) / count,
-          isBoardOnly,
-        });
-        report('Drawing', ++drawn, count);
-      }
+  const description = `${describeSlides({ items: pauses, isComplete: true }, audience)} ${endNote}`.trimEnd();
+  const part = { title, cursor, notation: currentNotation(), pauses, endNote, titleSlides: [] };
+  return writeDeck({ title, parts: [part], description }, job, report);
+}
+
+export function exportDeck(job: DeckJob, report: ProgressCallback): Promise<ExportedFile> {
+  const hasTitleSlides = job.isBoardOnly !== true || job.as === 'pptx';
+  return writeDeck(planLectureDeck(job.lecture, { ...job, hasTitleSlides }, report), job, report);
+}
+
+async function writeDeck(deck: Deck, options: SlidesOptions, report: ProgressCallback): Promise<ExportedFile> {
+  const { as } = options;
+  const note = deck.description;
+  if (as === 'pdf')
+    return { file: await encodePdf(deck.title, drawDeck(deck, options, report), showsAnswers(deck)), extension: '.pdf', note };
+  if (as === 'pptx') {
+    const { writePptx } = await import('./pptx/write-pptx.ts');
+    const encodePng = (image: VectorImage): Promise<Blob> => encodeImage(image, 'png', RASTER_SCALE);
+    return { file: await writePptx(deck, options, encodePng, report), extension: '.pptx', note };
   }
-  const note = `${describeSlides({ items: pauses, isComplete: true }, audience)} ${endNote ?? ''}`.trimEnd();
-  const showsAnswers = pauses.some(({ stills }) => stills.some(({ shown }) => shown.question !== null && shown.revealed));
-  if (as === 'pdf') return { file: await encodePdf(title, drawSlides(), showsAnswers), extension: '.pdf', note };
-  const zip = new ImageZipWriter(count, as, RASTER_SCALE);
-  for (const slide of drawSlides()) await zip.addImage(slide);
+  const zip = new ImageZipWriter(countDeckSlides(deck.parts), as, RASTER_SCALE);
+  for (const slide of drawDeck(deck, options, report)) await zip.addImage(slide);
   return { file: zip.end(), extension: '.zip', note };
 }

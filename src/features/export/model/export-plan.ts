@@ -32,7 +32,13 @@ export const countSlides = ({ stop }: Pick<SequenceItem<Bookmark>, 'stop'>, audi
 export function describeSlides({ items, isComplete }: ExportPlan, audience: Audience): string {
   const slideCount = items.reduce((sum, item) => sum + countSlides(item, audience), 0);
   const size = isComplete ? `${pluralize(slideCount, 'slide')} from ${pluralize(items.length, 'step')}.` : '';
-  const questionCount = countQuestions(items.map(({ stop }) => stop));
-  if (questionCount === 0) return size;
-  return `${size} ${audience === 'teacher' ? 'Includes' : 'Leaves out'} ${nameAnswers(questionCount)}.`.trimStart();
+  return `${size} ${describeQuestions(items, audience)}`.trim();
 }
+
+/** Says whether the slides have the answers. Returns '' if they have no question. */
+export function describeQuestions(items: ExportPlan['items'], audience: Audience): string {
+  const questionCount = countQuestions(items.map(({ stop }) => stop));
+  return questionCount === 0 ? '' : `${audience === 'teacher' ? 'Includes' : 'Leaves out'} ${nameAnswers(questionCount)}.`;
+}
+
+export const STOPS_AT_QUESTION = 'Stops at the first question, because the later steps can show its answer.';

@@ -1,4 +1,5 @@
 // Decides which slides the items of a sequence become, in a presentation and in a student copy.
+import type { EventNumber } from '../../../base/index.ts';
 import type { Audience } from '../../../core/scenario/student-copy.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import type { StepMarker } from '../../../core/view/board/board-frame.ts';
@@ -24,6 +25,16 @@ export function listLectureItems<T extends StepMarker>(
   isSelection = false,
 ): SequenceItem<Bookmark, T>[] {
   return listLectureSteps(steps, bookmarks).filter(({ stop }) => !isSelection || stop !== null);
+}
+
+/**
+ * Returns the item with which the slides of a run begin: the one that is displayed at `startEvent` (see `findRunStart`). A scenario that
+ * opens at its end has no steps after that, so its slides begin with the first item.
+ */
+export function findOpeningItem<T extends SequenceItem>(items: readonly T[], startEvent: EventNumber): T | undefined {
+  const goesOn = items.some(({ event, step }) => event > startEvent && step?.kind !== 'summary');
+  const displayed = goesOn ? items.findLast(({ event }) => event <= startEvent) : undefined;
+  return items.find(({ event }) => event === displayed?.event) ?? items[0];
 }
 
 /** A student copy has no answer slides. */

@@ -4,7 +4,7 @@ import { findFirstQuestion } from '../../../core/history/lecture.ts';
 import { positionOfStop } from '../../../core/view/board/sequence.ts';
 import { compareStepPositions } from '../../../core/view/board/step.ts';
 import { countQuestions, describeLectureCounts, isInRange, nameAnswers, type StepRange } from '../../../core/view/board/shared-steps.ts';
-import { describeSlides, planExport, type ExportPlan } from '../model/export-plan.ts';
+import { describeSlides, planExport, STOPS_AT_QUESTION, type ExportPlan } from '../model/export-plan.ts';
 import { describeUnaskedQuestions } from '../model/lesson-questions.ts';
 import { MAX_EXPORTED_STEPS, TOO_MANY_STEPS_MESSAGE } from '../model/video-timing.ts';
 import type { ExportedRun } from './use-exported-run.ts';
@@ -131,8 +131,6 @@ const selectLectureRange = (settings: ExportSettings): StepRange | null => (cont
 
 export const planOf = (settings: ExportSettings): ExportPlan =>
   planExport({ ...settings.exported, stops: listExportedBookmarks(settings) }, selectLectureRange(settings));
-
-const STOPS_AT_QUESTION = 'Stops at the first question, because the later steps can show its answer.';
 
 /** Compares the end of an export without answers with the first question. Returns null for any other export. */
 const compareEndToQuestion = (settings: ExportSettings): number | null =>

@@ -1,0 +1,77 @@
+// Finds the slides of a lecture's parts from their traces alone. They are the slides that the export dialog offers for each run.
+import { notationOf, pluralize, withNotation, type Notation } from '../../../base/index.ts';
+import { findFirstQuestion, findLecture, findRunStart, type LectureRun } from '../../../core/history/lecture.ts';
+import { formatRunTitle } from '../../../core/history/run-annotations.ts';
+import { findAssignmentBookmark, toStudentTrace } from '../../../core/scenario/student-copy.ts';
+import { listLectureSteps, positionOfStop } from '../../../core/view/board/sequence.ts';
+import { compareStepPositions, LAST_STEP_INDEX, type StepPosition } from '../../../core/view/board/step.ts';
+import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
+import { readTraceOrThrow } from '../../../runtime/traces/open-source.ts';
+import { makeRunCursor } from '../../../runtime/traces/run-walker.ts';
+import type { ProgressCallback, RunCursor, TraceOperationInput } from '../../../runtime/traces/trace-operations.ts';
+import { describeQuestions, STOPS_AT_QUESTION } from '../model/export-plan.ts';
+import { findOpeningItem } from '../model/lecture-slides.ts';
+import type { DeckJob } from './export-types.ts';
+import { listPauses } from './lecture-pauses.ts';
+import { countDeckSlides, type Deck, type DeckPart } from './slide-deck.ts';
+
+export interface DeckOptions extends Pick<DeckJob, 'audience' | 'view'> {
+  /** Takes precedence over the notation of each run. */
+  readonly notation?: Notation;
+}
+
+export function planLectureDeck(
+  { title, parts: traces }: DeckJob['lecture'],
+  options: DeckOptions & { readonly hasTitleSlides: boolean },
+  report: ProgressCallback,
+): Deck {
+  const parts = traces.map((text, i): DeckPart => {
+    report('Reading the parts', i, traces.length);
+    const part = planRunSlides({ name: `Part ${i + 1}`, text }, options);
+    const titleSlides = [
+      ...(i === 0 ? [{ title, subtitle: traces.length === 1 ? part.title : pluralize(traces.length, 'part') }] : []),
+      ...(traces.length > 1 ? [{ title: part.title, subtitle: `Part ${i + 1} of ${traces.length}` }] : []),
+    ];
+    return options.hasTitleSlides ? { ...part, titleSlides } : part;
+  });
+  const size = `${pluralize(countDeckSlides(parts), 'slide')} from ${pluralize(parts.length, 'part')}.`;
+  const questions = describeQuestions(
+    parts.flatMap(({ pauses }) => pauses),
+    options.audience,
+  );
+  const end = parts.some(({ endNote }) => endNote !== '') ? PARTS_STOP_AT_QUESTION : '';
+  return { title, parts, description: [size, questions, end].filter(Boolean).join(' ') };
+}
+
+const PARTS_STOP_AT_QUESTION = 'Each part stops at its first question, because the later steps can show the answer.';
+
+export function planRunSlides(trace: TraceOperationInput, options: DeckOptions): DeckPart {
+  const { run } = readTraceOrThrow(trace);
+  // An action after the lecture could change its last step, so the slides of both copies replay the student copy.
+  const replayed = { ...trace, text: findAssignmentBookmark(trace.text) === undefined ? toStudentTrace(trace.text) : trace.text };
+  const { branch } = findLecture(replayed.text === trace.text ? run : readTraceOrThrow(replayed).run);
+  const notation = { ...notationOf(run.notation), ...options.notation };
+  try {
+    const slides = withNotation(notation, () => listLectureSlides(run, makeRunCursor({ ...replayed, branch }), options));
+    return { ...slides, title: formatRunTitle(run.title), notation, titleSlides: [] };
+  } catch (error) {
+    throw error instanceof UserFacingError ? new UserFacingError(`${trace.name}, “${formatRunTitle(run.title)}”: ${error.message}`) : error;
+  }
+}
+
+function listLectureSlides(
+  run: LectureRun,
+  cursor: RunCursor,
+  { audience, view }: DeckOptions,
+): Pick<DeckPart, 'cursor' | 'pauses' | 'endNote'> {
+  const { stops, end } = findLecture(run);
+  const items = end === undefined ? listLectureSteps([...cursor.steps(0, cursor.end)], stops) : [];
+  const first: StepPosition = findOpeningItem(items, findRunStart(run).event) ?? positionOfStop(stops[0] ?? { event: 0 });
+  const lectureEnd = items.at(-1) ?? (end === undefined ? { event: cursor.end, index: LAST_STEP_INDEX } : positionOfStop(stops.at(-1)!));
+  const question = audience === 'students' ? findFirstQuestion(stops) : undefined;
+  const last = question === undefined ? lectureEnd : positionOfStop(question);
+  const included = stops.filter((stop) => compareStepPositions(positionOfStop(stop), last) <= 0);
+  const steps = run.lecture === 'bookmarks' && end !== undefined ? { bookmarks: included } : { first, last, stops: included };
+  const pauses = listPauses({ ...steps, ...(view && { view }) }, cursor, audience);
+  return { cursor, pauses, endNote: compareStepPositions(last, lectureEnd) < 0 ? STOPS_AT_QUESTION : '' };
+}
