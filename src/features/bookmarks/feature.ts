@@ -4,7 +4,6 @@ import type { Feature } from '../../ui/state/feature-registry.ts';
 import { BookmarkSlot } from '../../ui/panels/guided/Explanation.tsx';
 import { isRunEditable, opensDrawer } from '../../ui/state/controls/commands.ts';
 import { lazyComponent } from '../../ui/state/page/lazy-component.ts';
-import { runTransition } from '../../ui/state/playback/transitions.ts';
 
 export const bookmarksManifest: Feature<{
   drawers: 'notes';
@@ -45,19 +44,6 @@ export const bookmarksManifest: Feature<{
       run: async () => (await import('./state/bookmarks.ts')).goToAdjacentBookmark(-1),
     },
   },
-  start: watchForStoredLectures,
   CaptionEditor: lazyComponent(async () => (await import('./ui/CaptionEditor.tsx')).CaptionEditor),
   BoardHint: BookmarkSlot,
 };
-
-/** Most browsers store no lecture with parts, and never load the code for one. */
-async function watchForStoredLectures(): Promise<void> {
-  const { useContentItems } = await import('../../ui/state/content/content.ts');
-  const check = (): void => {
-    if (![...useContentItems.getState().items.keys()].some((key) => key.startsWith('lecture/'))) return;
-    unsubscribe();
-    void runTransition(async () => (await import('../../ui/state/lecture/follow-stored-lecture.ts')).followStoredLectures());
-  };
-  const unsubscribe = useContentItems.subscribe(check);
-  check();
-}

@@ -19,6 +19,7 @@ export const storedRunsManifest: Feature<{ drawers: 'runs'; commands: 'runs' }> 
       ...opensDrawer('runs'),
     },
   },
+  start: async () => (await import('./state/watch-stored-runs.ts')).watchStoredRuns(),
   importFile: async (file) => {
     const { isBackupFile } = await import('./state/backup-file.ts');
     // Treat an unreadable file as not a backup. The remaining import handlers report the error.

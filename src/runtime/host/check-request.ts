@@ -99,6 +99,10 @@ const requestSchema = v.variant('type', [
   withFields('open-run', { run: shortText, shown: v.optional(v.nullable(lastViewedPositionSchema)) }),
   withFields('rename-run', { run: shortText, title: runTitle }),
   withFields('remove-run', { run: shortText }),
+  // Deletes the oldest runs of unchanged built-in scenarios, except the open run and those in `keep`.
+  withFields('evict-runs', { keep: v.array(shortText) }),
+  // Stores a trace as a new run without opening it.
+  withFields('store-trace', { name: shortText, text: text(REQUEST_LIMITS.trace) }),
   // Stores the open run again, after a storage failure has moved it into memory.
   withoutFields('retry-storage'),
   // Exports a stored run as trace text.

@@ -46,6 +46,7 @@ interface ReplyValues {
   'identify-file': FileIdentity;
   /** Null if the run cannot be read. */
   'identify-work': string | null;
+  'store-trace': Pick<StoredRunSummary, 'id'> & ReplyValues['open-trace'];
   'save-run': ReplyValues['save'];
   'shared-run': ReplyValues['save'];
   save: { readonly name: string; readonly text: string };
@@ -126,6 +127,8 @@ export interface StoredRunSummary {
   readonly touched: boolean;
   /** True unless the run is an unchanged built-in scenario. Custom runs are never evicted. */
   readonly custom?: boolean;
+  /** Set if the run has an assignment. `student` is the name or the ID that the student has entered, or ''. */
+  readonly attempt?: { readonly student: string } | undefined;
 }
 
 /** Result of checking the client history up to `event`. It is linearizable if `window` is null and `undecided` is empty. */

@@ -5,6 +5,7 @@ import type { OpenedStore, OpenStoreOptions } from './open-store.ts';
 import type { StoredRunSummary } from '../host/protocol.ts';
 import { sameJson } from '../../base/index.ts';
 import { Timeline } from '../../core/history/timeline.ts';
+import { parseAssignment } from '../../core/scenario/assignment.ts';
 import { setUpScenario } from '../../core/scenario/execute-scenario.ts';
 import { parseScenario } from '../../core/scenario/parse-scenario.ts';
 import { loadProtocols } from '../engines/load-protocols.ts';
@@ -140,10 +141,10 @@ export class RunLibrary {
     return entries;
   }
 
-  /** Evicts the oldest runs of unchanged built-in scenarios, except the run with ID `open` and runs open in other tabs. */
-  async tidy(open: string): Promise<void> {
+  /** Evicts the oldest runs of unchanged built-in scenarios, except those in `keep` and those open in other tabs. */
+  async tidy(keep: readonly string[]): Promise<void> {
     const surplus = (entries: readonly StoredRunEntry[]): readonly StoredRunEntry[] =>
-      entries.filter((e) => looksEvictable(e) && e.id !== open).slice(MAX_RECREATABLE);
+      entries.filter((e) => looksEvictable(e) && !keep.includes(e.id)).slice(MAX_RECREATABLE);
     if (surplus(await this.all()).length === 0) return;
     for (const entry of surplus(await this.reviewed()))
       await tryOrDefault(async () => {
@@ -167,12 +168,16 @@ const isRecreatable = (run: RunWithoutDisks): Promise<boolean> => tryOrDefault((
 
 const looksEvictable = (entry: StoredRunEntry): boolean => !entry.touched && entry.custom !== true;
 
-const summaryOf = (run: RunWithoutDisks): Pick<StoredRunEntry, 'title' | 'events' | 'at' | 'touched'> => ({
+const summaryOf = (run: RunWithoutDisks): Pick<StoredRunEntry, 'title' | 'events' | 'at' | 'touched' | 'attempt'> => ({
   title: run.title,
   events: run.cut.event,
   at: run.cut.at,
   touched: hasUserChanges(run),
+  attempt: findAttempt(run),
 });
+
+export const findAttempt = ({ author, bookmarks, header }: Pick<Run, 'author' | 'bookmarks' | 'header'>): StoredRunEntry['attempt'] =>
+  bookmarks.some(({ text }) => parseAssignment(text) !== null) ? { student: author || (header.student ?? '') } : undefined;
 
 /** Placeholder entry for a store that is missing from the run list. */
 const unknownRun = (id: string): StoredRunEntry => ({ id, title: '', begun: 0, used: 0, events: 0, at: 0, bytes: 0, touched: true });

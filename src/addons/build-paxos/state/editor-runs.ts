@@ -18,6 +18,7 @@ import { currentDocument, editorScope, sourceOf, useEditor, type RunPositions } 
 import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import type { ModeId } from '../../../core/sim/protocol/mode.ts';
 import { toStopPosition } from '../../../core/view/board/sequence.ts';
+import { discardRun } from '../../../ui/state/runs/discard-run.ts';
 
 const CLUSTERS: Readonly<Record<ModeId, string>> = {
   log: 'cluster 3\ntimeout n1',
@@ -31,8 +32,7 @@ export async function replaceOwnRun(open: () => Promise<{ readonly ok: boolean }
     run?.id === useEditor.getState().ownRun && run.id !== currentDocument().origin?.id && describeUnsavedChanges(run, '') === '';
   if (isDisposable) useEditorNavigation.setState({ replacedRun: run.id });
   const { ok } = await editorScope.keepDuring(open);
-  // The run stays if another tab has it open.
-  if (ok && isDisposable) await engine.request('remove-run', { run: run.id }).catch(() => undefined);
+  if (ok && isDisposable) await discardRun(run.id);
   return ok;
 }
 

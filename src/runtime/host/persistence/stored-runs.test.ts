@@ -28,9 +28,10 @@ const backUp = async (): Promise<unknown[]> =>
   JSON.parse(JSON.stringify((await exportRuns(openBrowserRunLibrary('/'))).records)) as unknown[];
 
 /** Returns the IDs of the runs that remain after ten more scenarios are opened. */
-async function triggerEviction(): Promise<readonly string[]> {
+async function triggerEviction(keep: readonly string[] = []): Promise<readonly string[]> {
   const page = await openTab();
   for (let i = 0; i < 10; i++) await page.request('open-scenario', WORLD);
+  await page.request('evict-runs', { keep });
   return (await page.request('runs')).map((run) => run.id);
 }
 
@@ -70,6 +71,12 @@ describe('eviction', () => {
     expect([...ids].filter(([, id]) => !left.includes(id)).map(([name]) => name)).toEqual(['watched', 'scripted world']);
     expect(left).toHaveLength(ids.size - 2 + 9);
     expect((await openBrowserRunLibrary('/').all()).map((run) => run.title)).toContain('KEEP for exam');
+  });
+
+  it('keeps the parts of lectures, and does not count them', { tags: ['slow'] }, async () => {
+    const [part, other] = [(await openTab()).run.id, (await openTab()).run.id];
+    const left = await triggerEviction([part]);
+    expect([left.includes(part), left.includes(other), left.length]).toEqual([true, false, 10]);
   });
 
   it('neither evicts nor deletes a run that is open in another tab', { tags: ['slow'] }, async () => {

@@ -12,6 +12,7 @@ import {
   openAndReplay,
   resumeStoredRun,
   storeAndActivateRun,
+  storeRun,
   timelineFromHeader,
   timelineFromScenario,
   updateRunListEntry,
@@ -126,6 +127,14 @@ export const openHandlers = {
       const inUse = libraryOf(context).isInUse(id);
       if (await inUse.catch(() => false)) throw new UserFacingError('That run is open in another tab.');
       await libraryOf(context).remove(id);
+    }),
+
+  'evict-runs': (context, { keep }) => queueQuery(context, ({ recorder }) => libraryOf(context).tidy([recorder.id, ...keep])),
+
+  'store-trace': (context, { name, text }) =>
+    context.queue.run(async () => {
+      const replayed = unwrapOrReject(await timelineFromTrace(context, name, text));
+      return { id: await storeRun(context, replayed), note: replayed.note };
     }),
 
   /** Returns the trace of a stored run, whether or not it is open. */

@@ -13,7 +13,7 @@ import { parseScenario } from '../../../core/scenario/parse-scenario.ts';
 import type { InputJournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
 import { loadCodeForRun } from '../../engines/load-protocols.ts';
 import { KeyframeStore } from '../../storage/keyframe-store.ts';
-import type { RunLibrary } from '../../storage/library.ts';
+import { findAttempt, type RunLibrary } from '../../storage/library.ts';
 import type { OpenedStore, OpenStoreOptions, StoreReplayFunction } from '../../storage/open-store.ts';
 import { durableDiskRows } from '../persistence/disk-mirror.ts';
 import { RunPersister } from '../persistence/recorder.ts';
@@ -107,7 +107,28 @@ export async function storeAndActivateRun(
   void store.past.keepWhole(timeline, (branch) => observer.of(branch));
   await before?.recorder.store.close();
   await updateRunListEntry(context);
-  await library.tidy(id);
+}
+
+/** Saves the timeline in a new store, and leaves the open run as it is. Resolves to the new run's ID. */
+export async function storeRun(context: HandlerContext, created: TimelineToOpen): Promise<string> {
+  const { timeline, observer } = await upgradeTimeline(context, created);
+  const library = context.library!;
+  const { store, id } = await library.create({
+    ...commonRunStoreOptions(context),
+    notice: () => undefined,
+    lost: () => undefined,
+    replay: noReplay,
+  });
+  const recorder = makeRecorder(context, store, id);
+  try {
+    await recorder.begin(timeline);
+    if (store.kind === 'indexeddb') await updateRunListEntry({ library, run: new LiveRun(timeline, observer, recorder) });
+  } finally {
+    await store.close();
+  }
+  if (store.kind === 'indexeddb') return id;
+  await library.remove(id).catch(() => undefined);
+  throw new UserFacingError(store.why ?? 'Browser storage is not available.');
 }
 
 /** Returns an old run on the current engine if its events are the same there. Returns any other run as it is. */
@@ -143,13 +164,14 @@ const commonRunStoreOptions = (context: HandlerContext): Omit<OpenStoreOptions, 
   lost: () => context.deps.post({ type: 'taken' }),
 });
 
-export async function updateRunListEntry({ run, library }: HandlerContext): Promise<void> {
+export async function updateRunListEntry({ run, library }: Pick<HandlerContext, 'run' | 'library'>): Promise<void> {
   if (run === null || run.recorder.readOnly) return;
   const { timeline: t, recorder } = run;
   const { title, author, notes, privateNotes, bookmarks } = t.annotations.toAnnotations();
   const touched =
     run.userInputCount > 0 || t.branches.size > 1 || author !== '' || notes !== '' || privateNotes !== undefined || bookmarks.length > 0;
-  await library?.note(recorder.id, { title, events: t.tipEvent, at: t.live.at, bytes: recorder.store.bytes(), touched });
+  const attempt = findAttempt({ author, bookmarks, header: t.header });
+  await library?.note(recorder.id, { title, events: t.tipEvent, at: t.live.at, bytes: recorder.store.bytes(), touched, attempt });
 }
 
 function setActiveRun(context: HandlerContext, run: LiveRun, at: number): void {

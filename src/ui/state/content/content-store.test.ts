@@ -41,6 +41,18 @@ describe('concurrent changes', () => {
   }
 
   it.each([
+    ['two new parts', 'Week 3:abc', 'Week 3:abd', 'Week 3:abdc'],
+    ['a removal and a new part', 'Week 3:b', 'Week 3:abc', 'Week 3:bc'],
+    ['a new part and a removal', 'Week 3:abc', 'Week 3:b', 'Week 3:bc'],
+    ['a move and a new title', 'Week 3:ba', 'Failover:ab', 'Failover:ba'],
+    ['a new title and a move', 'Failover:ab', 'Week 3:ba', 'Failover:ba'],
+  ])('are merged in a lecture: %s', async (_, first, second, merged) => {
+    const lecture = (text: string): object => ({ site: '/', created: 0, title: text.split(':')[0], parts: text.split(':')[1]!.split('') });
+    const { items } = await race('lecture/1', lecture('Week 3:ab'), lecture(first), lecture(second));
+    expect(items.get('lecture/1')).toEqual(lecture(merged));
+  });
+
+  it.each([
     ['two edits', lesson('a'), lesson('b'), ['a', 'b']],
     ['equal edits', lesson('a'), lesson('a'), ['a']],
     ['an edit, then a deletion', lesson('a'), null, ['a']],

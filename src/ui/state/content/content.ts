@@ -86,7 +86,11 @@ function showItems(items: ContentItemMap): void {
 function reportEdit(key: string, value: unknown): void {
   const editedKind = contentKindFromKey(key);
   // Merely opening a lesson stores its text and a position, and opening a run stores its origin or source.
-  const isOwnWork = value !== null && !['position', 'origin', 'source'].includes(editedKind) && toRecordOrEmpty(value)['imported'] !== true;
+  const isOwnWork =
+    value !== null &&
+    !['position', 'origin', 'source'].includes(editedKind) &&
+    toRecordOrEmpty(value)['imported'] !== true &&
+    !(editedKind === 'lecture' && 'file' in toRecordOrEmpty(value));
   if (isOwnWork) useStoragePersistence.setState({ editedKind });
 }
 

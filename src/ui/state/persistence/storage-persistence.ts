@@ -26,7 +26,7 @@ const storage = (): Partial<StorageManager> => (navigator as { readonly storage?
 const SAVE_REMINDER_ACTIONS = 5;
 
 /** The kinds of content that the user types. An answer in a lesson or an exercise is one click, and brings no reminder. */
-const TYPED_CONTENT_KINDS = ['mark', 'gradebook', 'lesson', 'code'];
+const TYPED_CONTENT_KINDS = ['mark', 'gradebook', 'lesson', 'lecture', 'code'];
 
 /** Holds the day of the last backup reminder. */
 const REMINDER_DAY_KEY = 'synod.backup-reminder';

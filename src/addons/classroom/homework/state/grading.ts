@@ -20,6 +20,7 @@ import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { LatestJobController } from '../../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import { makeThrottle } from '../../../../ui/state/page/throttle.ts';
+import { discardRun } from '../../../../ui/state/runs/discard-run.ts';
 
 /** The teacher's corrections of how Synod reads and writes the open file. `GradebookDecisions` has those that outlast it. */
 interface GradebookChoices extends Omit<FillChoices, 'maxGrade'> {
@@ -272,5 +273,5 @@ export async function openSubmission(id: number, event: number | null): Promise<
   useGrading.setState({ open: now === null ? null : { id, run: now.id, contents: fingerprintContents(now) } });
   closeDialog();
   if (before !== null && previousRun?.id === before.run && fingerprintContents(previousRun) === before.contents)
-    engine.request('remove-run', { run: before.run }).catch(() => undefined);
+    void discardRun(before.run);
 }

@@ -16,6 +16,8 @@ import { setRunOrigin } from '../../lessons/state/run-origins.ts';
 import type { RunChange, RunCorrection } from '../job/correct-run.ts';
 import { kindLabelOf, type CourseItem } from '../model/course.ts';
 import { positionOf } from '../../../../core/view/board/step.ts';
+import { discardRun } from '../../../../ui/state/runs/discard-run.ts';
+import { isLecturePart } from '../../../../ui/state/lecture/stored-lectures.ts';
 
 export interface NewVersion extends Pick<CourseItem, 'title' | 'kind' | 'text'> {
   readonly publisher: 'teacher' | 'file';
@@ -87,7 +89,9 @@ const EARLIER_SUFFIX = ' (earlier version)';
 async function retireCopy(run: string, isRedundant: boolean): Promise<void> {
   setRunOrigin(run, null);
   const title = currentRun().title.slice(0, ANNOTATION_LIMITS.title - EARLIER_SUFFIX.length) + EARLIER_SUFFIX;
-  await (isRedundant ? engine.request('remove-run', { run }) : engine.request('rename-run', { run, title })).catch(() => null);
+  if (isRedundant) await discardRun(run);
+  // A lecture keeps presenting the version that its teacher has prepared.
+  if (!isRedundant || isLecturePart(run)) await engine.request('rename-run', { run, title }).catch(() => null);
 }
 
 const CHANGE_NAMES: Readonly<Record<RunChange, string>> = {

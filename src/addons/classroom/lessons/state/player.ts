@@ -38,6 +38,8 @@ import { displayedPositionOf } from '../../../../core/view/board/sequence.ts';
 import { fetchRunPosition, hasRunChangedSince, hasUserChanges, identityOf } from './run-position.ts';
 import type { LessonState, Passage } from './lesson-state.ts';
 import { lessonProgressOf, saveProgress } from './stored-progress.ts';
+import { discardRun } from '../../../../ui/state/runs/discard-run.ts';
+import { isLecturePart } from '../../../../ui/state/lecture/stored-lectures.ts';
 
 const AT_STOP = { passage: null, step: 0, hasNewAnswer: false, isJustFinished: false } as const;
 /** A stretch of this many events without a step plays at the lesson's speed. */
@@ -180,7 +182,7 @@ async function makeRun(lesson: Lesson, stop: number): Promise<OpenRunResult> {
   const disposable = own && !hasUserChanges(run, useLesson.getState());
   const opened = await openLessonRun(lesson, stop, !own);
   // Delete the previous run, or each stop would add an entry to the list of stored runs.
-  if (opened.ok && disposable) engine.request('remove-run', { run: run.id }).catch(() => undefined);
+  if (opened.ok && disposable) void discardRun(run.id);
   return opened;
 }
 
@@ -191,8 +193,7 @@ async function makeRun(lesson: Lesson, stop: number): Promise<OpenRunResult> {
 export function adoptContinuedRun(original: RunViewModel): void {
   const { phase, place } = useLesson.getState();
   transition.number++;
-  if (!original.readOnly && !hasUserChanges(original, useLesson.getState()))
-    engine.request('remove-run', { run: original.id }).catch(() => undefined);
+  if (!original.readOnly && !hasUserChanges(original, useLesson.getState())) void discardRun(original.id);
   if (phase !== 'there' || place === null) return;
   useLesson.setState({ place: { ...identityOf(useRunState.getState().run)!, event: place.event, isContinued: true }, passage: null });
 }
@@ -214,7 +215,11 @@ export const resumeLesson = (lesson: Lesson): Promise<void> => runTransition(() 
 async function reopenLessonRun(lesson: Lesson): Promise<void> {
   const stored = useUiState.getState().lessonRuns[lesson.id];
   const stop = findResumeStop(lesson, lessonProgressOf(lesson.id), stored);
-  const canResume = stored?.at.stop === stop && (await engine.request('runs').catch(() => [])).some(({ id }) => id === stored.run);
+  // The lesson would add its inputs to a part of a lecture.
+  const canResume =
+    stored?.at.stop === stop &&
+    !isLecturePart(stored.run) &&
+    (await engine.request('runs').catch(() => [])).some(({ id }) => id === stored.run);
   const isOpen = canResume && (await openStoredRun(stored.run, lesson.title, { forLesson: true })).ok;
   const { run } = useRunState.getState();
   // A run that another tab has open is read-only, which is of use only if it has the student's own actions.
