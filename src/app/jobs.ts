@@ -49,7 +49,7 @@ export const WORKER_JOB_LOADERS = {
       job.kind === 'deck' ? job.lecture.parts : [trace],
     ),
   replayDiagram: async () => withRunCode((await import('../features/export/job/export.ts')).replayDiagram, ({ text }) => [text]),
-  createDocumentPdf: async () => (await import('../runtime/pdf/browser-pdf.ts')).createDocumentPdf,
+  createHandout: async () => (await import('../addons/classroom/handouts/job/create-handout.ts')).createHandout,
   solveTable: async () => (await import('../addons/tables/job/table-jobs.ts')).solveTable,
   demonstrateTableClaim: async () => (await import('../addons/tables/job/table-jobs.ts')).demonstrateTableClaim,
   readRunTable: async () => withRunCode((await import('../addons/tables/job/table-jobs.ts')).readRunTable, ({ trace }) => [trace]),

@@ -15,6 +15,7 @@ import {
 } from '../../view/board/board-frame.ts';
 import type { Motion } from '../../view/board/motion.ts';
 import {
+  compareStepPositions,
   FIRST_STEP,
   isOverviewStep,
   isRoutineStep,
@@ -106,7 +107,9 @@ export function buildBoardFrame(
   if (step !== null && earlier.length > 0 && isSamePosition(earlier.at(-1)!, step)) earlier.pop();
   if (steps !== null && moment.load.isHeavy) earlier.unshift(...listLoadChanges(moment, earlier[0]?.event ?? event, LAST_STEP_INDEX));
   const partial = allowsPartial === true ? steps?.partlyAfter(position, 'stepped')?.slice(0, MAX_NEIGHBORS) : undefined;
-  const ahead = partial ?? steps?.after(position, MAX_NEIGHBORS, searchEvents, 'stepped') ?? [];
+  // At the end of the run, only the event's own steps can follow.
+  const atEnd = event === source.endEvent ? steps?.at(event, 'stepped').filter((s) => compareStepPositions(s, position) > 0) : undefined;
+  const ahead = partial ?? atEnd ?? steps?.after(position, MAX_NEIGHBORS, searchEvents, 'stepped') ?? [];
   const later = ahead.filter((each) => each.event <= (source.endEvent ?? Infinity));
   const { last, commitIndex } = frameBuilderOf(world).extent(world);
   const lastLost = findLastLostSlot(world);

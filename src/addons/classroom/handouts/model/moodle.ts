@@ -20,8 +20,14 @@ export function* generateMoodleXml(lessons: readonly Lesson[]): Generator<string
   const allocateId = makeMoodleIdAllocator();
   for (const lesson of lessons) {
     yield renderMoodleCategory([lesson.title], renderHtmlWithInlineStart(lesson.intro));
+    const preparedTexts = new Map(
+      listWorksheetQuestions(lesson).flatMap(({ step, text, isPrepared }) => (isPrepared ? [[step, text]] : [])),
+    );
     let index = 0;
-    for (const frame of generateLessonFrames(lesson)) yield renderStepQuestion(lesson, lesson.stops[index++]!, frame, allocateId);
+    for (const frame of generateLessonFrames(lesson)) {
+      const step = lesson.stops[index++]!;
+      yield renderStepQuestion(lesson, step, frame, preparedTexts.get(step), allocateId);
+    }
     yield (lesson.reviewQuestions ?? []).map((question, i) => renderRecallQuestion(lesson, question, i + 1, allocateId)).join('');
   }
   yield MOODLE_XML_END;
@@ -31,10 +37,15 @@ export function* generateMoodleXml(lessons: readonly Lesson[]): Generator<string
  * A question that is prepared for the worksheet has the same text here. Any other question has its step's text, because a quiz may ask it
  * alone. That text may answer another question, so the name, which only teachers see, has a warning.
  */
-function renderStepQuestion(lesson: Lesson, step: LessonStop, frame: Frame, allocateId: MoodleIdAllocator): string {
+function renderStepQuestion(
+  lesson: Lesson,
+  step: LessonStop,
+  frame: Frame,
+  preparedText: readonly string[] | undefined,
+  allocateId: MoodleIdAllocator,
+): string {
   const { question } = step;
   if (question === null) return '';
-  const preparedText = listWorksheetQuestions(lesson).find((each) => each.step === step && each.isPrepared)?.text;
   const text = preparedText ?? [...captionBlocksOf(step), ...step.prose];
   const figure = drawQuestionFigure(lesson, { step, text, ask: question.ask }, frame, 'both');
   const fileName = `${lesson.id}-${step.id}.svg`;

@@ -4,26 +4,20 @@
 // therefore prints none of them, except for the text that the lesson player shows before the first question. A lecture step,
 // which has a `Board` field, is printed as the projector shows it: its title is its caption.
 import { endSentence, withNotation, currentNotation, type Notation } from '../../../../base/index.ts';
-import { Moment } from '../../../../core/history/moment.ts';
 import type { BoardView } from '../../../../core/history/run-annotations.ts';
 import { defaultFigureSlots, drawRunFigure, hasFigureData } from '../../../../core/print/run-figure.ts';
-import type { ScenarioInterpreter } from '../../../../core/scenario/interpreter.ts';
-import { buildBoardFrame, type BoardRequest } from '../../../../core/steps/display/project-board.ts';
-import { sequentialStepSource, StepIndex } from '../../../../core/steps/step-index.ts';
-import { findBranchStory } from '../../../../core/steps/story/stories.ts';
 import { escapeParagraph } from '../../../../core/markdown/escape-markdown.ts';
-import type { BoardFrame } from '../../../../core/view/board/board-frame.ts';
 import { QUESTION_CAPTION } from '../../../../core/view/board/sequence.ts';
 import { hiddenAtLessonStop } from '../../lessons/model/stop-question.ts';
 import { boardLogOf } from '../../../../core/view/board/log-content.ts';
 import type { VectorImage } from '../../../../core/view/drawing/shapes.ts';
 import type { Frame } from '../../../../core/view/frame.ts';
-import { buildViewFrame } from '../../../../core/view/project-frame.ts';
 import { declaredNotation } from '../../lessons/model/lesson-scenarios.ts';
 import type { Lesson, LessonQuestion, LessonStop } from '../../lessons/model/lesson.ts';
 import { listDisplayedOptions } from '../../lessons/model/option-order.ts';
 import { lastLessonStopPerRun, visitLessonStops } from '../../lessons/model/stop-scenario.ts';
 import { refersToGlobalView } from '../../../../core/view/board/conclusions.ts';
+import { FIGURE_SLOTS, highlightedSlots, highlightedView, isLectureStep, StopFrameBuilder } from './stop-frames.ts';
 
 export interface WorksheetOptions {
   readonly onePerPage: boolean;
@@ -52,8 +46,6 @@ const NO_QUESTIONS = 'This lesson has no questions for a handout.';
 
 export const worksheetTitle = (lessons: readonly Lesson[]): string =>
   lessons.length === 1 ? `${lessons[0]!.title}: handout` : 'Synod: handouts';
-
-const isLectureStep = ({ boardStep }: LessonStop): boolean => boardStep !== undefined;
 
 /** Returns a lecture step's caption as Markdown blocks. */
 export const captionBlocksOf = (step: LessonStop): string[] =>
@@ -126,12 +118,6 @@ export function findWorksheetWarning(lesson: Lesson): string | null {
   ].join(' ');
 }
 
-/** The number of slots in a figure, unless the step highlights more. */
-const FIGURE_SLOTS = 4;
-
-const highlightedSlots = ({ highlights }: LessonStop): number[] => highlights.flatMap(({ slots = [] }) => slots);
-const highlightedView = ({ highlights }: LessonStop): BoardView | undefined => highlights[0]?.view;
-
 interface PrintedQuestion {
   readonly step: LessonStop;
   /** The Markdown blocks that are printed with the question. */
@@ -174,31 +160,13 @@ function figureNotationOf(lesson: Lesson): Notation {
   return { ...(hasDefaultNames ? {} : currentNotation()), ...declaredNotation(lesson.scenario.split('\n')) };
 }
 
-const FRAME_SLOTS = 16;
-
 /** Yields a frame for each step of a lesson, in order. */
 export function* generateLessonFrames(lesson: Lesson): Generator<Frame> {
+  const notation = figureNotationOf(lesson);
   let index = 0;
-  for (const last of lastLessonStopPerRun(lesson))
-    for (const interpreter of visitLessonStops(lesson, index, last))
-      yield withNotation(figureNotationOf(lesson), () => captureFrame(interpreter, lesson.stops[index++]!));
-}
-
-function captureFrame({ runner }: ScenarioInterpreter, step: LessonStop): Frame {
-  const { world, checks, violation, header, journal, events } = runner;
-  const slots = highlightedSlots(step);
-  const firstSlot = slots.length === 0 ? null : Math.max(1, Math.min(...slots) - FIGURE_SLOTS);
-  const log = { firstSlot, slots: FRAME_SLOTS };
-  const frame = buildViewFrame(world, log, checks, '', { violation });
-  const view = highlightedView(step);
-  const hasViewData = view === 'records' || view === 'space-time' || view === 'chart';
-  // Finding the event's steps replays the run, so only the figures that depend on them do it.
-  const needsSteps = step.question !== null && (isLectureStep(step) || hiddenAtLessonStop(step).includes('decisions'));
-  if (!hasViewData && !needsSteps) return frame;
-  const source = sequentialStepSource(Moment.first(header), journal);
-  const steps = new StepIndex(source, findBranchStory(header, journal));
-  const build = (request: BoardRequest): BoardFrame => buildBoardFrame(source.momentAt(events), source, needsSteps ? steps : null, request);
-  if (isLectureStep(step)) return { ...frame, board: build({ view: view ?? 'both', position: step.boardStep, diagramSteps: steps }) };
-  const board = build(hasViewData ? { view, diagramSteps: steps } : { view: 'log', log });
-  return { ...frame, board: { ...board, step: null } };
+  for (const last of lastLessonStopPerRun(lesson)) {
+    let builder: StopFrameBuilder | undefined;
+    for (const { runner } of visitLessonStops(lesson, index, last))
+      yield withNotation(notation, () => (builder ??= new StopFrameBuilder(runner)).build(lesson.stops[index++]!));
+  }
 }

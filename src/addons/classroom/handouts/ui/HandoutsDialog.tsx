@@ -29,14 +29,7 @@ export function HandoutsDialog() {
       {...(isExam && { width: 'wide' })}
       actions={isExam ? <ExamActions /> : <LessonHandoutActions state={handout} />}
     >
-      <Segmented
-        bare
-        label="Material"
-        value={material}
-        options={MATERIALS}
-        disabled={handout.completedSteps !== null}
-        onChange={setMaterial}
-      />
+      <Segmented bare label="Material" value={material} options={MATERIALS} disabled={handout.progress !== null} onChange={setMaterial} />
       {isExam ? <ExamForm /> : <LessonHandoutForm state={handout} />}
     </Dialog>
   );
@@ -48,9 +41,7 @@ interface Props {
 
 /** The form and the buttons for a lesson's worksheet, Moodle questions and teacher notes. */
 function LessonHandoutForm({ state }: Props) {
-  const { settings, handout, userLessons, selectedLessons, completedSteps, error, update } = state;
-  const totalSteps = selectedLessons.reduce((sum, lesson) => sum + lesson.stops.length, 0);
-  const isWorking = completedSteps !== null;
+  const { settings, handout, userLessons, update } = state;
   return (
     <>
       <Segmented
@@ -71,10 +62,6 @@ function LessonHandoutForm({ state }: Props) {
         onChange={(lessonId) => update({ lessonId })}
       />
       {handout.id === 'worksheet' && <WorksheetFields state={state} />}
-      <Status progress={isWorking}>
-        {isWorking ? `Running the lessons: ${Math.min(completedSteps, totalSteps)} of ${totalSteps} steps.` : ''}
-      </Status>
-      {error !== '' && <p role="alert">{error}</p>}
     </>
   );
 }
@@ -107,15 +94,26 @@ function WorksheetFields({ state: { settings, selectedLessons, update } }: Props
   );
 }
 
-const LessonHandoutActions = ({ state: { handout, completedSteps, print, save } }: Props) => (
-  <>
-    {handout.extension === 'html' && (
-      <Button icon={Printer} disabled={completedSteps !== null} onClick={print}>
-        Print
+function LessonHandoutActions({ state: { handout, selectedLessons, progress, error, print, save, cancel } }: Props) {
+  const isWorking = progress !== null;
+  const totalSteps = selectedLessons.reduce((sum, lesson) => sum + lesson.stops.length, 0);
+  const completedSteps = progress?.stage === 'lessons' ? Math.min(progress.completedSteps, totalSteps) : null;
+  const status = completedSteps === null ? 'Writing the PDF…' : `Running the lessons: ${completedSteps} of ${totalSteps} steps.`;
+  return (
+    <>
+      <div className="kit-note exam-status">
+        {error !== '' && <p role="alert">{error}</p>}
+        <Status progress={isWorking}>{isWorking ? status : ''}</Status>
+        {isWorking && <progress aria-label="Progress" {...(completedSteps !== null && { value: completedSteps, max: totalSteps })} />}
+      </div>
+      {handout.extension === 'html' && (
+        <Button icon={Printer} disabled={isWorking} onClick={print}>
+          Print
+        </Button>
+      )}
+      <Button variant={isWorking ? 'plain' : 'primary'} icon={isWorking ? undefined : Download} onClick={isWorking ? cancel : save}>
+        {isWorking ? 'Cancel' : 'Save as a file'}
       </Button>
-    )}
-    <Button variant="primary" icon={Download} disabled={completedSteps !== null} onClick={save}>
-      Save as a file
-    </Button>
-  </>
-);
+    </>
+  );
+}

@@ -1,14 +1,17 @@
 // @vitest-environment happy-dom
 // @module-tag slow
-import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react';
-import { afterEach, expect, it, vi } from 'vitest';
+import { act, cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { downloadFile } from '../../../../ui/state/sharing/download.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
+import { FakeJobWorker, serveJobsInProcess } from '../../../../runtime/jobs/testing.ts';
+import { createHandout } from '../job/create-handout.ts';
 import { HandoutsDialog } from './HandoutsDialog.tsx';
 
 vi.mock('../../../../ui/state/sharing/download.ts');
 afterEach(cleanup);
+beforeEach(() => serveJobsInProcess({ createHandout: () => Promise.resolve(createHandout) }));
 
 const ownLesson = (condition: string): string => `# My election
 
@@ -53,6 +56,17 @@ it.each([
 it('explains why a lesson that does not run has no handout', async () => {
   saveHandout(ownLesson('leader n2'), 'HTML');
   expect((await screen.findByRole('alert', {}, { timeout: 60_000 })).textContent).toContain('does not reach all of its steps');
+});
+
+it('shows the progress, and ends the job on Cancel without an error', async () => {
+  const worker = FakeJobWorker.install<'createHandout'>();
+  saveHandout(ownLesson('leader n1'));
+  act(() => worker.progress({ stage: 'lessons', completedSteps: 1 }));
+  expect(screen.getByRole<HTMLProgressElement>('progressbar').value).toBe(1);
+  await act(async () => fireEvent.click(screen.getByText('Cancel')));
+  expect([worker.terminated, screen.queryByRole('progressbar'), screen.queryByRole('alert')]).toEqual([true, null, null]);
+  expect(screen.getByText('Save as a file')).toBeDefined();
+  expect(downloadFile).not.toHaveBeenCalled();
 });
 
 it('names the steps whose questions need a worksheet text', () => {

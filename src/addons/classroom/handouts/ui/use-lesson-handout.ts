@@ -1,34 +1,26 @@
 // The state of the form for lesson handouts, and the actions that save and print a handout.
 import { downloadFile } from '../../../../ui/state/sharing/download.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
-import { useEffect, useRef, useState } from 'react';
-import { errorMessageOf, titleToFileName } from '../../../../base/index.ts';
-import { toLatex } from '../../../../core/print/to-latex.ts';
-import { loadAndSetUpScenario } from '../../../../core/scenario/open-scenario.ts';
-import { loadCodeForText } from '../../../../runtime/engines/load-old-runs.ts';
+import { useEffect, useState } from 'react';
+import { titleToFileName } from '../../../../base/index.ts';
+import { LatestJobController } from '../../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import { standalonePageData } from '../../../../ui/state/sharing/standalone.ts';
 import { LESSONS, type Lesson } from '../../lessons/model/index.ts';
-import { lastLessonStopPerRun, scenarioUpToLessonStop, lessonRunScenarios } from '../../lessons/model/stop-scenario.ts';
 import { describeVisibleNote } from '../../lessons/model/student-lesson.ts';
 import { parseUserLesson } from '../../lessons/state/parse-user-lesson.ts';
 import { findUserLesson, useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
 import { HANDOUT_FORMATS, type HandoutFormat } from '../model/handouts.ts';
-import { buildWorksheetDocument } from '../model/worksheet-document.ts';
+import type { HandoutFile, HandoutOptions, HandoutProgress } from '../job/create-handout.ts';
 
 export const ALL_LESSONS = 'all';
 
 /** A standalone page has no PDF library. */
 export const CAN_CREATE_PDF = standalonePageData === null;
 
-interface HandoutSettings {
-  readonly handoutId: HandoutFormat['id'];
+interface HandoutSettings extends HandoutOptions {
   /** A lesson's ID, or `ALL_LESSONS`. */
   readonly lessonId: string;
-  /** These three options apply only to a worksheet. */
-  readonly format: 'pdf' | 'html' | 'latex';
-  readonly paper: 'a4' | 'letter';
-  readonly onePerPage: boolean;
 }
 
 export interface LessonHandoutState {
@@ -36,12 +28,13 @@ export interface LessonHandoutState {
   readonly handout: HandoutFormat;
   readonly userLessons: readonly Lesson[];
   readonly selectedLessons: readonly Lesson[];
-  /** The number of simulated lesson steps, or null if no handout is being created. */
-  readonly completedSteps: number | null;
+  /** Null if no handout is being created. */
+  readonly progress: HandoutProgress | null;
   readonly error: string;
   readonly update: (change: Partial<HandoutSettings>) => void;
   readonly save: () => void;
   readonly print: () => void;
+  readonly cancel: () => void;
 }
 
 export function useLessonHandout(): LessonHandoutState {
@@ -55,36 +48,38 @@ export function useLessonHandout(): LessonHandoutState {
     paper: 'a4',
     onePerPage: false,
   });
-  // The number of simulated lesson steps, or null if no handout is being created.
-  const [completedSteps, setCompletedSteps] = useState<number | null>(null);
+  const [progress, setProgress] = useState<HandoutProgress | null>(null);
   const [error, setError] = useState('');
-  const pendingRequest = useRef<AbortController | null>(null);
-  useEffect(() => () => pendingRequest.current?.abort(), []);
+  const [job] = useState(() => new LatestJobController());
+  useEffect(() => () => job.cancel(), [job]);
 
   const handout = HANDOUT_FORMATS.find(({ id }) => id === settings.handoutId)!;
   const lesson = findLesson(settings.lessonId);
   const selectedLessons = lesson === undefined ? LESSONS : [lesson];
-  const fileName = lesson !== undefined && userLessons.includes(lesson) ? titleToFileName(lesson.title) : (lesson?.id ?? ALL_LESSONS);
+  const isUserLesson = lesson !== undefined && userLessons.includes(lesson);
+  const fileName = isUserLesson ? titleToFileName(lesson.title) : (lesson?.id ?? ALL_LESSONS);
 
-  const create = async (format: HandoutRequest['format'], deliver: (file: HandoutFile) => void | Promise<void>): Promise<void> => {
-    pendingRequest.current = new AbortController();
-    setError('');
-    setCompletedSteps(0);
-    try {
-      const request = { ...settings, handout, lessons: selectedLessons, format };
-      await deliver(await makeHandout(request, setCompletedSteps, pendingRequest.current.signal));
-    } catch (failure) {
-      setError(`The handout could not be created: ${errorMessageOf(failure)}`);
-    }
-    setCompletedSteps(null);
-  };
+  const create = (format: HandoutOptions['format'], deliver: (file: HandoutFile) => void | Promise<void>): Promise<void> =>
+    job.run(
+      async ({ signal }) => {
+        setError('');
+        setProgress({ stage: 'lessons', completedSteps: 0 });
+        const lessons = isUserLesson ? [prepareUserLesson(lesson, handout)] : selectedLessons;
+        await deliver(await runJob('createHandout', { ...settings, format, lessons, isUserLesson }, { signal, onProgress: setProgress }));
+        setProgress(null);
+      },
+      (message) => {
+        setProgress(null);
+        setError(`The handout could not be created: ${message}`);
+      },
+    );
 
   return {
     settings,
     handout,
     userLessons,
     selectedLessons,
-    completedSteps,
+    progress,
     error,
     update: (change: Partial<HandoutSettings>) => {
       setError('');
@@ -93,6 +88,10 @@ export function useLessonHandout(): LessonHandoutState {
     save: () =>
       void create(settings.format, ({ content, extension }) => downloadFile(`synod-${fileName}-${handout.id}.${extension}`, content)),
     print: () => void create('html', async ({ content }) => printPage(await content.text())),
+    cancel: () => {
+      job.cancel();
+      setProgress(null);
+    },
   };
 }
 
@@ -110,48 +109,11 @@ function printPage(html: string): void {
   document.body.append(frame);
 }
 
-type HandoutRequest = HandoutSettings & { readonly handout: HandoutFormat; readonly lessons: readonly Lesson[] };
-
-interface HandoutFile {
-  readonly content: Blob;
-  readonly extension: string;
-}
-
-/** Simulates one lesson step at a time, so that the page stays responsive. `onProgress` receives the number of completed steps. */
-async function makeHandout(request: HandoutRequest, onProgress: (steps: number) => void, signal: AbortSignal): Promise<HandoutFile> {
-  const { handout, format, paper, onePerPage } = request;
-  const lessons = await Promise.all(request.lessons.map((lesson) => prepareLesson(lesson, handout)));
-  const runToEnd = async <Chunk, Value>(work: Generator<Chunk, Value>): Promise<{ readonly chunks: Chunk[]; readonly value: Value }> => {
-    const chunks: Chunk[] = [];
-    for (;;) {
-      const next = work.next();
-      if (next.done === true) return { chunks, value: next.value };
-      onProgress(chunks.push(next.value));
-      await new Promise((resolve) => setTimeout(resolve));
-      signal.throwIfAborted();
-    }
-  };
-  if (handout.id !== 'worksheet' || format === 'html') {
-    const { chunks } = await runToEnd(handout.make(lessons, { onePerPage }));
-    return { content: new Blob(chunks, { type: `${handout.mimeType};charset=utf-8` }), extension: handout.extension };
-  }
-  const { value } = await runToEnd(buildWorksheetDocument(lessons, { onePerPage }));
-  const document = { ...value, paper };
-  if (format === 'latex') return { content: new Blob([toLatex(document)], { type: 'application/x-tex' }), extension: 'tex' };
-  return { content: await runJob('createDocumentPdf', document, { signal }), extension: 'pdf' };
-}
-
-/** Checks that a user's lesson reaches all of its steps, and returns it with the ID from its text. */
-async function prepareLesson(lesson: Lesson, { isForStudents }: HandoutFormat): Promise<Lesson> {
-  if (LESSONS.includes(lesson)) return lesson;
+/** Checks the text of a user's lesson, and returns the lesson with the ID from that text. */
+function prepareUserLesson(lesson: Lesson, { isForStudents }: HandoutFormat): Lesson {
   const [mistake] = parseUserLesson(lesson.id)?.errors ?? [];
   if (mistake !== undefined) throw new Error(`Line ${mistake.line} of the lesson has an error. ${mistake.message}`);
   const note = isForStudents ? describeVisibleNote(findUserLesson(lesson.id)?.text ?? '') : null;
   if (note !== null) throw new Error(note);
-  await loadCodeForText(lessonRunScenarios(lesson));
-  const prepared = { ...lesson, id: findUserLesson(lesson.id)?.name ?? lesson.id };
-  for (const stop of lastLessonStopPerRun(prepared))
-    if (!loadAndSetUpScenario(scenarioUpToLessonStop(prepared, stop)).ok)
-      throw new Error('The lesson does not reach all of its steps. Open it in the lesson editor to see the error.');
-  return prepared;
+  return { ...lesson, id: findUserLesson(lesson.id)?.name ?? lesson.id };
 }
