@@ -39,7 +39,7 @@ export function makeGifWriter(width: number, height: number, theme: ImageTheme):
   const palette = buildGifPalette(theme);
   const solid = palette.slice(0, TRANSPARENT_INDEX);
   const gif = GIFEncoder();
-  let last: Uint8Array | null = null;
+  let last: Uint32Array | null = null;
   let waiting: { readonly index: Uint8Array; readonly first: boolean; delay: number } | null = null;
   let elapsedSeconds = 0;
   let encodedMs = 0;
@@ -55,8 +55,8 @@ export function makeGifWriter(width: number, height: number, theme: ImageTheme):
   };
   return {
     add(rgba: Uint8Array | Uint8ClampedArray, seconds: number): void {
-      const now = applyPalette(rgba, solid);
-      const index = last === null ? now : diffFrames(last, now);
+      const now = new Uint32Array(rgba.buffer, rgba.byteOffset, width * height);
+      const index = last === null ? applyPalette(rgba, solid) : indexChangedPixels(last, now, solid);
       // GIF delays are in hundredths of a second, so carry the rounding error to the next frame.
       elapsedSeconds += seconds;
       const delay = Math.round(elapsedSeconds * 100) * 10 - encodedMs;
@@ -76,14 +76,13 @@ export function makeGifWriter(width: number, height: number, theme: ImageTheme):
   };
 }
 
-/** Returns the GIF frame with its unchanged pixels made transparent, or null if no pixel changed. */
-function diffFrames(last: Uint8Array, now: Uint8Array): Uint8Array | null {
-  const index = new Uint8Array(now.length);
-  let any = false;
-  for (let i = 0; i < now.length; i++) {
-    const same = last[i] === now[i];
-    index[i] = same ? TRANSPARENT_INDEX : now[i]!;
-    any ||= !same;
-  }
-  return any ? index : null;
+/** Returns the GIF frame with its unchanged pixels made transparent, or null if no pixel changed. Only the others need a palette search. */
+function indexChangedPixels(last: Uint32Array, now: Uint32Array, palette: Rgb[]): Uint8Array | null {
+  const positions: number[] = [];
+  for (let i = 0; i < now.length; i++) if (last[i] !== now[i]) positions.push(i);
+  if (positions.length === 0) return null;
+  const pixels = new Uint32Array(positions.map((position) => now[position]!));
+  const index = new Uint8Array(now.length).fill(TRANSPARENT_INDEX);
+  applyPalette(new Uint8Array(pixels.buffer), palette).forEach((color, i) => (index[positions[i]!] = color));
+  return index;
 }

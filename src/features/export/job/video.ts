@@ -30,16 +30,19 @@ export async function makeVideoEncoder(canvas: OffscreenCanvas, job: VideoExport
   const source = new CanvasSource(canvas, { codec, bitrate, keyFrameInterval: KEYFRAME_SECONDS, latencyMode: 'quality' });
   output.addVideoTrack(source, { frameRate: job.fps });
   await output.start();
-  let at = 0;
+  // Both count frames at the job's frame rate.
+  let length = 0;
+  let lastPictureLength = 0;
   return {
     async add(seconds) {
-      // Repeat the video frame for its whole duration, because players stop as soon as the last frame starts.
-      for (let left = Math.round(seconds * job.fps); left > 0; left--) {
-        await source.add(at / job.fps, 1 / job.fps);
-        at++;
-      }
+      // A picture is encoded once, however long it lasts.
+      lastPictureLength = Math.round(seconds * job.fps);
+      if (lastPictureLength > 0) await source.add(length / job.fps, lastPictureLength / job.fps);
+      length += lastPictureLength;
     },
     async end() {
+      // Repeat the last picture at the end, because players stop as soon as the last frame starts.
+      if (lastPictureLength > 1) await source.add((length - 1) / job.fps, 1 / job.fps);
       await output.finalize();
       return new Blob([target.buffer!], { type: `video/${as}` });
     },
