@@ -27,7 +27,7 @@ test(
     });
 
     await test.step('the exported trace shows it to a student', async () => {
-      const file = await lab.download(() => lab.choose('Share', 'Save the run as a file'));
+      const file = await lab.download(() => lab.share('Save as a file'));
       const student = await openInNewProfile();
       await dropFiles(student.page, [[file.name, file.bytes]]);
       await expect(student.notice('This run is already under way')).toBeVisible();

@@ -131,11 +131,11 @@ test('a link made at the summary opens there, and its notice is readable', async
   while ((await lab.frame()).board!.later.length > 0) await lab.next();
   await expect(page).toHaveURL(/&step-index=/);
   const headline = (await lab.headline().textContent())!;
-  await runFromPalette(page, 'Copy a link');
+  await lab.shareDisplayedStep('Copy a link');
   const title = lab.notice('Link copied').getByRole('heading');
   expect(await title.evaluate((h) => h.scrollWidth <= h.clientWidth && h.scrollHeight <= h.clientHeight + 1)).toBe(true);
   await title.click();
-  await expect(lab.button('Embed…')).toBeVisible();
+  await expect(lab.button('Other ways to share…')).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await page.goto('about:blank');
   await lab.open(link);

@@ -87,14 +87,12 @@ test('with two nodes, the story says why it needs three, and starts again with t
   await expect(lab.card(3)).toBeVisible();
 });
 
-test('Share names the unplayed steps of Make a gap, and a link contains them', async ({ lab, page, openInNewProfile }) => {
+test('a link contains the unplayed steps of Make a gap', async ({ lab, page, openInNewProfile }) => {
   await lab.open();
   await lab.choose('Scenarios', 'New run');
   await expect(lab.card(5)).toBeVisible();
   await lab.button('Make a gap').click();
-  await lab.button('Share').click();
-  await expect(page.getByRole('menu')).toContainText(/Last stepThe run has settled.* ballot 2/);
-  await page.getByRole('menuitem', { name: 'Copy a link' }).click();
+  await lab.share('Copy a link');
   await expect(lab.notice(/link copied/i)).toBeVisible();
   const student = await openInNewProfile(await page.evaluate(() => navigator.clipboard.readText()));
   await student.choose('Teach', 'Lecture and notes');

@@ -78,8 +78,8 @@ test('students who share a computer keep their attempts, and a link has none of 
   await page.getByLabel('Your name').blur();
   await expect(page.getByText('Work of Ada Lovelace')).toBeVisible();
 
-  await lab.choose('Share', 'Copy a link');
-  const link = await lab.copyLink(page.getByRole('button', { name: 'Copy the link' }));
+  await lab.openShare();
+  const link = await lab.copyLink(page.getByRole('button', { name: 'Copy a link' }));
   const other = await openInNewProfile(link);
   await expect(other.page.getByLabel('Student ID')).toHaveValue('');
   expect(await other.run()).toMatchObject({ author: '', notes: '', acts: 0 });

@@ -24,8 +24,7 @@ const CORRECTED_BOOKMARK = 'Every server knows the value';
 const correctLecture = (trace: string): string => trace.replace(TEACHER_BOOKMARK, CORRECTED_BOOKMARK);
 
 async function saveTeacherCopy(teacher: LabPage): Promise<string> {
-  await teacher.choose('Share', 'Save the run as a file');
-  return (await teacher.download(() => teacher.chooseCopy('Teacher copy'))).text;
+  return (await teacher.download(() => teacher.share('Save as a file', 'Teacher copy'))).text;
 }
 
 async function expectDoneItems(lab: LabPage, count: number): Promise<void> {

@@ -119,8 +119,7 @@ test('the command line saves a challenge and a lesson as web pages', async ({ la
 
 test('the embed code shows the run inside another page', { tag: '@ci' }, async ({ lab, page, server }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
-  await lab.choose('Share', 'Copy a link to this run');
-  await lab.pressInNotice('Link copied', 'Embed…');
+  await (await lab.openShare()).getByText('More options').click();
   const code = await page.getByRole('textbox', { name: 'Embed code' }).inputValue();
   server.files = new Map([['index.html', Buffer.from(`<!doctype html><link rel="icon" href="data:,">${code}`)]]);
   await page.goto(server.address);

@@ -22,7 +22,7 @@ test(
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     await lab.command('Copy a link to this run');
     await expect(lab.notice(/Link copied/)).toContainText('Your code is included');
-    const saved = await lab.download(() => lab.pressInNotice('Link copied', 'Save as a web page'));
+    const saved = await lab.download(() => lab.shareDisplayedStep('Save as a web page'));
     const path = info.outputPath('page.html');
     await writeFile(path, saved.bytes);
     await context.setOffline(true);

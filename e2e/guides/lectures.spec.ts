@@ -17,15 +17,13 @@ test(
     });
     await buildFailoverLecture(lab);
     await lab.button('Done').click();
-    await lab.choose('Share', 'Save the run as a file');
-    const file = await lab.download(() => lab.chooseCopy('Teacher copy'));
+    const file = await lab.download(() => lab.share('Save as a file', 'Teacher copy'));
     expect(file.name).toBe('lecture-5.synod.json');
     expect((await clicks.jsonValue()).count).toBeLessThanOrEqual(30);
     const titles = (await lab.run()).bookmarks.map(({ title }) => title);
 
     await test.step('a link opens at the first selected step, and has no private note', async () => {
-      await lab.choose('Share', 'Copy a link');
-      await lab.chooseCopy('Student copy');
+      await lab.share('Copy a link', 'Student copy');
       await expect(lab.notice(/link copied/i)).toBeVisible();
       const student = await openInNewProfile(await page.evaluate(() => navigator.clipboard.readText()));
       const shown = student.page.getByRole('region', { name: 'Lecture step', exact: true });
@@ -39,8 +37,7 @@ test(
     });
 
     await test.step('the slides have the eight steps and the answer', async () => {
-      await lab.choose('Share', 'Export');
-      await page.getByRole('radio', { name: /^Slides/ }).click();
+      await lab.share('Slides');
       await page.getByRole('radio', { name: 'With answers' }).click();
       const slides = await lab.download(() => lab.button('Export').click());
       expect(slides.text.match(/\/Type \/Page\b/g)).toHaveLength(9);

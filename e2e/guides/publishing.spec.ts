@@ -22,8 +22,7 @@ test(
     await test.step('the site has the listed files, and nothing private', async () => {
       const teacher = await openInNewProfile('#world=failover');
       await addBookmark(teacher.page, { title: 'Where lecture 4 begins', notes: PRIVATE_TEXT });
-      await teacher.choose('Share', 'Save the run as a file');
-      const run = await teacher.download(() => teacher.chooseCopy('Teacher copy'));
+      const run = await teacher.download(() => teacher.share('Save as a file', 'Teacher copy'));
       expect(run.text).toContain(PRIVATE_TEXT);
       const output = await publish({
         ...COURSE,

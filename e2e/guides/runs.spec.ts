@@ -46,10 +46,11 @@ test(
       await expectSameRun(reader);
     });
 
-    await test.step('a link, and the web page that its notice offers', async () => {
-      await lab.menuButton('Share').click();
-      const link = await lab.copyLink(page.getByRole('menuitem', { name: /^Copy a link/ }));
-      const webPage = await lab.download(() => lab.pressInNotice('Link copied', 'Save as a web page'));
+    await test.step('a link and a web page', async () => {
+      await lab.shareDisplayedStep('Copy a link');
+      await expect(lab.notice('Link copied')).toBeVisible();
+      const link = await page.evaluate(() => navigator.clipboard.readText());
+      const webPage = await lab.download(() => lab.shareDisplayedStep('Save as a web page'));
       await writeFile(info.outputPath(webPage.name), webPage.bytes);
       await expectSameRun(await openInNewProfile(link));
       await expectSameRun(await openInNewProfile(pathToFileURL(info.outputPath(webPage.name)).href));

@@ -76,7 +76,10 @@ test('the start page, a crash, and each kind of selection', { tag: ['@shared', '
   await expect(page.getByRole('dialog')).toBeVisible();
   await expectNoViolations(lab, '[role="dialog"]');
   await page.keyboard.press('Escape');
-  await page.keyboard.press('Shift+S');
+  await (await lab.openShare()).getByText('More options').click();
+  await expect(page.getByRole('textbox', { name: 'Embed code' })).toBeVisible();
+  await expectNoViolations(lab, '[role="dialog"]');
+  await lab.button('Slides').click();
   for (const format of ['Video', 'For other tools']) {
     await page.getByRole('radio', { name: format }).click();
     await expectNoViolations(lab, '[role="dialog"]');

@@ -60,7 +60,7 @@ for (const [view, address] of [
     if (view === 'All panels') await lab.showAllPanels();
     if (view !== 'a lesson') await page.evaluate(() => window.synod.input({ kind: 'set', field: 'syncPolicy', value: 'early' }));
     if (view !== 'an embed') {
-      await page.keyboard.press('Shift+L');
+      await lab.share('Copy a link');
       await expect(lab.notice('Link copied')).toBeVisible();
     }
     await paste(page, 'This is no run.');

@@ -44,17 +44,13 @@ test('after one load, the run, lessons and export work without the server', { ta
 });
 
 test('an exported web page has the build of its page, offline and right after a redeploy', async ({ lab, page, site }) => {
-  await page.context().grantPermissions(['clipboard-write']);
   const first = await readBuiltApp();
   site.files = first;
   await lab.open(site.address);
   await page.getByRole('button', { name: 'Help' }).click();
   await expect(findPageText(page, 'this address opens without a network')).toBeVisible();
   const version = (await page.locator('meta[name="stand-alone.html"]').getAttribute('data-version'))!;
-  const exportPage = async (): Promise<string> => {
-    await lab.command('Copy a link to this run');
-    return (await lab.download(() => lab.pressInNotice('Link copied', 'Save as a web page'))).text;
-  };
+  const exportPage = async (): Promise<string> => (await lab.download(() => lab.share('Save as a web page'))).text;
   await site.stop();
   expect(await exportPage()).toContain(version);
   // The server keeps serving the first build's service worker, so its cache is not updated.

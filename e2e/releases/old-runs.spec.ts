@@ -64,7 +64,7 @@ for (const [engine, name] of Object.entries(TRACE_BY_ENGINE)) {
 
       await test.step('a figure, and a web page that opens offline', async () => {
         expect((await exportRun(lab, 'Figure for print', 'SVG')).text).toContain('<svg');
-        const webPage = await exportRun(lab, 'Web page');
+        const webPage = await lab.download(() => lab.shareDisplayedStep('Save as a web page'));
         await writeFile(info.outputPath(webPage.name), webPage.bytes);
         await expectOriginalEnd(await openInNewProfile(pathToFileURL(info.outputPath(webPage.name)).href));
       });

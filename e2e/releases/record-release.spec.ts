@@ -152,7 +152,7 @@ test('records the files of a trace format', async ({ lab, page, context }) => {
 
   await page.keyboard.press('Shift+L');
   await page.getByRole('radio', { name: 'Teacher copy' }).click();
-  const link = await lab.copyLink(lab.button('Copy the link'));
+  const link = await lab.copyLink(lab.button('Copy a link'));
   recordFile('link.txt', `${new URL(link).hash}\n`);
 
   await page.keyboard.press('Shift+S');

@@ -231,8 +231,8 @@ test('exports every text format and the standalone page', async ({ lab }) => {
   await chooseStep(dialog, 'Last step', 3);
   const lines = (await downloadExport(dialog)).bytes.toString('utf8').trim().split('\n');
   expect(lines.every((l) => typeof JSON.parse(l) === 'object')).toBe(true);
-  await chooseFormat(dialog, 'Web page');
-  const page = await downloadExport(dialog);
+  await lab.page.keyboard.press('Escape');
+  const page = await lab.download(() => lab.shareDisplayedStep('Save as a web page'));
   expect(page.name).toBe('a-run-to-export.html');
   expect(page.bytes.toString('utf8')).toContain(`data-event="${event}"`);
 });
@@ -254,7 +254,8 @@ test('a long export shows progress, continues while the dialog is closed, and ca
   await expect(dialog.getByRole('progressbar')).toBeVisible();
   // The export continues while the dialog is closed, and can be canceled after reopening it.
   await page.keyboard.press('Escape');
-  await expect(dialog).toHaveCount(0);
+  await expect(lab.notice('Exporting').getByRole('progressbar')).toBeVisible();
+  await expect(lab.notice('Exporting').getByRole('button', { name: 'Cancel' })).toBeVisible();
   await page.keyboard.press('Shift+S');
   await dialog.getByRole('button', { name: 'Cancel the export' }).press('Enter');
   await expect(dialog.getByRole('button', { name: 'Export', exact: true })).toBeVisible();

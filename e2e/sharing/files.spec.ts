@@ -7,7 +7,7 @@ const OTHER_SCENARIO = HEALTHY_SCENARIO.replace('title A calm cluster', 'title A
 /** Clicks Save and returns the downloaded file's name and text. */
 async function save(lab: LabPage): Promise<{ readonly name: string; readonly text: string }> {
   const downloading = lab.page.waitForEvent('download');
-  await lab.choose('Share', 'Save the run as a file');
+  await lab.share('Save as a file');
   const download = await downloading;
   return { name: download.suggestedFilename(), text: await readFile(await download.path(), 'utf8') };
 }

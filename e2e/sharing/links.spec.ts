@@ -9,7 +9,7 @@ test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
 /** Clicks the copy button and returns the URL from the clipboard. */
 async function copyLink(lab: LabPage): Promise<string> {
-  await lab.choose('Share', 'Copy a link to this run');
+  await lab.shareDisplayedStep('Copy a link');
   await expect(lab.notice('Link copied')).toBeVisible();
   return lab.page.evaluate(() => navigator.clipboard.readText());
 }
@@ -147,10 +147,10 @@ test('a run too large for a link shows its size and offers a file instead', { ta
     }
   });
   await page.keyboard.press('Shift+L');
-  const notice = lab.notice('The run is too large for a link');
-  await expect(notice.locator('p')).toHaveText(/would have [\d,]{5,6} characters, and the limit is 8,000/);
+  await expect(lab.shareDialog()).toContainText(/would have [\d,]{5,6} characters, and the limit is 8,000/);
+  await expect(lab.button('Copy a link')).toBeDisabled();
   const downloading = page.waitForEvent('download');
-  await notice.getByRole('button', { name: 'Save the run as a file' }).click();
+  await lab.button('Save as a file').click();
   expect((await downloading).suggestedFilename()).toBe('a-calm-cluster.synod.json');
 });
 
@@ -166,8 +166,8 @@ test('without clipboard access, the link is shown selected in a field', async ({
     navigator.clipboard.write = () => Promise.reject(new DOMException('refused', 'NotAllowedError'));
   });
   await lab.openWorld(HEALTHY_SCENARIO);
-  await lab.choose('Share', 'Copy a link to this run');
-  const field = page.getByRole('dialog', { name: 'Link to this run' }).getByRole('textbox', { name: 'Link' });
+  await lab.share('Copy a link');
+  const field = lab.shareDialog().getByRole('textbox', { name: 'Link' });
   await expect(field).toHaveValue(/#trace=[\w-]+&event=\d+$/);
   await expect
     .poll(() =>

@@ -31,7 +31,7 @@ async function objectPrototypeKeys({ page }: LabPage): Promise<string[][]> {
 test('hostile files are rejected, and the open run is unchanged', async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   const downloading = page.waitForEvent('download');
-  await lab.choose('Share', 'Save the run as a file');
+  await lab.share('Save as a file');
   const good = await readFile(await (await downloading).path(), 'utf8');
   const before = [await lab.digest(), (await lab.frame()).event];
   const files = [...invalidTraceFiles(good)].filter(

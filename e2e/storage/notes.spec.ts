@@ -57,8 +57,7 @@ test('the author and bookmarks are saved in the file and appear when it is opene
   await lab.openPaused();
   await annotateRun(lab);
   const downloading = page.waitForEvent('download');
-  await lab.choose('Share', 'Save the run as a file');
-  await lab.chooseCopy('Teacher copy');
+  await lab.share('Save as a file', 'Teacher copy');
   const text = await readFile(await (await downloading).path(), 'utf8');
 
   const student = new LabPage(await browser.newPage({ viewport: { width: 390, height: 844 } }));
@@ -85,13 +84,11 @@ test('a link and a standalone page have private notes only in the teacher’s co
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await lab.openPaused();
   await annotateRun(lab);
-  await lab.choose('Share', 'Copy a link to this run');
-  await lab.chooseCopy('Student copy');
+  await lab.share('Copy a link', 'Student copy');
   await expect(lab.notice('Link copied')).toContainText('The student copy leaves out your private notes.');
   expect(await linkedTrace()).toContain('Two answers');
   expect(await linkedTrace()).not.toContain(NOTES);
-  await lab.choose('Share', 'Copy a link to this run');
-  await lab.chooseCopy('Teacher copy');
+  await lab.share('Copy a link', 'Teacher copy');
   await expect.poll(linkedTrace).toContain(NOTES);
   expect(await page.evaluate(() => window.synod.standAlone())).not.toContain(NOTES);
   expect(await page.evaluate(() => window.synod.standAlone({ teacherCopy: true }))).toContain(NOTES);

@@ -281,13 +281,36 @@ export class LabPage {
     return { name: file.suggestedFilename(), bytes, text: bytes.toString() };
   }
 
-  /** Confirms the dialog that offers the student and the teacher copy. */
+  shareDialog(): Locator {
+    return this.page.getByRole('dialog', { name: /^Share this / });
+  }
+
+  /** Opens the Share dialog from the header, or from a phone's menu. */
+  async openShare(): Promise<Locator> {
+    if (await this.button('Menu').isVisible()) await this.choose('Menu', 'Share…');
+    else await this.page.getByRole('banner').getByRole('button', { name: 'Share', exact: true }).click();
+    return this.shareDialog();
+  }
+
+  /** Presses a button of the Share dialog, such as "Copy a link" or "Slides". */
+  async share(button: string, copy?: 'Student copy' | 'Teacher copy'): Promise<void> {
+    const dialog = await this.openShare();
+    if (copy !== undefined) await dialog.getByRole('radio', { name: copy }).click();
+    await dialog.getByRole('button', { name: button, exact: true }).click();
+  }
+
+  /** Like `share`, for a copy that opens at the displayed step even if that is the run's end. */
+  async shareDisplayedStep(button: 'Copy a link' | 'Save as a web page'): Promise<void> {
+    const dialog = await this.openShare();
+    await dialog.getByRole('combobox', { name: 'Starting point' }).click();
+    await this.page.getByRole('option', { name: 'The displayed step' }).click();
+    await dialog.getByRole('button', { name: button }).click();
+  }
+
+  /** Chooses a copy in the Share dialog that an action has opened, and completes that action. */
   async chooseCopy(name: 'Student copy' | 'Teacher copy'): Promise<void> {
-    await this.page.getByRole('radio', { name }).click();
-    await this.page
-      .getByRole('dialog')
-      .getByRole('button', { name: /^(Save|Copy the link)$/ })
-      .click();
+    await this.shareDialog().getByRole('radio', { name }).click();
+    await this.shareDialog().locator('footer [data-first]').click();
   }
 
   leaderStatus(): Locator {

@@ -266,13 +266,14 @@ it('moves the lecture to the branch of a newly selected step, and back on reques
   expect(run().lectureEnd).toEqual({ branch: 1, event: selection()[2]![0] });
 });
 
-eachByTier(it, { slow: 1 }, [copyRunLink, shareRunAsFile])('%o names the lecture’s first and last step during a detour', async (share) => {
+eachByTier(it, { slow: 1 }, [copyRunLink, shareRunAsFile])('%o names both branches during a detour', async (share) => {
   await takeDetour();
   await click('Done');
   await perform(share);
   const dialog = await screen.findByRole('dialog');
-  const steps = await within(dialog).findAllByRole('definition');
-  expect(steps.map(({ textContent }) => textContent)).toEqual([run().bookmarks[0]!.title, run().bookmarks[2]!.title]);
+  expect(within(dialog).getByRole('combobox', { name: 'Branch' }).textContent).toBe('The lecture: First run');
+  await within(dialog).findByRole('radio', { name: 'Student copy', checked: true });
+  expect(dialog.textContent).toContain(`The displayed branch is “${run().branches[1]!.name}”`);
   expect(dialog.textContent).toContain('leaves out the actions after the last step and the branches outside the lecture');
   await perform(() => fireEvent.click(screen.getByRole('switch', { name: 'Include the rest of the run' })));
   expect(dialog.textContent).toContain('The student copy includes');

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { getCommand, listMenuSections, TASK_MENUS, type MenuName } from '../ui/state/controls/commands.ts';
 import { featureRegistry } from '../ui/state/feature-registry.ts';
+import { EXPORT_ENTRIES } from '../features/export/ui/export-formats.ts';
 import './features.ts';
 import { listDrawerTabs } from './shell/drawer-groups.ts';
 
@@ -27,13 +28,14 @@ it('sorts the entries of all features into sections', () => {
 
 const helpDrawer = readFileSync('src/app/shell/HelpDrawer.tsx', 'utf8');
 const ENTRIES: ReadonlyMap<string, readonly string[]> = new Map([
-  ...([...TASK_MENUS, 'Share', 'Present', 'Homework'] as const).map((menu) => [menu, labelsOf(menu)] as const),
+  ...([...TASK_MENUS, 'Present', 'Homework'] as const).map((menu) => [menu, labelsOf(menu)] as const),
   [
     'Experiment',
     listDrawerTabs('cluster')
       .map((name) => featureRegistry.drawers.get(name)!)
       .map(({ tabLabel, title }) => tabLabel ?? title),
   ],
+  ['Share', ['Copy a link', 'Save as a web page', 'Save as a file', 'More options', ...EXPORT_ENTRIES.map(({ title }) => title)]],
   ['Help', [...helpDrawer.matchAll(/command="(\w+)"/g)].map(([, id]) => getCommand(id as never).label.replace('…', ''))],
 ]);
 /** Includes the menus of earlier releases, which no text may name. */

@@ -23,7 +23,9 @@ import { getCurrentBookmark, HIDDEN_BY_QUESTION_MESSAGE, useBookmarkResponses } 
 import { setEditorShowsAnswers } from '../ui/state/lecture/lecture-mode.ts';
 import { startPlayback } from '../ui/state/playback/playback.ts';
 import { useRunState } from '../ui/state/engine/run-state.ts';
-import { buildRunLink, buildTraceLink } from '../ui/state/sharing/share-link.ts';
+import { buildTraceLink } from '../ui/state/sharing/share-link.ts';
+import { closeShareDialog, DEFAULT_SHARE_CHOICES, openShareDialog } from '../ui/state/sharing/share.ts';
+import { toSharedRun } from '../ui/state/sharing/shared-run.ts';
 import { goToBookmark, showStep } from '../ui/state/playback/step-playback.ts';
 import { closeDialog, openDialog, useUiState } from '../ui/state/ui-state.ts';
 import { markRunSaved } from '../ui/state/runs/unsaved-changes.ts';
@@ -106,14 +108,16 @@ function expectPageWithOpenQuestion(question: AskedQuestion, output: string): vo
   expect(document.querySelector('[data-verdict], .caption-editor :checked'), output).toBeNull();
 }
 
-/** Checks that neither a link's summary nor the export dialog's lists and previews give the answer away. */
+/** Checks that neither the Share dialog nor the export dialog's lists and previews give the answer away. */
 async function expectSharingWithOpenQuestion(asked: AskedQuestion): Promise<void> {
   // The dialog's own text mentions the global view.
   const question = { ...asked, secrets: asked.secrets.filter((secret) => secret !== 'global view') };
-  expectNoSecret(question, (await buildRunLink({ audience: 'students', privateContent: [] })).summary!, 'The summary of a link');
+  await perform(() => openShareDialog());
+  await screen.findByText('Content');
+  expectPageWithOpenQuestion(question, 'The Share dialog');
+  await perform(closeShareDialog);
   await perform(() => openDialog('export'));
   for (const options of [
-    { format: 'page' },
     { format: 'picture' },
     { format: 'messages' },
     { format: 'figure', figureView: 'space-time' },
@@ -214,7 +218,7 @@ describe('a lecture whose steps are missing', () => {
   it('opens a link at its start, or at the linked stop', async () => {
     const { event, step } = bookmarks[4]!;
     for (const [{ fragment }, stop] of [
-      [await buildRunLink({ audience: 'students', privateContent: [] }), bookmarks[0]!],
+      [await toSharedRun(DEFAULT_SHARE_CHOICES).build({ audience: 'students', privateContent: [] }), bookmarks[0]!],
       [await buildTraceLink('', trace, event, `step-index=${step}`), bookmarks[4]!],
     ] as const) {
       markRunSaved();

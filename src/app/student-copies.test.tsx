@@ -13,12 +13,12 @@ import { addUserLesson } from '../addons/classroom/lessons/state/lesson-edits.ts
 import { downloadRunFromList } from '../features/runs/state/stored-runs.ts';
 import { serveJobsInProcess } from '../runtime/jobs/testing.ts';
 import { findMarkers, LESSON_MARKERS, MARKED_LESSON, makeMarkedLecture, RUN_MARKERS } from '../runtime/traces/marker-testing.ts';
-import { listMenuSections, runCommand } from '../ui/state/controls/commands.ts';
+import { runCommand } from '../ui/state/controls/commands.ts';
 import { engine } from '../ui/state/engine/engine-client.ts';
 import { useRunState } from '../ui/state/engine/run-state.ts';
 import { saveRunAsFile } from '../ui/state/runs/save-run.ts';
 import { saveAsWebPage } from '../ui/state/sharing/share-actions.ts';
-import { copyShareLink, useLinkDialog } from '../ui/state/sharing/share.ts';
+import { closeShareDialog, copyShareLink } from '../ui/state/sharing/share.ts';
 import { closeDialog, useUiState } from '../ui/state/ui-state.ts';
 import { describeUnsavedChanges, useReplaceRunPrompt } from '../ui/state/runs/unsaved-changes.ts';
 import { OPENED_FILES_MESSAGE } from '../runtime/files/opened-files.ts';
@@ -64,7 +64,7 @@ async function share(start: () => unknown, copy?: 'Teacher copy' | 'With answers
   await settle();
   expect(outputs).toEqual([]);
   if (copy !== undefined) await click(copy, 'radio');
-  await click(/^(Save|Copy the link|Export)$/);
+  fireEvent.click((await screen.findByRole('dialog')).querySelector('[data-first]') ?? screen.getByRole('button', { name: 'Export' }));
   return takeOutput();
 }
 
@@ -87,7 +87,7 @@ beforeAll(async () => {
 beforeEach(() =>
   act(() => {
     closeDialog();
-    useLinkDialog.setState({ link: null });
+    closeShareDialog();
     useRunState.setState({ notices: [] });
     useReplaceRunPrompt.setState({ savedFingerprint: '' });
   }),
@@ -102,7 +102,6 @@ interface ExpectedExport {
 }
 
 const EXPORTS: Readonly<Record<ExportFormatId, ExpectedExport>> = {
-  page: { teacher: RUN_MARKERS, notice: OPENED_FILES_MESSAGE },
   slides: { notice: OPENED_FILES_MESSAGE },
   video: { notice: OPENED_FILES_MESSAGE },
   picture: { notice: OPENED_FILES_MESSAGE },
@@ -121,9 +120,8 @@ const EXPORTS: Readonly<Record<ExportFormatId, ExpectedExport>> = {
 
 const ANSWER_FORMATS: readonly ExportFormatId[] = ['slides', 'video', 'messages'];
 
-it('covers every entry of the Share menu and every export format', async () => {
+it('covers every export format', async () => {
   const { EXPORT_ENTRIES } = await import('../features/export/ui/export-formats.ts');
-  expect(listMenuSections('Share')).toEqual([['link', 'save', 'export']]);
   expect(EXPORT_ENTRIES.flatMap(({ formats }) => formats.map(({ id }) => id)).sort()).toEqual(Object.keys(EXPORTS).sort());
 });
 
@@ -146,13 +144,10 @@ it.each(Object.keys(EXPORTS) as ExportFormatId[])('the %s export is a student co
 });
 
 it('says whether an export includes the answers, and keeps the private notes out of slides that do', async () => {
-  for (const [format, statement] of [
-    ['page', '2 steps. Includes the answer to 1 question.'],
-    ['lesson', /^2 steps\. Includes the answer to 1 question\. .* It shows 1 question as text with its answer/],
-  ] as const) {
-    act(() => openExport(format));
-    await screen.findByText(statement);
-  }
+  act(() => runCommand('share'));
+  await screen.findByText('2 steps. Includes the answer to 1 question.');
+  act(() => (closeShareDialog(), openExport('lesson')));
+  await screen.findByText(/^2 steps\. Includes the answer to 1 question\. .* It shows 1 question as text with its answer/);
   expect(await markersOf(await share(() => openExport('slides'), 'With answers'))).toEqual([]);
   expect(useExportState.getState().status).toMatchObject({ note: '3 slides from 2 steps. Includes the answer to 1 question.' });
 });
@@ -220,6 +215,7 @@ describe('only the teacher copy has the markers', () => {
 
   it.each<[string, readonly string[], () => unknown]>([
     ['a run’s file', RUN_MARKERS, () => runCommand('save')],
+    ['a run’s web page', RUN_MARKERS, () => runCommand('exportPage')],
     ['a file from My runs', RUN_MARKERS, saveFromList],
     ['an exploration’s link', RUN_MARKERS, () => copyExplorationLink(exploration)],
     ['a lesson’s file', LESSON_MARKERS, () => downloadLesson(addLesson())],
@@ -230,14 +226,15 @@ describe('only the teacher copy has the markers', () => {
     expect(await markersOf(await share(start, 'Teacher copy'))).toEqual(markers);
   });
 
-  it.each([undefined, 'Teacher copy'] as const)('a run’s link, with its embed code and web page: %s', async (copy) => {
+  it.each([undefined, 'Teacher copy'] as const)('a run’s link, with its embed code: %s', async (copy) => {
     const markers = copy === undefined ? [] : RUN_MARKERS;
     expect(await markersOf(await share(() => runCommand('link'), copy))).toEqual(markers);
     expect(lastNotice()).toContain('2 steps. Includes the answer to 1 question.');
-    await click('Embed…');
+    await click('Other ways to share…');
+    if (copy !== undefined) await click(copy, 'radio');
+    await settle();
+    fireEvent.click(await screen.findByText('More options'));
     await click('Copy: Embed code');
-    expect(await markersOf(await takeOutput())).toEqual(markers);
-    fireEvent.click(screen.getAllByRole('button', { name: 'Save as a web page' }).at(-1)!);
     expect(await markersOf(await takeOutput())).toEqual(markers);
   });
 });
@@ -271,19 +268,20 @@ describe('the work on an assignment', () => {
   });
 
   it.each([
-    ['a link', () => runCommand('link')],
-    ['a web page', () => openExport('page')],
-  ])('is in %s only by choice', async (_name, start) => {
+    ['a link', () => runCommand('link'), 'Copy a link'],
+    ['a web page', () => runCommand('exportPage'), 'Save as a web page'],
+  ])('is in %s only by choice', async (_name, start, button) => {
     expect(await markersOf(await share(start))).toEqual([]);
     act(start);
     await includeWork();
-    await click(/^(Copy the link|Export)$/);
+    await click(button);
     expect(await markersOf(await takeOutput())).toEqual(WORK_MARKERS);
   });
 
-  it('is not in the web page of its link', async () => {
-    await share(() => runCommand('link'));
-    fireEvent.click(screen.getAllByRole('button', { name: 'Save as a web page' }).at(-1)!);
+  it('is not in the file of the Share dialog, which names the assignment', async () => {
+    act(() => runCommand('share'));
+    await screen.findByRole('dialog', { name: 'Share this assignment' });
+    await click('Save as a file');
     expect(await markersOf(await takeOutput())).toEqual([]);
   });
 
@@ -293,7 +291,7 @@ describe('the work on an assignment', () => {
   });
 
   it('is in no other export without that choice', async () => {
-    for (const format of Object.keys(EXPORTS).filter((id) => id !== 'page') as ExportFormatId[]) {
+    for (const format of Object.keys(EXPORTS) as ExportFormatId[]) {
       act(() => openExport(format));
       await screen.findByText(/^This format shows the work/);
       expect(screen.getByRole('button', { name: 'Export' })).toHaveProperty('disabled', true);

@@ -5,7 +5,8 @@ import { openFilePicker } from '../../ui/kit/HiddenFileInput.tsx';
 import { opensDrawer, type AppCommand } from '../../ui/state/controls/commands.ts';
 import type { DrawerName } from '../../ui/state/feature-registry.ts';
 import { shareRunAsFile } from '../../ui/state/runs/save-run.ts';
-import { copyRunLink } from '../../ui/state/sharing/share.ts';
+import { copyRunLink, openShareDialog } from '../../ui/state/sharing/share.ts';
+import { afterTransitions } from '../../ui/state/playback/transitions.ts';
 import { openDialogAfterTransitions } from '../../ui/state/runs/run-scope.ts';
 import { cycleTheme, toggleDrawer } from '../../ui/state/ui-state.ts';
 
@@ -35,20 +36,30 @@ export const PAGE_COMMANDS = {
     shortcut: { key: 'Shift+1-9', group: 'Page', exitsEmbed: true },
     run: (digit = 1) => toggleDrawer(NUMBERED_DRAWERS[digit - 1]!),
   },
+  share: {
+    label: 'Share…',
+    tooltip: 'A link, a web page, a file, slides or video.',
+    keywords: 'embed iframe send publish',
+    run: () => afterTransitions(() => Promise.resolve(openShareDialog())),
+  },
+  exportPage: {
+    label: 'Save as a web page…',
+    tooltip: 'One HTML file that works offline.',
+    keywords: 'standalone share export',
+    run: () => afterTransitions(() => Promise.resolve(openShareDialog({ action: 'page' }))),
+  },
   save: {
     label: 'Save the run as a file',
     icon: Download,
     tooltip: 'A file that Synod replays exactly.',
     keywords: 'export download trace json',
-    menu: { name: 'Share', order: 11 },
     shortcut: { key: 'S', group: 'Page' },
     run: () => shareRunAsFile(),
   },
   link: {
     label: 'Copy a link to this run',
     icon: Link,
-    tooltip: 'Opens at this step, or where the lecture starts. Also offers embed code (an iframe).',
-    menu: { name: 'Share', order: 10 },
+    tooltip: 'Opens at this step, or where the lecture starts.',
     shortcut: { key: 'Shift+L', group: 'Page' },
     run: copyRunLink,
   },

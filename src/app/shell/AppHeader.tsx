@@ -100,9 +100,7 @@ function HeaderMenus() {
         aria-expanded={isHelpOpen}
         onClick={() => toggleDrawer('help')}
       />
-      <CommandMenu name="Share">
-        <Button aria-label="Share">Share</Button>
-      </CommandMenu>
+      <Button onClick={() => runCommand('share')}>Share</Button>
     </>
   );
 }

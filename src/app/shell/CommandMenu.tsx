@@ -5,10 +5,6 @@ import type { CommandId } from '../../ui/state/feature-registry.ts';
 import { Menu, type MenuItem } from '../../ui/kit/Menu.tsx';
 import { getCommand, listMenuSections, resolveAppCommandText, TASK_MENUS, type MenuName } from '../../ui/state/controls/commands.ts';
 import { useMode, useTerms } from '../../ui/state/engine/run-mode.ts';
-import { secondStageComponent } from '../../ui/panels/load-second-stage.ts';
-
-const OpenRunSummary = secondStageComponent((stage) => stage.OpenRunSummary);
-const SHARED_STEPS_NOTE: MenuItem = { note: <OpenRunSummary /> };
 
 export function CommandMenu({ name, children }: { readonly name: MenuName; readonly children: ReactElement }) {
   const texts = useTerms();
@@ -19,7 +15,7 @@ export function CommandMenu({ name, children }: { readonly name: MenuName; reado
     return { command, icon: undefined, sentence: tooltip && resolveAppCommandText(tooltip, texts) };
   };
   const items = listMenuSections(name).flatMap((section): MenuItem[] => ['line', ...section.map(toItem)]);
-  return <Menu items={[...items.slice(1), ...(name === 'Share' ? [SHARED_STEPS_NOTE] : [])]}>{children}</Menu>;
+  return <Menu items={items.slice(1)}>{children}</Menu>;
 }
 
 const listUnderHeading = (heading: MenuName): MenuItem[] => [
@@ -36,8 +32,8 @@ export function PhoneMenu() {
   const items: MenuItem[] = [
     { command: 'palette', label: 'Search', icon: undefined },
     { command: 'help' },
-    ...([...TASK_MENUS, 'Protocol', 'Share'] as const).flatMap(listUnderHeading),
-    SHARED_STEPS_NOTE,
+    { command: 'share', icon: undefined },
+    ...([...TASK_MENUS, 'Protocol'] as const).flatMap(listUnderHeading),
   ];
   return (
     <Menu items={items} align="end">

@@ -1,5 +1,5 @@
 // A read-only text field with a button that copies its value.
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { Copy } from 'lucide-react';
 import { Button } from '../../ui/kit/Button.tsx';
 import { TextField } from '../../ui/kit/Field.tsx';
@@ -14,10 +14,12 @@ interface CopyFieldProps {
 
 export function CopyField({ label, value, startsDenied = false }: CopyFieldProps) {
   const [isCopied, setCopied] = useState(startsDenied ? false : null);
+  const field = useRef<HTMLInputElement>(null);
+  useEffect(() => void (startsDenied && field.current!.focus()), [startsDenied]);
   return (
     <div className="kit-stack-tight">
       <div className="kit-field-row">
-        <TextField label={label} readOnly value={value} data-first={startsDenied || undefined} onFocus={(event) => event.target.select()} />
+        <TextField label={label} readOnly value={value} ref={field} onFocus={(event) => event.target.select()} />
         <Button icon={Copy} aria-label={`Copy: ${label}`} onClick={() => void writeToClipboard(value).then(setCopied)}>
           Copy
         </Button>

@@ -5,20 +5,17 @@ import { FeatureSlot } from '../../ui/kit/FeatureSlot.tsx';
 import { lazyComponent } from '../../ui/state/page/lazy-component.ts';
 import { closeDialog, useUiState } from '../../ui/state/ui-state.ts';
 import { featureRegistry } from '../../ui/state/feature-registry.ts';
-import { useLinkDialog } from '../../ui/state/sharing/share.ts';
-import { closeAudiencePrompt, useAudiencePrompt } from '../../ui/state/sharing/audience-prompt.ts';
+import { closeShareDialog, useShareDialog } from '../../ui/state/sharing/share.ts';
 import { closeRepairPrompt, useRepairPrompt } from '../../ui/state/controls/scripts.ts';
 import { useOpeningLink } from '../opening-link.ts';
 import { closeNewTabPrompt, useNewTabPrompt } from './new-tab-prompt.ts';
 
 const NewTabDialog = lazyComponent(async () => (await import('./NewTabDialog.tsx')).NewTabDialog);
 const RepairDialog = lazyComponent(async () => (await import('./RepairDialog.tsx')).RepairDialog);
-const AudienceDialog = lazyComponent(async () => (await import('./AudienceDialog.tsx')).AudienceDialog);
-const LinkDialog = lazyComponent(async () => (await import('./LinkDialog.tsx')).LinkDialog);
+const ShareDialog = lazyComponent(async () => (await import('../share/ShareDialog.tsx')).ShareDialog);
 
 export function Dialogs(): ReactNode {
-  const link = useLinkDialog((state) => state.link);
-  const prompt = useAudiencePrompt((state) => state.prompt);
+  const shareRequest = useShareDialog((state) => state.request);
   const repairPrompt = useRepairPrompt((state) => state.prompt);
   const name = useUiState((c) => c.dialog);
   const isOpening = useOpeningLink((state) => state.isOpening);
@@ -36,14 +33,9 @@ export function Dialogs(): ReactNode {
           {createElement(featureRegistry.dialogs.get(name)!)}
         </NoticeBoundary>
       )}
-      {link !== null && (
-        <NoticeBoundary onError={() => useLinkDialog.setState({ link: null })}>
-          <LinkDialog link={link} />
-        </NoticeBoundary>
-      )}
-      {prompt !== null && (
-        <NoticeBoundary onError={() => (closeAudiencePrompt(), prompt.onError?.())}>
-          <AudienceDialog prompt={prompt} />
+      {shareRequest !== null && (
+        <NoticeBoundary onError={() => (closeShareDialog(), shareRequest.onError?.())}>
+          <ShareDialog request={shareRequest} />
         </NoticeBoundary>
       )}
       {repairPrompt !== null && (

@@ -1,9 +1,10 @@
 import fc from 'fast-check';
 import { collectBranchInputs, type Run, type RunBranch } from '../history/run.ts';
 import { expect, it } from 'vitest';
+import { listPathBookmarks } from '../history/lecture.ts';
 import type { Bookmark } from '../history/run-annotations.ts';
 import { loadAndSetUpScenario } from './open-scenario.ts';
-import { listPrivateContent, toStudentTrace } from './student-copy.ts';
+import { listPrivateContent, toBranchTrace, toStudentTrace } from './student-copy.ts';
 import { truncateRun } from '../trace/truncate-run.ts';
 import { readTrace, writeTrace } from '../trace/trace-file.ts';
 
@@ -76,6 +77,19 @@ it('removes abandoned branches, and keeps the current branch and the path to eve
       expect(listPrivateContent(copy, 'branch')).toEqual([]);
     }),
     { numRuns: 500 },
+  );
+});
+
+it('keeps only the current branch, with the bookmarks on its path', { tags: ['slow'] }, () => {
+  fc.assert(
+    fc.property(branchedRuns, (run) => {
+      const copy = readRun(toBranchTrace(writeTrace(run, new Map())));
+      expect(copy.branches.map(({ name }) => name)).toEqual([`b${run.current}`]);
+      expect(collectBranchInputs(copy, copy.current)).toEqual(collectBranchInputs(run, run.current));
+      const titlesOf = (each: Run): string[] => listPathBookmarks(each, each.current).map(({ title }) => title);
+      expect([titlesOf(copy), copy.bookmarks.length]).toEqual([titlesOf(run), titlesOf(run).length]);
+    }),
+    { numRuns: 100 },
   );
 });
 

@@ -1,6 +1,6 @@
 // Makes the copy of a run that students receive. It edits the lines of the trace, so the copy keeps its engine, version and digests.
 import { assert, sameJson, type EventNumber } from '../../base/index.ts';
-import { branchPathOf, findLecture, type LectureRun } from '../history/lecture.ts';
+import { branchPathOf, findLecture, listPathBookmarks, type LectureRun } from '../history/lecture.ts';
 import type { Bookmark, RunAnnotations } from '../history/run-annotations.ts';
 import type { RunBranch } from '../history/run.ts';
 import { parseAssignment, printAssignment } from './assignment.ts';
@@ -54,6 +54,9 @@ const resolveExtent = (extent: CopyExtent, lines: readonly TraceLine[]): CopyExt
 export const findAssignmentBookmark = (trace: string): Bookmark | undefined =>
   mayHavePrivateContent(trace) ? outlineOf(parseLines(trace)).bookmarks.find(holdsAssignment) : undefined;
 
+/** Returns the selected steps of a valid trace's lecture. */
+export const listLectureStops = (trace: string): readonly Bookmark[] => findLecture(outlineOf(parseLines(trace))).stops;
+
 /** Whether the start of a valid trace's assignment is renamed for one student. */
 export const isVariantTrace = (trace: string): boolean => mayHavePrivateContent(trace) && isVariant(outlineOf(parseLines(trace)));
 
@@ -100,10 +103,26 @@ export function toStudentTrace(trace: string, requestedExtent: CopyExtent = 'sto
   if (extent !== 'work' && hasWork(outlineOf(original))) return printLines(withoutWork(original));
   let lines = (extent === 'lecture' ? endWithLecture(original) : original).flatMap(toStudentLines);
   if (extent !== 'work') lines = withoutStudent(lines);
-  for (const [id, successor] of keepsBranches(extent) ? [] : findAbandonedBranches(outlineOf(lines)))
-    lines = successor === null ? lines.filter((line) => branchIdOf(line) !== id) : mergeIntoParent(lines, successor);
+  if (!keepsBranches(extent)) lines = withoutBranches(lines, findAbandonedBranches(outlineOf(lines)));
   const copy = withUpdatedCounts(lines, original);
   return sameJson(copy, original) ? trace : printLines(copy);
+}
+
+/** Returns a valid trace with only its current branch. The selected steps on that branch remain as bookmarks, but end no lecture. */
+export function toBranchTrace(trace: string): string {
+  const original = parseLines(trace);
+  const outline = outlineOf(original);
+  const { lecture: _lecture, lectureEnd: _lectureEnd, ...header } = original[0] as HeaderLine;
+  const stops = listPathBookmarks(outline, outline.current).filter(({ skipped }) => !skipped);
+  const lines = [header, ...original.slice(1).filter((line) => line.type !== 'bookmark' || stops.includes(line))];
+  return printLines(withUpdatedCounts(withoutBranches(lines, findUnneededBranches(outlineOf(lines))), original));
+}
+
+function withoutBranches(all: readonly TraceLine[], successors: ReadonlyMap<number, number | null>): TraceLine[] {
+  let lines = [...all];
+  for (const [id, successor] of successors)
+    lines = successor === null ? lines.filter((line) => branchIdOf(line) !== id) : mergeIntoParent(lines, successor);
+  return lines;
 }
 
 /** Keeps what Make an assignment saves: the events up to the start on one branch, and the assignment's bookmark. */
@@ -181,14 +200,18 @@ function toStudentLines(line: TraceLine): TraceLine[] {
 const printLines = (lines: readonly TraceLine[]): string =>
   lines.map((line) => `${JSON.stringify(line).replaceAll('\ufffd', '\\ufffd')}\n`).join('');
 
-/**
- * A branch of a lecture is abandoned if it is not current and has no bookmark after its last needed child forks. The result maps its ID to
- * that child, which replaces the abandoned events, or to null if it has none. A run without bookmarks or with an assignment is no lecture.
- */
-function findAbandonedBranches({ branches, current, ...run }: LectureRun): ReadonlyMap<number, number | null> {
+/** Only a lecture has abandoned branches. A run without bookmarks or with an assignment is no lecture. */
+function findAbandonedBranches(run: LectureRun): ReadonlyMap<number, number | null> {
   const bookmarks = run.bookmarks.filter(({ skipped }) => !skipped);
+  return bookmarks.length === 0 || bookmarks.some(holdsAssignment) ? new Map() : findUnneededBranches({ ...run, bookmarks });
+}
+
+/**
+ * A branch is unneeded if it is not current and has no bookmark after its last needed child forks. The result maps its ID to that child,
+ * which replaces the events after the fork, or to null if it has none.
+ */
+function findUnneededBranches({ branches, current, bookmarks }: LectureRun): ReadonlyMap<number, number | null> {
   const successors = new Map<number, number | null>();
-  if (bookmarks.length === 0 || bookmarks.some(holdsAssignment)) return successors;
   for (const { id, forkEvent } of branches.toReversed()) {
     const children = branches.filter((child) => child.parent === id && successors.get(child.id) !== null);
     const last = children.toSorted((a, b) => a.forkEvent - b.forkEvent).at(-1);

@@ -56,7 +56,13 @@ interface ReplyValues {
   'shared-extent': SharedExtent;
   'shared-steps': SharedSteps;
   /** `event` is the displayed event, or null if the shared branch is not the current one. */
-  'shared-trace': { readonly name: string; readonly text: string; readonly event: EventNumber | null; readonly extent: SharedExtent };
+  'shared-trace': {
+    readonly title: string;
+    readonly name: string;
+    readonly text: string;
+    readonly event: EventNumber | null;
+    readonly extent: SharedExtent;
+  };
   'frame-at': Frame;
   'steps-between': readonly StepMarker[];
   /** `moved` is false if there is no such step. `chapter` is set if Next has tried to start the story's next chapter. */

@@ -30,13 +30,7 @@ interface MoreMenuItem {
   readonly more: readonly MenuItem[];
 }
 
-export type MenuItem =
-  | MenuAction
-  | MoreMenuItem
-  | CommandMenuItem
-  | 'line'
-  | { readonly heading: string }
-  | { readonly note: ReactElement };
+export type MenuItem = MenuAction | MoreMenuItem | CommandMenuItem | 'line' | { readonly heading: string };
 
 interface MenuState {
   readonly items: readonly MenuItem[];

@@ -87,12 +87,6 @@ function Items({ items }: { readonly items: readonly MenuItem[] }) {
           {item.heading}
         </DropdownMenu.Label>
       );
-    if ('note' in item)
-      return (
-        <DropdownMenu.Label key={i} className="kit-menu-note">
-          {item.note}
-        </DropdownMenu.Label>
-      );
     if ('more' in item) {
       const expand = (event: Event): void => {
         event.preventDefault();

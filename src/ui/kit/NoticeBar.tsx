@@ -52,7 +52,7 @@ function FilledNoticeBar({ notices }: { readonly notices: readonly PageNotice[] 
         {notices.map((notice) => (
           <NoticeCard key={notice.id} notice={notice} onDismiss={() => dismissNotice(notice.id)}>
             {notice === latest && toggle}
-            {(notice.tone ?? 'info') === 'info' && !isHeld && !isOpen && <Expiry notice={notice} />}
+            {(notice.tone ?? 'info') === 'info' && notice.progress === undefined && !isHeld && !isOpen && <Expiry notice={notice} />}
           </NoticeCard>
         ))}
       </div>

@@ -35,7 +35,7 @@ interface NoticeCardProps {
 }
 
 export function NoticeCard({ notice, onDismiss, children }: NoticeCardProps) {
-  const { tone = 'info', title, text } = notice;
+  const { tone = 'info', title, text, progress } = notice;
   const Icon = ICONS[tone];
   return (
     <article className="kit-notice" data-tone={tone} data-loss={warnsOfLoss(notice) || undefined}>
@@ -44,6 +44,7 @@ export function NoticeCard({ notice, onDismiss, children }: NoticeCardProps) {
         <h3>{title}</h3> <p>{text}</p>
       </div>
       <div className="kit-notice-actions">
+        {progress && <progress aria-label={title} {...(progress.total > 0 && { value: progress.done, max: progress.total })} />}
         {listNoticeActions(notice).map(({ label, run }) => (
           <Button key={label} size="sm" onClick={() => (run(), onDismiss())}>
             {label}

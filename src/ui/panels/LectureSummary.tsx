@@ -1,18 +1,16 @@
 // Names the first and the last step of what is shared, and warns of selected steps that the lecture does not reach.
 import type { ReactNode } from 'react';
 import { pluralize } from '../../base/index.ts';
-import { describeLectureCounts, type SharedExtent } from '../../core/view/board/shared-steps.ts';
+import type { SharedExtent } from '../../core/view/board/shared-steps.ts';
 import { Button } from '../kit/Button.tsx';
-import { closeAudiencePrompt } from '../state/sharing/audience-prompt.ts';
+import { closeShareDialog } from '../state/sharing/share.ts';
 import { listStopsOfBranch, listUnreachedSteps } from '../state/lecture/bookmark-queries.ts';
 import { useConcealment, visibleCaptionOf } from '../state/lecture/concealment.ts';
 import { useIsHiddenByQuestion } from '../state/lecture/open-question.ts';
 import { useRunState } from '../state/engine/run-state.ts';
 import { goToBookmark } from '../state/playback/step-playback.ts';
 import { closeDialog, openDrawer } from '../state/ui-state.ts';
-import { engine } from '../state/engine/engine-client.ts';
 import { defaultShareScope } from '../state/sharing/shared-run.ts';
-import { useLatestReply } from '../state/engine/use-reply.ts';
 import './lecture-summary.css';
 
 export function LectureSummary({ extent }: { readonly extent: SharedExtent | null }): ReactNode {
@@ -33,22 +31,11 @@ export function LectureSummary({ extent }: { readonly extent: SharedExtent | nul
   );
 }
 
-export function OpenRunSummary(): ReactNode {
-  const { reply } = useLatestReply('', () => engine.request('shared-extent', { scope: defaultShareScope() }));
-  const counts = reply === null ? '' : describeLectureCounts(reply);
-  return (
-    <div className="shared-summary">
-      {counts !== '' && <p>{counts}</p>}
-      <LectureSummary extent={reply} />
-    </div>
-  );
-}
-
 export function OtherBranchWarning(): ReactNode {
   const missing = listUnreachedSteps(useRunState((s) => s.run));
   if (missing.length === 0) return null;
   const showBranch = (): void => {
-    closeAudiencePrompt();
+    closeShareDialog();
     closeDialog();
     openDrawer('notes');
     void goToBookmark(missing.at(-1)!);

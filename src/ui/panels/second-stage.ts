@@ -13,5 +13,4 @@ export { WaitingRunHint } from './guided/WaitingRunHint.tsx';
 export { WhyCard } from './guided/WhyAnswer.tsx';
 export { DiskViewSwitch } from './records/DiskViewSwitch.tsx';
 export { RecordControls } from './records/RecordControls.tsx';
-export { OpenRunSummary } from './LectureSummary.tsx';
 export { ScenarioSuggestions } from './start/ScenarioSuggestions.tsx';

@@ -17,9 +17,11 @@ export interface CaptionedStep extends StepPosition {
   readonly caption: string;
 }
 
-/** Names a step as its first slide does, because the generated caption of a question often states the answer. */
+export const nameQuestionStep = ({ ask }: NonNullable<Bookmark['question']>): string => `${QUESTION_CAPTION}: ${ask}`;
+
+/** Names a step without a caption of the teacher's by its question, because the generated caption often states the answer. */
 export const sharedCaptionOf = (step: StepMarker | null, stop: Bookmark | null): string =>
-  stop?.question !== undefined && stop.generatedTitle ? QUESTION_CAPTION : captionOf(step, stop);
+  stop?.question !== undefined && stop.generatedTitle ? nameQuestionStep(stop.question) : captionOf(step, stop);
 
 export interface LectureCounts {
   /** Null if the run is too long to count its steps. */

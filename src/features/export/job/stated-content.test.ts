@@ -157,7 +157,7 @@ it('counts only the selected steps if the lecture skips the others', async () =>
   const { page } = await openWithQuestion(RUNS['routine writes']);
   await page.request('lecture', { lecture: 'bookmarks' });
   const lecture = await readLecture(page);
-  expect(lecture.extent).toMatchObject({ stepCount: 1, last: { caption: 'Question' } });
+  expect(lecture.extent).toMatchObject({ stepCount: 1, last: { caption: expect.stringMatching(/^Question: \w/) as string } });
   expect(describeSlides(planExport(lecture, null), 'teacher')).toBe('2 slides from 1 step. Includes the answer to 1 question.');
   expect(parseLesson(traceToLessonText(lecture)).lesson!.stops).toHaveLength(1);
 });

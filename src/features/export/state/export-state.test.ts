@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { ExportJob } from '../job/export-types.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { FakeJobWorker } from '../../../runtime/jobs/testing.ts';
-import { cancelExport, updateExportOptions, startExport, startMainThreadExport, useExportState } from './export-state.ts';
+import { cancelExport, updateExportOptions, startExport, useExportState } from './export-state.ts';
 import { useRunState } from '../../../ui/state/engine/run-state.ts';
 
 vi.mock('../../../ui/state/sharing/download.ts', () => ({ downloadFile: (name: string) => downloads.push(name) }));
@@ -74,13 +74,20 @@ describe('an export', () => {
     await begin();
     const worker = FakeJobWorker.install();
     await startExport(JOB, 'the trace', COPY);
-    await startMainThreadExport(() => Promise.reject(new Error('never asked')), COPY);
     expect([worker.input, stage().stage]).toEqual([null, 'working']);
   });
 
-  it('shows the error of a main-thread export', async () => {
-    await startMainThreadExport(() => Promise.reject(new Error('The template is not beside this page.')), COPY);
-    expect(stage()).toEqual({ stage: 'failed', error: 'The template is not beside this page.' });
+  it('shows its progress and can be canceled while the dialog is closed', async () => {
+    const worker = await begin();
+    const notice = () => useRunState.getState().notices.at(-1)!;
+    useUiState.setState({ dialog: null });
+    worker.progress({ phase: 'Drawing', done: 3, total: 9 });
+    expect(notice()).toMatchObject({ title: 'Exporting', progress: { done: 3, total: 9 } });
+    useUiState.setState({ dialog: 'export' });
+    expect(notices()).toEqual([]);
+    useUiState.setState({ dialog: null });
+    notice().action!.run();
+    expect([worker.terminated, notices(), downloads]).toEqual([true, [], []]);
   });
 });
 

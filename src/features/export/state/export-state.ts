@@ -1,12 +1,12 @@
 // Page state for exports: options, progress and result. Each export runs in its own worker and continues if the dialog is closed, in which
-// case a notice reports the result. Loaded with the dialog.
+// case a notice reports the progress and the result. Loaded with the dialog.
 import { create } from 'zustand';
 import type { Micros } from '../../../base/index.ts';
 import type { BoardView } from '../../../core/history/run-annotations.ts';
 import type { ExportId } from '../../../core/trace/exports/formats.ts';
 import { downloadFile } from '../../../ui/state/sharing/download.ts';
 import { preferredBoardViewOf } from '../../../ui/state/page/board-view.ts';
-import { showNotice } from '../../../ui/state/page/notices.ts';
+import { dismissNotice, showNotice } from '../../../ui/state/page/notices.ts';
 import type { Audience } from '../../../core/scenario/student-copy.ts';
 import { describeCopy, fileNameOfCopy, traceForAudience, type SharedCopy } from '../../../ui/state/sharing/shared-copy.ts';
 import type { VideoFormat } from '../model/video-timing.ts';
@@ -19,7 +19,7 @@ import { listPageFonts } from './page-fonts.ts';
 import { useRunState } from '../../../ui/state/engine/run-state.ts';
 import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
 
-export type ExportFormatId = 'picture' | 'figure' | 'slides' | 'messages' | 'video' | 'page' | 'lesson' | ExportId;
+export type ExportFormatId = 'picture' | 'figure' | 'slides' | 'messages' | 'video' | 'lesson' | ExportId;
 
 export type ExportJobStatus =
   | { readonly stage: 'idle' }
@@ -65,8 +65,6 @@ export interface ExportDialogOptions {
   readonly width: Readonly<Record<VideoFormat, number>>;
   /** The interval that each row of a metrics export covers, in microseconds. */
   readonly rowIntervalMicros: number;
-  readonly opensAt: 'shown' | 'start';
-  readonly embed: boolean;
 }
 
 const DEFAULT_COPY = { audience: 'students', includesRest: false, answers: null, figureMoment: 'question' } as const;
@@ -75,7 +73,7 @@ const SLOTS_VIEWS = { pictureView: 'both', figureView: 'log', slidesView: 'both'
 const RECORDS_VIEWS = { pictureView: 'records', figureView: 'records', slidesView: 'records' } as const;
 
 const DEFAULT_OPTIONS: ExportDialogOptions = {
-  format: 'page',
+  format: 'slides',
   ...DEFAULT_COPY,
   ...SLOTS_VIEWS,
   pictureFormat: 'svg',
@@ -94,8 +92,6 @@ const DEFAULT_OPTIONS: ExportDialogOptions = {
   fps: { mp4: 30, webm: 30, gif: 10 },
   width: { mp4: 1280, webm: 1280, gif: 800 },
   rowIntervalMicros: 100_000,
-  opensAt: 'shown',
-  embed: false,
 };
 
 export const useExportState = create(() => ({ options: DEFAULT_OPTIONS, status: { stage: 'idle' } as ExportJobStatus }));
@@ -127,7 +123,7 @@ const slot = new LatestJobController();
 
 /** Exports in a worker. Errors are shown in the dialog, or in a notice if it is closed. */
 export const startExport = (job: ExportJob, text: string, copy: SharedCopy): Promise<void> =>
-  runExport('Reading the run', copy, async (signal) => {
+  runExport(copy, async (signal) => {
     const trace = await selectJobTrace(job, text, copy);
     const request = { title: useRunState.getState().run?.title ?? '', trace, job, fonts: listPageFonts() };
     return runJob('exportFile', request, { signal, onProgress: (progress) => setStatus({ stage: 'working', ...progress }) });
@@ -141,19 +137,15 @@ async function selectJobTrace({ kind }: ExportJob, text: string, copy: SharedCop
     : traceForAudience(copy, text, 'run');
 }
 
-/** Runs an export on the main thread, such as a standalone page. */
-export const startMainThreadExport = (createFile: () => Promise<ExportResult>, copy: SharedCopy): Promise<void> =>
-  runExport('Building the page', copy, createFile);
-
 /** Cancels the export without writing a file. */
 export function cancelExport(): void {
   slot.cancel();
   setStatus({ stage: 'idle' });
 }
 
-async function runExport(firstPhase: string, copy: SharedCopy, createFile: (signal: AbortSignal) => Promise<ExportResult>): Promise<void> {
+async function runExport(copy: SharedCopy, createFile: (signal: AbortSignal) => Promise<ExportResult>): Promise<void> {
   if (useExportState.getState().status.stage === 'working') return;
-  setStatus({ stage: 'working', phase: firstPhase, done: 0, total: 0 });
+  setStatus({ stage: 'working', phase: 'Reading the run', done: 0, total: 0 });
   await slot.run(
     async ({ signal }) => {
       const { file, ...result } = await createFile(signal);
@@ -176,3 +168,26 @@ function notifyIfDialogClosed(tone: 'info' | 'error', title: string, text: strin
 }
 
 const setStatus = (status: ExportJobStatus): void => useExportState.setState({ status });
+
+const PROGRESS_NOTICE = {
+  id: 'exporting',
+  title: 'Exporting',
+  text: 'The file will be in your downloads.',
+  action: { label: 'Cancel', run: cancelExport },
+} as const;
+
+let isInBackground = false;
+
+/** Shows the progress in a notice while the dialog is closed. Updates keep the notice's place, and do not undo its dismissal. */
+function updateProgressNotice(): void {
+  const { status } = useExportState.getState();
+  const wasInBackground = isInBackground;
+  const progress = status.stage === 'working' && useUiState.getState().dialog !== 'export' ? status : null;
+  isInBackground = progress !== null;
+  if (progress === null) return dismissNotice(PROGRESS_NOTICE.id);
+  if (!wasInBackground) return showNotice({ ...PROGRESS_NOTICE, progress });
+  useRunState.setState(({ notices }) => ({ notices: notices.map((n) => (n.id === PROGRESS_NOTICE.id ? { ...n, progress } : n)) }));
+}
+
+useExportState.subscribe(updateProgressNotice);
+useUiState.subscribe(({ dialog }, before) => dialog !== before.dialog && updateProgressNotice());

@@ -1,13 +1,11 @@
-// Dialog that exports the run as images, a video, a standalone page or text for other tools.
+// Dialog that exports the run as slides, images, a video, a lesson or text for other tools. It continues the Share dialog.
 import { useEffect, useState } from 'react';
 import { formatInteger } from '../../../base/index.ts';
-import { findLectureStart } from '../../../ui/state/lecture/bookmark-queries.ts';
 import { useRunState } from '../../../ui/state/engine/run-state.ts';
 import {
   cancelExport,
   updateExportOptions,
   startExport,
-  startMainThreadExport,
   resetExportAudience,
   useExportState,
   type ExportJobStatus,
@@ -17,7 +15,7 @@ import { MAX_SLIDE_IMAGES } from '../model/video-timing.ts';
 import { latestSimFrame } from '../../../ui/state/engine/frame-source.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { Segmented, ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
+import { Segmented } from '../../../ui/kit/ChoiceControls.tsx';
 import { focusInvalidField, NumberField } from '../../../ui/kit/Field.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { useLayoutMode } from '../../../ui/kit/layout-mode.ts';
@@ -28,7 +26,6 @@ import {
   offersAnswerChoice,
   toSharedCopy,
   buildExportJob,
-  buildStandaloneHtmlExport,
   type ContentSettings,
   type ExportSettings,
 } from './export-job.ts';
@@ -45,7 +42,7 @@ import { omitsWork } from '../../../ui/state/sharing/shared-copy.ts';
 import { isEventFormat } from './export-formats.ts';
 import { EntryField, FormatField, FormatSentence } from './FormatFields.tsx';
 import { DiagramWarningNote } from './DiagramWarningNote.tsx';
-import { MoreOptions } from './MoreOptions.tsx';
+import { MoreOptions } from '../../../ui/kit/MoreOptions.tsx';
 import { FigureFields, ImageFormatFields, PictureFields, StillPreview, ThemeAndLogFields } from './ImageFields.tsx';
 import { StepRangeFields } from './RangeFields.tsx';
 import { useExportImage, type ExportImage, type FigureMoment } from './use-export-image.ts';
@@ -54,7 +51,8 @@ import { compareToPlayhead, displayedPositionOf, positionOfStop } from '../../..
 import { positionOf, type StepPosition } from '../../../core/view/board/step.ts';
 import type { StepRange } from '../../../core/view/board/shared-steps.ts';
 import { endRangeAt, findDefaultRange, findRangeWithoutAnswers, type RangeKind } from '../model/step-range.ts';
-import { useExportedRun, type ExportedRun } from './use-exported-run.ts';
+import { RunBranchField, RunTitleField } from '../../../ui/panels/share/RunFields.tsx';
+import { readExportedTrace, useExportedRun, type ExportedRun } from './use-exported-run.ts';
 import type { DiagramSource } from './load-diagram.ts';
 import { LectureSummary, OtherBranchWarning } from '../../../ui/panels/LectureSummary.tsx';
 import { ConcealmentNote } from '../../../ui/panels/ConcealmentNote.tsx';
@@ -80,6 +78,9 @@ function rangeKindOf(settings: ContentSettings): RangeKind {
   return isEventFormat(format) || contentOf(settings) === 'events' ? 'events' : 'steps';
 }
 
+const showsDisplayedBranch = ({ format, figureView }: ContentSettings['options']): boolean =>
+  isEventFormat(format) || format === 'picture' || (format === 'figure' && figureView !== 'space-time');
+
 const hidesFigureAnswers = ({ options }: ContentSettings): boolean => options.format === 'figure' && options.figure.question;
 const hidesAnswers = (settings: ContentSettings): boolean => hidesFigureAnswers(settings) || answerAudienceOf(settings) === 'students';
 const isDiagramOfSteps = ({ options }: ContentSettings): boolean => options.figureView === 'space-time' && options.span === null;
@@ -103,8 +104,8 @@ function ExportForm({ frame }: { readonly frame: Frame }) {
   const working = useExportState((s) => s.status.stage === 'working');
   const playbackSpeed = useRunState((s) => s.speed);
   const title = useRunState(({ run }) => run?.title ?? '');
-  const isSelection = useRunState(({ run }) => run?.lecture === 'bookmarks');
   const { exported, error } = useExportedRun(options.format);
+  const isSelection = useRunState(({ run }) => run?.lecture === 'bookmarks') && exported?.leavesOutLecture !== true;
   const content = { options, bookmarks: exported?.stops ?? [], isSelection };
   const [chosenRanges, setChosenRanges] = useState<Readonly<Record<string, StepRange>>>({});
   // A range that was chosen for an export with answers must not apply to one without.
@@ -122,7 +123,7 @@ function ExportForm({ frame }: { readonly frame: Frame }) {
     steps && { ...content, exported, steps, theme, speed, frame, image: still.image, selection: still.selection, slots };
   const hasHiddenSteps = useConcealment(content.bookmarks).questions.length > 0;
   const phone = useLayoutMode() === 'phone';
-  const start = settings && prepareExport(settings, title);
+  const start = settings && prepareExport(settings);
   return (
     <Dialog
       title="Export"
@@ -151,6 +152,8 @@ function ExportForm({ frame }: { readonly frame: Frame }) {
           {error !== '' && <p role="alert">{error}</p>}
           <div className="export-figure">
             <div className="export-options">
+              <RunTitleField />
+              <RunBranchField isFixed={showsDisplayedBranch(options)} />
               <FormatField format={options.format} />
               {settings === null && error === '' && <p className="kit-sentence">Reading the run.</p>}
               {settings && <AudienceField copy={toSharedCopy(settings)} onChange={updateExportOptions} />}
@@ -175,12 +178,10 @@ const toDiagramSource = ({ text }: ExportedRun, { first, last }: StepRange): Dia
 });
 
 /** Returns the function that starts the export, or null while its data is not ready. */
-function prepareExport(settings: ExportSettings, title: string): (() => Promise<void>) | null {
-  const { options, exported } = settings;
+function prepareExport(settings: ExportSettings): (() => Promise<void>) | null {
   const copy = toSharedCopy(settings);
-  if (options.format === 'page') return () => startMainThreadExport(() => buildStandaloneHtmlExport(settings, title), copy);
   const job = omitsWork(copy) ? null : buildExportJob(settings);
-  return job && (() => startExport(job, exported.text, copy));
+  return job && (async () => startExport(job, await readExportedTrace(settings.exported), copy));
 }
 
 interface FormatOptionsProps {
@@ -211,13 +212,6 @@ function FormatOptions({ settings, exportImage, onRange }: FormatOptionsProps) {
       );
     case 'lesson':
       return lectureFields;
-    case 'page':
-      return (
-        <>
-          {summary}
-          <PageFields />
-        </>
-      );
     case 'slides':
       return <SlideFields settings={settings}>{lectureFields}</SlideFields>;
     case 'video':
@@ -297,31 +291,6 @@ function CsvIntervalField() {
       sentence="In simulated time."
       onCommit={(millis) => updateExportOptions({ rowIntervalMicros: millis * 1000 })}
     />
-  );
-}
-
-function PageFields() {
-  const { opensAt, embed } = useExportState((s) => s.options);
-  const isLecture = useRunState(({ run }) => findLectureStart(run) !== undefined);
-  return (
-    <>
-      {isLecture ? (
-        <p className="kit-sentence">The page opens at the start of the lecture.</p>
-      ) : (
-        <Segmented
-          label="Starting point"
-          value={opensAt}
-          options={{ shown: 'Current moment', start: 'Start of the run' }}
-          onChange={(at) => updateExportOptions({ opensAt: at })}
-        />
-      )}
-      <ToggleSwitch
-        label="Guided view only"
-        checked={embed}
-        sentence="Hides the header and menus, for embedding in a slide or another page."
-        onChange={(on) => updateExportOptions({ embed: on })}
-      />
-    </>
   );
 }
 

@@ -11,7 +11,7 @@ import type { ImageFileFormat } from '../job/export-types.ts';
 import { updateExportOptions, useExportState } from '../state/export-state.ts';
 import { DiagramWarningNote } from './DiagramWarningNote.tsx';
 import { ImagePreview } from './ImagePreview.tsx';
-import { MoreOptions } from './MoreOptions.tsx';
+import { MoreOptions } from '../../../ui/kit/MoreOptions.tsx';
 import { SlotRangeFields } from './RangeFields.tsx';
 import type { ExportImage } from './use-export-image.ts';
 import { useMode, useTerms } from '../../../ui/state/engine/run-mode.ts';

@@ -19,7 +19,7 @@ import { answerAudienceOf, planOf, type ExportSettings } from './export-job.ts';
 import { ExportThemeField, FileFormatField } from './ImageFields.tsx';
 import { HiddenPreview, ImagePreview } from './ImagePreview.tsx';
 import { SlotRangeFields } from './RangeFields.tsx';
-import { MoreOptions } from './MoreOptions.tsx';
+import { MoreOptions } from '../../../ui/kit/MoreOptions.tsx';
 import { closeDialog, openDrawer } from '../../../ui/state/ui-state.ts';
 import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import { useTerms } from '../../../ui/state/engine/run-mode.ts';

@@ -10,7 +10,7 @@ import { useLatestReply } from '../../../ui/state/engine/use-reply.ts';
 import { contentOf, toEventRange, type ExportSettings } from './export-job.ts';
 import { ThemeAndLogFields } from './ImageFields.tsx';
 import { BoardFields } from './LectureFields.tsx';
-import { MoreOptions } from './MoreOptions.tsx';
+import { MoreOptions } from '../../../ui/kit/MoreOptions.tsx';
 
 /** Video speeds, in virtual seconds per second. */
 const VIDEO_SPEEDS = [0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 100];

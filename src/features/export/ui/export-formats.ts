@@ -9,7 +9,7 @@ interface FormatDescription {
   readonly sentence: string;
 }
 
-interface ExportEntry {
+export interface ExportEntry {
   readonly title: string;
   /** The label of the list, if the entry has several formats. */
   readonly listLabel?: string;
@@ -18,7 +18,6 @@ interface ExportEntry {
 }
 
 export const EXPORT_ENTRIES: readonly ExportEntry[] = [
-  { title: 'Web page', formats: [{ id: 'page', sentence: 'One HTML file that contains Synod and this run, and works offline.' }] },
   {
     title: 'Slides',
     listLabel: 'Content',

@@ -1,5 +1,5 @@
-// Converts the export dialog's settings into a worker job or a standalone page.
-import { titleToFileName } from '../../../base/index.ts';
+// Converts the export dialog's settings into a worker job.
+import { formatInteger, pluralize } from '../../../base/index.ts';
 import { findFirstQuestion } from '../../../core/history/lecture.ts';
 import { positionOfStop } from '../../../core/view/board/sequence.ts';
 import { compareStepPositions } from '../../../core/view/board/step.ts';
@@ -8,18 +8,16 @@ import { describeSlides, planExport, STOPS_AT_QUESTION, type ExportPlan } from '
 import { describeUnaskedQuestions } from '../model/lesson-questions.ts';
 import { MAX_EXPORTED_STEPS, TOO_MANY_STEPS_MESSAGE } from '../model/video-timing.ts';
 import type { ExportedRun } from './use-exported-run.ts';
-import { omitsWork, pageForAudience, type SharedCopy } from '../../../ui/state/sharing/shared-copy.ts';
+import { omitsWork, type SharedCopy } from '../../../ui/state/sharing/shared-copy.ts';
 import { hasPrivateNote, type Audience, type PrivateContent } from '../../../core/scenario/student-copy.ts';
 import type { ExportDialogOptions } from '../state/export-state.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import type { LogViewport } from '../../../core/view/project-log.ts';
 import type { DiagramSelection } from '../../../core/view/row-diagram/model.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import type { ExportJob, ExportResult, EventRange } from '../job/export-types.ts';
+import type { ExportJob, EventRange } from '../job/export-types.ts';
 import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
 import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
-import { findLectureStart } from '../../../ui/state/lecture/bookmark-queries.ts';
-import { useRunState } from '../../../ui/state/engine/run-state.ts';
 
 export interface ExportSettings {
   readonly options: ExportDialogOptions;
@@ -46,7 +44,7 @@ const FIGURE_PNG_SCALE = 6;
 /** A step shows the state after its event, so the range starts one event before the first step. */
 export const toEventRange = ({ first, last }: StepRange): EventRange => ({ from: Math.max(0, first.event - 1), to: last.event });
 
-/** Returns null if the format does not use the worker, its data is not ready, or the user has yet to choose. */
+/** Returns null if the data is not ready, or the user has yet to choose. */
 export function buildExportJob(settings: ExportSettings): ExportJob | null {
   const { options, steps, theme, speed, frame, image, selection, slots } = settings;
   const bookmarks = listExportedBookmarks(settings);
@@ -89,8 +87,6 @@ export function buildExportJob(settings: ExportSettings): ExportJob | null {
       const video = { kind: 'video', as: videoFormat, audience, speed, fps, width, ...range, ...style } as const;
       return content === 'events' ? video : { ...video, source };
     }
-    case 'page':
-      return null;
     case 'lesson':
       return { kind: 'lesson', range: selectLectureRange(settings) };
     default: {
@@ -144,19 +140,29 @@ function describeEarlyEnd(settings: ExportSettings): string {
   return compareEndToQuestion(settings) === 0 && compareStepPositions(steps.last, exported.extent.last) < 0 ? STOPS_AT_QUESTION : '';
 }
 
-/** Says how many steps the export has, and whether the answers are in it. Returns '' for a picture, a figure and data. */
+/** Says what the export contains, and whether the answers are in it. */
 export function describeExport(settings: ExportSettings): string {
   const { format } = settings.options;
-  if (omitsWork(toSharedCopy(settings)))
-    return format === 'page'
-      ? 'The page has the unstarted assignment.'
-      : 'This format shows the work on the assignment. Include the work to export it.';
-  if (format === 'page') return describeLectureCounts(settings.exported.extent);
-  if (awaitsAnswerChoice(settings)) return 'Choose “Without answers” or “With answers”.';
-  const order = compareEndToQuestion(settings) ?? 0;
+  if (omitsWork(toSharedCopy(settings))) return 'This format shows the work on the assignment. Include the work to export it.';
+  if (awaitsAnswerChoice(settings)) return CHOOSE_ANSWERS;
+  if (format === 'picture') return 'One picture of the displayed step.';
+  if (format === 'figure') return describeFigure(settings);
   const end = describeEarlyEnd(settings);
-  if (format === 'messages' || contentOf(settings) === 'events') return order < 0 ? 'Stops before the first question.' : end;
-  return format === 'slides' || format === 'video' || format === 'lesson' ? `${describeSteps(settings)} ${end}`.trim() : '';
+  if (contentOf(settings) !== 'events' && (format === 'slides' || format === 'video' || format === 'lesson'))
+    return `${describeSteps(settings)} ${end}`.trim();
+  return `${describeEvents(settings)} ${(compareEndToQuestion(settings) ?? 0) < 0 ? 'Stops before the first question.' : end}`.trim();
+}
+
+export const CHOOSE_ANSWERS = 'Choose “Without answers” or “With answers”.';
+
+function describeFigure({ options, image }: ExportSettings): string {
+  const pages = image !== null && image.length > 1 ? ` on ${image.length} pages` : '';
+  return `One figure${pages}, ${options.figure.question ? 'without' : 'with'} the answers.`;
+}
+
+function describeEvents({ steps }: ExportSettings): string {
+  const { from, to } = toEventRange(steps);
+  return from === to ? 'This range has no events.' : `${pluralize(to - from, 'event')}, up to event ${formatInteger(to)}.`;
 }
 
 function describeSteps(settings: ExportSettings): string {
@@ -174,32 +180,15 @@ function describeSteps(settings: ExportSettings): string {
   return format === 'lesson' ? `${counts} ${describeUnaskedQuestions(stops)}` : counts;
 }
 
-const FORMATS_WITH_CODE: readonly ExportSettings['options']['format'][] = ['page', 'lesson'];
-
 export const toSharedCopy = (settings: ExportSettings): SharedCopy => ({
   audience: settings.options.audience,
   includesRest: settings.options.includesRest,
   privateContent: listPrivateExportContent(settings),
-  ...(settings.frame.config.rules && FORMATS_WITH_CODE.includes(settings.options.format) && { includesCode: true }),
+  ...(settings.frame.config.rules && settings.options.format === 'lesson' && { includesCode: true }),
 });
 
 function listPrivateExportContent(settings: ExportSettings): readonly PrivateContent[] {
   const { format } = settings.options;
-  if (format === 'page') return settings.exported.privateContent;
   if (settings.exported.privateContent.includes('work')) return ['work'];
   return format === 'lesson' && settings.bookmarks.some(hasPrivateNote) ? ['notes'] : [];
-}
-
-/** Builds a standalone HTML file of the open run. */
-export async function buildStandaloneHtmlExport({ options, exported }: ExportSettings, title: string): Promise<ExportResult> {
-  const { makeStandalonePage } = await import('../../../ui/state/sharing/standalone-export.ts');
-  const { name, text, shownEvent } = exported;
-  const event = options.opensAt === 'shown' && findLectureStart(useRunState.getState().run) === undefined ? shownEvent : null;
-  const page = await pageForAudience(options, { trace: text, title, event });
-  const file = await makeStandalonePage(page.trace, page.title, { event: page.event, embed: options.embed });
-  return {
-    name: page.title === title ? name.replace(/\.synod\.json$/, '.html') : `${titleToFileName(page.title)}.html`,
-    file,
-    note: 'The file works offline in any browser.',
-  };
 }

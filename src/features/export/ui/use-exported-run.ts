@@ -6,7 +6,8 @@ import { listStopsOfBranch } from '../../../ui/state/lecture/bookmark-queries.ts
 import { engine } from '../../../ui/state/engine/engine-client.ts';
 import { useRunState } from '../../../ui/state/engine/run-state.ts';
 import { listPrivateTraceContent } from '../../../ui/state/sharing/shared-copy.ts';
-import { defaultShareScope, requestSharedRun } from '../../../ui/state/sharing/shared-run.ts';
+import { useShareChoices, type ShareChoices } from '../../../ui/state/sharing/share.ts';
+import { leavesOutLecture, requestSharedRun, shareScopeOf } from '../../../ui/state/sharing/shared-run.ts';
 import { useLatestReply } from '../../../ui/state/engine/use-reply.ts';
 import type { RangeSource } from '../model/step-range.ts';
 import type { ExportFormatId } from '../state/export-state.ts';
@@ -14,7 +15,9 @@ import { isEventFormat } from './export-formats.ts';
 
 export interface ExportedRun extends RangeSource {
   readonly scope: ShareScope;
-  readonly name: string;
+  readonly title: string;
+  /** Whether the user has chosen the displayed branch instead of the lecture on another one. */
+  readonly leavesOutLecture: boolean;
   /** The complete trace. Its current branch is the exported one. */
   readonly text: string;
   readonly stops: readonly Bookmark[];
@@ -23,14 +26,21 @@ export interface ExportedRun extends RangeSource {
 
 /** `exported` is null while it loads. */
 export function useExportedRun(format: ExportFormatId): { readonly exported: ExportedRun | null; readonly error: string } {
-  const scope = isEventFormat(format) && defaultShareScope() === 'lecture' ? 'branch' : defaultShareScope();
-  const { reply, error } = useLatestReply(scope, () => loadExportedRun(scope));
-  return { exported: reply?.scope === scope ? reply : null, error };
+  const choices = useShareChoices();
+  const scope = isEventFormat(format) && shareScopeOf(choices) === 'lecture' ? 'branch' : shareScopeOf(choices);
+  const key = `${scope} ${leavesOutLecture(choices)}`;
+  const { reply, error } = useLatestReply(key, async () => ({ key, exported: await loadExportedRun(choices, scope) }));
+  return { exported: reply?.key === key ? reply.exported : null, error };
 }
 
-async function loadExportedRun(scope: ShareScope): Promise<ExportedRun> {
-  const { name, text, event, extent } = await requestSharedRun({ scope });
+async function loadExportedRun(choices: ShareChoices, scope: ShareScope): Promise<ExportedRun> {
+  const { title, text, event, extent } = await requestSharedRun(choices, { scope });
   const steps = await engine.request('shared-steps', { scope });
   const stops = listStopsOfBranch(useRunState.getState().run, extent.branch).map(pickBookmarkFields);
-  return { scope, name, text, extent, ...steps, stops, shownEvent: event, privateContent: listPrivateTraceContent(text) };
+  const privateContent = listPrivateTraceContent(text);
+  return { scope, title, text, extent, ...steps, stops, shownEvent: event, privateContent, leavesOutLecture: leavesOutLecture(choices) };
 }
+
+/** Returns the trace with the run's current title, which the user can change in the dialog. */
+export const readExportedTrace = async ({ title, text, scope }: ExportedRun): Promise<string> =>
+  title === useRunState.getState().run?.title ? text : (await requestSharedRun(useShareChoices.getState(), { scope })).text;

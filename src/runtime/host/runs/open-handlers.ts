@@ -69,7 +69,7 @@ export const openHandlers = {
       const { current, shown } = run.timeline;
       const extent = findSharedExtent(run, scope);
       const file = toTraceFile(prepareSharedTrace(run, scope, isForLink ? MAX_LINK_DIGESTS : Infinity));
-      return { ...file, extent, event: extent.branch === current.id ? shown.event : null };
+      return { ...file, title: run.timeline.annotations.title, extent, event: extent.branch === current.id ? shown.event : null };
     }),
 
   runs: async (context) => {

@@ -22,8 +22,8 @@ export const TASK_MENUS = ['Scenarios', 'Learn', 'Teach', 'Tools'] as const;
 /** A chooser is a dialog with a list of commands. The menu entry of the same name opens it. */
 export type ChooserName = 'Compare' | 'Present' | 'Homework';
 
-/** `Protocol` and `Share` are the header's other menus. */
-export type MenuName = (typeof TASK_MENUS)[number] | ChooserName | 'Protocol' | 'Share';
+/** `Protocol` is the header's other menu. */
+export type MenuName = (typeof TASK_MENUS)[number] | ChooserName | 'Protocol';
 
 interface MenuPlacement {
   readonly name: MenuName;

@@ -21,6 +21,8 @@ export interface PageNotice extends Omit<Notice, 'tone'> {
   readonly tone?: Notice['tone'];
   readonly action?: NoticeAction | undefined;
   readonly otherActions?: readonly NoticeAction[];
+  /** Shows a progress bar, which is indeterminate while `total` is 0. The notice then neither expires nor ends with the run. */
+  readonly progress?: { readonly done: number; readonly total: number };
   /** Moves the notice into an open dialog, which would otherwise cover it. */
   readonly showsInDialog?: boolean;
 }

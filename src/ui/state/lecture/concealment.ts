@@ -1,7 +1,7 @@
 // Decides which steps the page may name while a lecture has unanswered questions. The editor, the timeline, Share and Export follow it.
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
-import { compareToPlayhead, positionOfStop, QUESTION_CAPTION } from '../../../core/view/board/sequence.ts';
-import type { CaptionedStep } from '../../../core/view/board/shared-steps.ts';
+import { compareToPlayhead, positionOfStop } from '../../../core/view/board/sequence.ts';
+import { nameQuestionStep, type CaptionedStep } from '../../../core/view/board/shared-steps.ts';
 import { compareStepPositions, type StepPosition } from '../../../core/view/board/step.ts';
 import { useRunState, type RunState } from '../engine/run-state.ts';
 import { isOnCurrentBranchPath } from './bookmark-queries.ts';
@@ -37,13 +37,17 @@ export function useConcealment<B extends Bookmark>(stops: readonly B[]): Conceal
   return { questions, next: useRunState((state) => findNext(questions, state)) };
 }
 
-export const isConcealedQuestion = ({ questions }: Concealment, position: StepPosition): boolean =>
-  questions.some((stop) => compareStepPositions(positionOfStop(stop), position) === 0);
+const findConcealedQuestion = ({ questions }: Concealment, position: StepPosition): Bookmark['question'] =>
+  questions.find((stop) => compareStepPositions(positionOfStop(stop), position) === 0)?.question;
+
+export const isConcealedQuestion = (concealment: Concealment, position: StepPosition): boolean =>
+  findConcealedQuestion(concealment, position) !== undefined;
 
 export const isAfterNextQuestion = ({ next }: Concealment, position: StepPosition): boolean =>
   next !== undefined && compareStepPositions(position, positionOfStop(next)) > 0;
 
 export function visibleCaptionOf(concealment: Concealment, step: CaptionedStep): string {
   if (isAfterNextQuestion(concealment, step)) return HIDDEN_BY_QUESTION_MESSAGE;
-  return isConcealedQuestion(concealment, step) ? QUESTION_CAPTION : step.caption;
+  const question = findConcealedQuestion(concealment, step);
+  return question === undefined ? step.caption : nameQuestionStep(question);
 }

@@ -42,8 +42,8 @@ function offerPlayFromStart(): void {
   const { run, frame } = useRunState.getState();
   const { embed, lecture } = useUiState.getState();
   if (run === null || frame === null || frame.event === 0 || embed || lecture !== 'off') return;
-  // An assignment opens where the student's task begins.
-  if (assignedBookmark(run) !== undefined) return;
+  // An assignment opens where the student's task begins, and a scenario where its subject begins.
+  if (assignedBookmark(run) !== undefined || frame.event === run.introduction?.event) return;
   showNoticeUntilMove({
     id: 'play-from-start',
     title: 'This run is already under way',

@@ -47,6 +47,8 @@ export function endRunScope(oldNotices: readonly PageNotice[]): void {
   if (useUiState.getState().dialog !== 'palette' && !keepsDialog) closeDialog();
   useUiState.setState({ selection: null, hoverCommand: '', hoverFlight: null, logFirst: null, recordAnchors: [], selectedRecord: null });
   useUrlParams.setState({}, true);
-  useRunState.setState(({ notices }) => ({ notices: notices.filter((n) => isAboutUserData(n) || !oldNotices.includes(n)) }));
+  useRunState.setState(({ notices }) => ({
+    notices: notices.filter((n) => isAboutUserData(n) || n.progress !== undefined || !oldNotices.includes(n)),
+  }));
   for (const reset of resets) reset();
 }

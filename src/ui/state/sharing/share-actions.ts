@@ -10,15 +10,23 @@ import {
   printNotation,
 } from '../../../base/index.ts';
 import { escapeHtml } from '../../../core/trace/standalone-page.ts';
-import { chooseCopy } from './audience-prompt.ts';
-import { describeCopy, fileNameOfCopy } from './shared-copy.ts';
+import { describeCopy, fileNameOfCopy, type SharedCopy } from './shared-copy.ts';
 import { downloadFile } from './download.ts';
 import { EngineLostError } from '../engine/engine-client.ts';
 import { findLinkReach } from './link-address.ts';
 import { showNotice } from '../page/notices.ts';
-import { useOpenDialogs } from '../page/open-dialogs.ts';
-import type { NoticeAction, PageNotice } from '../engine/run-state.ts';
-import { buildLink, useLinkDialog, type BuiltLink, type SharedItem } from './share.ts';
+import type { PageNotice } from '../engine/run-state.ts';
+import {
+  closeShareDialog,
+  findOnlyCopy,
+  openShareDialog,
+  useShareChoices,
+  useShareDialog,
+  type BuiltLink,
+  type LinkedItem,
+  type PageContent,
+  type ShareRequest,
+} from './share.ts';
 import { makeStandalonePage } from './standalone-export.ts';
 import { useUiState } from '../ui-state.ts';
 import { inheritedNotation } from '../page/other-run-notation.ts';
@@ -34,7 +42,10 @@ function withPageNotation(fragment: string): string {
 }
 
 /** A page on a local address links to the course's address, if the user has set one. */
-export const urlOf = ({ fragment, page }: BuiltLink, courseAddress = useUiState.getState().courseAddress): string =>
+export const urlOf = (
+  { fragment, page }: Pick<BuiltLink, 'fragment' | 'page'>,
+  courseAddress = useUiState.getState().courseAddress,
+): string =>
   withFragment(
     isPageLocal() && courseAddress !== '' ? courseAddress : location.href,
     page === undefined ? withPageNotation(fragment) : fragment,
@@ -48,13 +59,11 @@ export function getCopyableUrl(link: BuiltLink): string {
 }
 
 export const describeExcessLength = ({ length }: string): string =>
-  `The link would have ${formatInteger(length)} characters, and the limit is ${formatInteger(MAX_LINK_LENGTH)}. Send a file instead.`;
+  `The link would have ${formatInteger(length)} characters, and the limit is ${formatInteger(MAX_LINK_LENGTH)}. Send a web page or a file instead.`;
 
 /** Completes “The link …”. Returns null for a public address. */
 export const describeLimitedReach = (url: string): string | null =>
   ({ computer: 'works only on this computer', network: 'works only in this network', public: null })[findLinkReach(url)];
-
-export const LOCAL_LINK_ADVICE = 'To reach others, set the address of your published course, or send them a web page as one file.';
 
 export function formatEmbedCode({ title, supportsEmbedMode = false }: BuiltLink, url: string): string {
   const [source, height] = supportsEmbedMode ? [`${url}&embed`, 540] : [url, 720];
@@ -63,68 +72,61 @@ export function formatEmbedCode({ title, supportsEmbedMode = false }: BuiltLink,
 
 /** A notice about the page's link must not move into a later dialog, where it would seem to describe that dialog's result. */
 const notify = (notice: Omit<PageNotice, 'id'>): void =>
-  showNotice({ id: 'link', showsInDialog: useOpenDialogs.getState().closers.length > 0, ...notice });
+  showNotice({ id: 'link', showsInDialog: useUiState.getState().dialog !== null || useShareDialog.getState().request !== null, ...notice });
 
-function notifyFailure(title: string, error: unknown): void {
+export function notifyFailure(title: string, error: unknown): void {
   if (!(error instanceof EngineLostError)) notify({ tone: 'error', title, text: errorMessageOf(error) });
 }
 
-export async function reportCopy(pending: Promise<BuiltLink | null>, isCopied: boolean): Promise<void> {
+export async function reportCopy(pending: Promise<BuiltLink | null>, isCopied: boolean, request: ShareRequest): Promise<void> {
   const link = await pending.catch((error: unknown) => notifyFailure('Could not create a link', error));
   if (link === undefined || link === null) return;
   const url = urlOf(link);
-  const savePage = { label: 'Save as a web page', run: () => void saveLinkAsWebPage(link) };
-  if (url.length > MAX_LINK_LENGTH) {
-    const title = `The ${link.subject} is too large for a link`;
-    return notify({ tone: 'warning', title, text: describeExcessLength(url), action: link.saveFile, otherActions: [savePage] });
+  const wasInDialog = useShareDialog.getState().request !== null;
+  if (!isCopied) {
+    // The dialog says that the link is too long, or shows it for copying by hand.
+    if (!wasInDialog) openShareDialog(request);
+    return useShareDialog.setState({ isCopyDenied: url.length <= MAX_LINK_LENGTH });
   }
-  if (isCopied) notifyCopied(link, url, savePage);
-  else useLinkDialog.setState({ link, isCopyDenied: true });
-}
-
-function notifyCopied(link: BuiltLink, url: string, savePage: NoticeAction): void {
-  const openDialog = (label: string): NoticeAction => ({ label, run: () => useLinkDialog.setState({ link, isCopyDenied: false }) });
-  const embed = link.isAssignment === true ? [] : [openDialog('Embed…')];
+  closeShareDialog();
   const reach = describeLimitedReach(url);
-  if (reach !== null) {
-    const otherActions = [openDialog('Set the course address…'), savePage, ...embed];
-    return notify({
-      tone: 'warning',
-      title: `Link copied, but it ${reach}`,
-      text: [LOCAL_LINK_ADVICE, describeCopy(link.copy), link.summary].filter(Boolean).join(' '),
-      otherActions,
-    });
-  }
-  const chatWarning = describeChatLinkLimits(url.length);
-  const address = isPageLocal() ? `It leads to ${url.replace(/#.*/, '')}, your course address.` : '';
+  const address = isPageLocal() && reach === null ? `It leads to ${url.replace(/#.*/, '')}, your course address.` : '';
+  const choices = wasInDialog ? useShareChoices.getState() : {};
+  const sentences = [describeCopy(link.copy), link.description ?? link.item.description, address, describeChatLinkLimits(url.length)];
   notify({
-    tone: 'info',
-    title: 'Link copied',
-    text: [describeCopy(link.copy), link.description, link.summary, address, chatWarning].filter(Boolean).join(' '),
-    action: chatWarning === '' ? undefined : link.saveFile,
-    otherActions: [...embed, isPageLocal() ? openDialog('Change the address…') : savePage],
+    tone: reach === null ? 'info' : 'warning',
+    title: reach === null ? 'Link copied' : `Link copied, but it ${reach}`,
+    text: sentences.filter(Boolean).join(' '),
+    action: { label: 'Other ways to share…', run: () => openShareDialog(request.item ? { item: request.item } : {}, choices) },
   });
 }
 
-/** Downloads a standalone page that opens the item. */
-export async function saveAsWebPage(item: SharedItem): Promise<void> {
-  await chooseCopy({
-    title: `Save the ${item.subject} as a web page`,
-    confirmLabel: 'Save',
-    privateContent: (await item.listPrivateContent?.()) ?? [],
-    share: (copy) => saveLinkAsWebPage(buildLink(item, copy)),
-  });
+/** Downloads a standalone page that opens the item, or opens the dialog if the user must choose a copy. */
+export async function saveAsWebPage(item: LinkedItem): Promise<void> {
+  const copy = await findOnlyCopy(item, { item, action: 'page' });
+  if (copy !== null) await saveCopyAsWebPage(item, copy);
 }
 
-/** The page holds the same copy as the link. */
-export async function saveLinkAsWebPage(link: BuiltLink | Promise<BuiltLink>): Promise<void> {
+async function buildPageContent(item: LinkedItem, copy: SharedCopy): Promise<PageContent> {
+  if (item.buildPage !== undefined) return item.buildPage(copy);
+  const link = await item.build(copy);
+  return { ...link, page: link.page ?? { trace: '', event: null, fragment: link.fragment } };
+}
+
+/** With `embed`, the page has only the guided view. */
+export async function saveCopyAsWebPage(item: LinkedItem, copy: SharedCopy, { embed = false } = {}): Promise<void> {
   try {
-    const { title, fragment, page, subject, copy, includesCode, summary } = await link;
-    const { trace = '', event = null, fragment: opened = fragment } = page ?? {};
-    const name = fileNameOfCopy(`${titleToFileName(title, subject)}.html`, copy);
-    downloadFile(name, await makeStandalonePage(trace, title, { event, includesCode, fragment: withPageNotation(opened) }));
-    const text = `The file opens the ${subject} in a browser, without a server or a network.${copy.audience === 'students' ? ' Send it, or upload it to your learning platform.' : ''}`;
-    notify({ tone: 'info', title: `Saved as ${name}`, text: [describeCopy(copy), text, summary].filter(Boolean).join(' ') });
+    const { title, page, includesCode = false, description } = await buildPageContent(item, copy);
+    const name = fileNameOfCopy(`${titleToFileName(title, item.subject)}.html`, copy);
+    const options = { event: page.event, embed, includesCode, fragment: withPageNotation(page.fragment) };
+    downloadFile(name, await makeStandalonePage(page.trace, title, options));
+    closeShareDialog();
+    const text = `The file opens the ${item.subject} in a browser, without a server or a network.`;
+    notify({
+      tone: 'info',
+      title: `Saved as ${name}`,
+      text: [describeCopy({ ...copy, includesCode }), text, description].filter(Boolean).join(' '),
+    });
   } catch (error) {
     notifyFailure('The web page was not saved', error);
   }

@@ -1,13 +1,11 @@
-// The one way to copy a link. The rest of sharing loads on demand, but the clipboard write starts at once, within the user gesture.
+// The one way to share an item: at once if there is nothing to choose, and otherwise through the Share dialog. The rest of sharing loads on
+// demand, but a clipboard write starts at once, within the user gesture.
 import { create } from 'zustand';
 import type { EventNumber } from '../../../base/index.ts';
 import type { PrivateContent } from '../../../core/scenario/student-copy.ts';
-import { chooseCopy, needsPrompt } from './audience-prompt.ts';
-import { findLectureStart } from '../lecture/bookmark-queries.ts';
+import { scopeToRun } from '../runs/run-scope.ts';
 import type { SharedCopy } from './shared-copy.ts';
 import { writeToClipboard } from './clipboard.ts';
-import { useRunState, type NoticeAction } from '../engine/run-state.ts';
-import { shareRunAsFile } from '../runs/save-run.ts';
 
 export interface LinkContent {
   readonly title: string;
@@ -21,69 +19,115 @@ export interface LinkContent {
   readonly isAssignment?: boolean;
   /** Replaces the item's description, if the chosen copy opens something else. */
   readonly description?: string;
-  /** Says which steps and answers a run contains. */
-  readonly summary?: string;
   readonly includesCode?: boolean;
+}
+
+export interface PageContent extends Pick<LinkContent, 'title' | 'description' | 'includesCode'> {
+  readonly page: NonNullable<LinkContent['page']>;
 }
 
 export interface SharedItem {
   /** Names the item in a sentence, such as `run`. */
   readonly subject: string;
-  /** True if the item is the run that the page displays. */
-  readonly isOpenRun?: boolean;
-  /** A sentence about what the link contains or opens. */
+  /** A sentence about what the recipient gets. */
   readonly description: string;
   /** Lists what only the teacher copy contains. If there is anything, the user chooses a copy. */
   readonly listPrivateContent?: () => readonly PrivateContent[] | Promise<readonly PrivateContent[]>;
-  readonly build: (copy: SharedCopy) => LinkContent | Promise<LinkContent>;
+  /** Absent if the item is only offered as a file. */
+  readonly build?: (copy: SharedCopy) => LinkContent | Promise<LinkContent>;
+  /** Replaces `build` for a web page, which needs no compressed link. */
+  readonly buildPage?: (copy: SharedCopy) => Promise<PageContent>;
   /** Saves the item in its own file format. */
-  readonly saveFile?: NoticeAction;
+  readonly saveFile?: (copy: SharedCopy) => unknown;
 }
 
-export interface BuiltLink extends SharedItem, Omit<LinkContent, 'description'> {
+export type LinkedItem = SharedItem & Required<Pick<SharedItem, 'build'>>;
+
+export interface BuiltLink extends LinkContent {
+  readonly item: LinkedItem;
   readonly copy: SharedCopy;
 }
 
-/** The link that the link dialog shows. */
-export const useLinkDialog = create<{ readonly link: BuiltLink | null; readonly isCopyDenied: boolean }>()(() => ({
-  link: null,
+export type ShareAction = 'link' | 'page' | 'file';
+
+/** What the user has chosen for the open run. The choices last from the Share dialog into the Export dialog. */
+export interface ShareChoices {
+  /** Whether the open run is shared alone, instead of the lesson or the lecture that it belongs to. */
+  readonly isRunAlone: boolean;
+  /** Whether the displayed branch is shared, instead of a lecture on another branch. */
+  readonly isDisplayedBranch: boolean;
+  /** Null for the default. */
+  readonly start: 'lecture' | 'displayed' | 'opening' | 'first' | null;
+}
+
+export const DEFAULT_SHARE_CHOICES: ShareChoices = { isRunAlone: false, isDisplayedBranch: false, start: null };
+
+export const useShareChoices = create<ShareChoices>()(() => DEFAULT_SHARE_CHOICES);
+
+export interface ShareRequest {
+  /** By default, the dialog shares what the page displays. */
+  readonly item?: SharedItem;
+  /** The action that the user has asked for. Its button gets the focus. */
+  readonly action?: ShareAction;
+  /** Runs if the dialog cannot be shown. */
+  readonly onError?: () => void;
+}
+
+/** The dialog opens above any other one, so it is not a registered dialog. `isCopyDenied` shows the link for copying by hand. */
+export const useShareDialog = create<{ readonly request: ShareRequest | null; readonly isCopyDenied: boolean }>()(() => ({
+  request: null,
   isCopyDenied: false,
 }));
 
-/** Copies a link to the run at the playhead, or to a lecture at its start. */
-export const copyRunLink = (): Promise<void> =>
-  copyShareLink({
-    subject: 'run',
-    isOpenRun: true,
-    description: `The link contains the run, and opens a copy of it at ${findLectureStart(useRunState.getState().run) ? 'the lecture’s start' : 'the same event'}.`,
-    listPrivateContent: async () => (await import('./share-link.ts')).listPrivateLinkContent(),
-    build: async (copy) => (await import('./share-link.ts')).buildRunLink(copy),
-    saveFile: { label: 'Save the run as a file', run: () => void shareRunAsFile({ isForOthers: true }) },
-  });
+export function openShareDialog(request: ShareRequest = {}, choices: Partial<ShareChoices> = {}): void {
+  useShareChoices.setState({ ...DEFAULT_SHARE_CHOICES, ...choices });
+  useShareDialog.setState({ request, isCopyDenied: false });
+}
 
-export const copyShareLink = (item: SharedItem): Promise<void> => copyLink(buildLinkOrAsk(item));
+export const closeShareDialog = (): void => useShareDialog.setState({ request: null });
+scopeToRun(closeShareDialog);
 
-/** Resolves to null if the user must choose a copy first. That click then starts another clipboard write. */
-async function buildLinkOrAsk(item: SharedItem): Promise<BuiltLink | null> {
-  const privateContent = (await item.listPrivateContent?.()) ?? [];
-  const { isOpenRun = false } = item;
-  if (!needsPrompt({ privateContent, isOpenRun })) return buildLink(item, { audience: 'students', privateContent });
-  const title = `Copy a link to this ${item.subject}`;
-  await chooseCopy({ title, confirmLabel: 'Copy the link', privateContent, isOpenRun, share: (copy) => copyLink(buildLink(item, copy)) });
+const ONLY_COPY: SharedCopy = { audience: 'students', privateContent: [] };
+
+/** Resolves to null after opening the dialog, if the user must choose a copy. */
+export async function findOnlyCopy(item: SharedItem, request: ShareRequest): Promise<SharedCopy | null> {
+  if (((await item.listPrivateContent?.()) ?? []).length === 0) return ONLY_COPY;
+  openShareDialog(request);
   return null;
 }
 
-async function copyLink(link: Promise<BuiltLink | null>): Promise<void> {
+export async function saveSharedFile(item: SharedItem, onError?: () => void): Promise<void> {
+  const copy = await findOnlyCopy(item, { item, action: 'file', ...(onError && { onError }) });
+  if (copy !== null) await item.saveFile!(copy);
+}
+
+export function copyShareLink(item: LinkedItem): Promise<void> {
+  const request = { item, action: 'link' } as const;
+  return copyLink(
+    findOnlyCopy(item, request).then((copy) => copy && buildLink(item, copy)),
+    request,
+  );
+}
+
+/** Copies a link to what the page displays, or opens the dialog if that could mean two things. */
+export const copyRunLink = (): Promise<void> =>
+  copyLink(
+    import('./shared-run.ts').then(({ buildRunLinkOrAsk }) => buildRunLinkOrAsk()),
+    { action: 'link' },
+  );
+
+/** Copies nothing if `link` resolves to null. `request` opens the dialog for the same item. */
+export async function copyLink(link: Promise<BuiltLink | null>, request: ShareRequest): Promise<void> {
   const actions = import('./share-actions.ts');
   const url = link.then(async (built) => {
     if (built === null) throw new Error('No copy has been chosen yet.');
     return (await actions).getCopyableUrl(built);
   });
   const isCopied = await writeToClipboard(url);
-  await (await actions).reportCopy(link, isCopied);
+  await (await actions).reportCopy(link, isCopied, request);
 }
 
-export async function buildLink(item: SharedItem, copy: SharedCopy): Promise<BuiltLink> {
+export async function buildLink(item: LinkedItem, copy: SharedCopy): Promise<BuiltLink> {
   const content = await item.build(copy);
-  return { ...item, ...content, copy: content.includesCode ? { ...copy, includesCode: true } : copy };
+  return { ...content, item, copy: content.includesCode ? { ...copy, includesCode: true } : copy };
 }

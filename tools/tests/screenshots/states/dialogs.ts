@@ -1,4 +1,5 @@
 import { expect, type Locator } from '@playwright/test';
+import { addBookmark, SAMPLE_STOPS } from '../../../../e2e/support/sample-lecture.ts';
 import type { ScreenshotSetups, PageDriver } from '../page-driver.ts';
 import { createBranchedRun } from './branched-run.ts';
 import { openWithoutIndexedDb } from './storage.ts';
@@ -87,6 +88,23 @@ export const DIALOG_SCREENSHOTS: ScreenshotSetups = {
     await dialog.getByRole('button', { name: 'Jump to there' }).click();
     await expect(dialog.getByText(/leder/)).toBeVisible();
   },
+  'dialog-share': async (t) => {
+    await t.world('leader-dies');
+    await expect((await t.lab.openShare()).getByText('Starting point')).toBeVisible();
+  },
+  'dialog-share-lesson': async (t) => {
+    await t.lab.open('#lesson=one-log');
+    await expect(t.page.locator('[data-part="lesson"]')).toBeAttached();
+    await expect((await t.lab.openShare()).getByRole('radio', { name: 'Lesson' })).toBeChecked();
+  },
+  'dialog-share-branches': async (t) => {
+    await t.world('leader-dies');
+    await addBookmark(t.page, SAMPLE_STOPS[0]);
+    await t.lab.button('Done').click();
+    await t.seek((await t.event()) - 20);
+    await t.act({ kind: 'crash', node: 4 });
+    await expect((await t.lab.openShare()).getByRole('radio', { name: 'Student copy' })).toBeChecked();
+  },
   'dialog-link': async (t) => {
     await t.page.addInitScript(() => {
       navigator.clipboard.write = () => Promise.reject(new DOMException('refused', 'NotAllowedError'));
@@ -105,7 +123,6 @@ export const DIALOG_SCREENSHOTS: ScreenshotSetups = {
     await dialog.getByText('More options').click();
     await scrollToEnd(dialog);
   },
-  'dialog-export-page': async (t) => void (await openExportDialog(t, 'Web page')),
   'dialog-export-text': async (t) => void (await openExportDialog(t, 'For other tools')),
   'dialog-export-metrics': async (t) => void (await openListedFormat(t, 'For other tools', 'Metrics')),
   'dialog-export-done': async (t) => {
@@ -132,6 +149,13 @@ export const DIALOG_SCREENSHOTS: ScreenshotSetups = {
     await t.dialog('Shift+S');
     await dialog.getByRole('button', { name: 'Export', exact: true }).click();
     await expect(dialog.getByRole('progressbar')).toBeVisible();
+  },
+  'export-in-background': async (t) => {
+    const dialog = await openExportDialog(t, 'Video');
+    await dialog.getByRole('button', { name: 'Export', exact: true }).click();
+    await expect(dialog.getByRole('progressbar')).toBeVisible();
+    await t.key('Escape');
+    await expect(t.lab.notice('Exporting')).toBeVisible();
   },
   'dialog-branches': async (t) => {
     await createBranchedRun(t);

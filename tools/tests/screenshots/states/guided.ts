@@ -31,7 +31,7 @@ export const GUIDED_SCREENSHOTS: ScreenshotSetups = {
     await t.context.grantPermissions(['clipboard-write']);
     await stepThrough(t);
     await t.key('Shift+L');
-    await expect(t.lab.button('Set the course address…')).toBeVisible();
+    await expect(t.lab.button('Other ways to share…')).toBeVisible();
   },
   'dialog-export-diagram': async (t) => {
     await stepThrough(t, ...TO_THE_GAP.slice(0, 4));

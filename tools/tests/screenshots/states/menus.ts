@@ -9,7 +9,7 @@ async function rightClickCenter(t: PageDriver, target: Locator): Promise<void> {
   await expect(t.page.getByRole('menu')).toBeVisible();
 }
 
-const HEADER_MENUS = ['Scenarios', 'Learn', 'Teach', 'Tools', 'Protocol', 'Share'];
+const HEADER_MENUS = ['Scenarios', 'Learn', 'Teach', 'Tools', 'Protocol'];
 
 const headerMenu =
   (name: string): ScreenshotSetup =>

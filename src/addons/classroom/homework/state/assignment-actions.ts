@@ -8,7 +8,7 @@ import { engine } from '../../../../ui/state/engine/engine-client.ts';
 import { showNotice } from '../../../../ui/state/page/notices.ts';
 import { openTraceFile } from '../../../../ui/state/runs/open-file.ts';
 import { buildTraceLink } from '../../../../ui/state/sharing/share-link.ts';
-import type { SharedItem } from '../../../../ui/state/sharing/share.ts';
+import type { LinkedItem } from '../../../../ui/state/sharing/share.ts';
 import {
   discardAssignmentDraft,
   markDraftShared,
@@ -46,15 +46,15 @@ export async function downloadAssignment(draft: AssignmentDraft): Promise<boolea
   return true;
 }
 
-export const toSharedAssignment = (draft: AssignmentDraft): SharedItem => ({
+export const toSharedAssignment = (draft: AssignmentDraft): LinkedItem => ({
   subject: 'assignment',
-  description: 'The link contains the whole assignment, and opens a copy of it for each student.',
+  description: 'Each student gets a copy of the whole assignment.',
   build: async () => {
     const { text, event } = await requestAssignment(draft);
     markDraftShared(printDraft(draft), draft.startKey);
     return buildTraceLink(draft.title.trim() || 'An assignment', text, event);
   },
-  saveFile: { label: 'Save the assignment as a file', run: () => void downloadAssignment(draft) },
+  saveFile: () => downloadAssignment(draft),
 });
 
 /** Opens the assignment as a student would, as a separate run. Opening the editor from that run leads back to the draft. */

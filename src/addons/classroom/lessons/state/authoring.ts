@@ -1,7 +1,6 @@
 // Lesson editor support: the starter example, saving and sharing, and the live preview, which reloads when a stop's scenario changes.
 import doc from '../../../../../docs/reference/lessons.md?raw';
 import type { Audience, PrivateContent } from '../../../../core/scenario/student-copy.ts';
-import { chooseCopy } from '../../../../ui/state/sharing/audience-prompt.ts';
 import { downloadCopy } from '../../../../ui/state/sharing/shared-copy.ts';
 import { downloadText } from '../../../../ui/state/sharing/download.ts';
 import { describeVisibleNote, toStudentLesson } from '../model/student-lesson.ts';
@@ -13,7 +12,7 @@ import { titleToLessonId } from '../../../../base/index.ts';
 import { parseLesson } from '../model/parse-lesson.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { formatLessonFragment } from './lesson-links.ts';
-import type { SharedItem } from '../../../../ui/state/sharing/share.ts';
+import { saveSharedFile, type LinkedItem } from '../../../../ui/state/sharing/share.ts';
 import { addUserLesson } from './lesson-edits.ts';
 import { toPortableText } from './lesson-identity.ts';
 import { runJob } from '../../../../runtime/jobs/run-job.ts';
@@ -64,23 +63,16 @@ export async function downloadLesson(id: string): Promise<void> {
   if (own === undefined) return;
   // A check that fails must not keep the author from saving.
   const error = await describeFirstError(own.text).catch(() => null);
-  const privateContent = listPrivateLessonContent(own.text);
-  if (error === null)
-    return chooseCopy({
-      title: 'Save the lesson as a file',
-      confirmLabel: 'Save',
-      privateContent,
-      share: async (copy) => downloadCopy(`${own.name}.md`, toPortableText(lessonFor(copy.audience, own.text)), copy, 'text/markdown'),
-    });
+  if (error === null) return saveSharedFile(toSharedLesson(id, own.text));
   downloadText(`${own.name}-draft.md`, toPortableText(own.text), 'text/markdown');
-  const title = `Saved as a draft${privateContent.length > 0 ? ', with your comments' : ''}`;
+  const title = `Saved as a draft${listPrivateLessonContent(own.text).length > 0 ? ', with your comments' : ''}`;
   showNotice({ id: 'saved', tone: 'warning', title, text: `${error} Correct it before you share the lesson.` });
 }
 
 /** `text` may have edits that are not stored yet. No link or web page can be built from a text with errors. */
-export const toSharedLesson = (id: string, text: string): SharedItem => ({
+export const toSharedLesson = (id: string, text: string): LinkedItem => ({
   subject: 'lesson',
-  description: 'The link contains the whole lesson with its answers, and opens a copy of it.',
+  description: 'Recipients get a copy of the whole lesson, with its questions and their solutions.',
   listPrivateContent: () => listPrivateLessonContent(text),
   build: async ({ audience }) => {
     const error = await describeFirstError(text);
@@ -91,7 +83,10 @@ export const toSharedLesson = (id: string, text: string): SharedItem => ({
       fragment: await formatLessonFragment(toPortableText(lessonFor(audience, text))),
     };
   },
-  saveFile: { label: 'Save the lesson as a file', run: () => void downloadLesson(id) },
+  saveFile: async (copy) => {
+    if ((await describeFirstError(text).catch(() => null)) !== null) return downloadLesson(id);
+    downloadCopy(`${findUserLesson(id)!.name}.md`, toPortableText(lessonFor(copy.audience, text)), copy, 'text/markdown');
+  },
 });
 
 /** Whether the preview shows the lesson stop with an up-to-date scenario, or is playing toward the next step. */

@@ -10,7 +10,7 @@ export const copyMeasurementLink = (fragment: string, save: () => void): Promise
     subject: 'measurement',
     description: 'The link contains all settings, so it repeats the measurement with the same results.',
     build: () => ({ title: 'Measurement', fragment }),
-    saveFile: { label: 'Save the results as a file', run: save },
+    saveFile: save,
   });
 
 /** Creates a URL handler that parses the parameters of a sweep, comparison or exploration and passes them to `start`. */

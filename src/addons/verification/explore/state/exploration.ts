@@ -16,8 +16,7 @@ import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { LatestJobController, type TaskSignals } from '../../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import { type ExplorationOptions, explorationFragment, parseExplorationFragment } from '../model/exploration-link.ts';
-import { shareTraceFile } from '../../../../ui/state/runs/save-run.ts';
-import { listPrivateTraceContent, omitsWork, traceForAudience } from '../../../../ui/state/sharing/shared-copy.ts';
+import { downloadCopy, listPrivateTraceContent, omitsWork, traceForAudience } from '../../../../ui/state/sharing/shared-copy.ts';
 import { buildAssignmentLink, compressLinkPayload } from '../../../../ui/state/sharing/share-link.ts';
 import { copyShareLink } from '../../../../ui/state/sharing/share.ts';
 import { makeMeasurementLinkHandler } from '../../../experiments/sweep/state/measurement-links.ts';
@@ -147,11 +146,7 @@ export const copyExplorationLink = ({ trace, event, options }: ExplorationStart)
       if (omitsWork(copy)) return buildAssignmentLink(shared);
       return { title: 'Exploration', fragment: explorationFragment(await compressLinkPayload(shared), event, options) };
     },
-    saveFile: {
-      label: 'Save the run as a file',
-      run: () =>
-        void shareTraceFile({ name: `explored-from-event-${event}.synod.json`, text: trace }, { extent: 'branch', isForOthers: true }),
-    },
+    saveFile: async (copy) => downloadCopy(`explored-from-event-${event}.synod.json`, await traceForAudience(copy, trace, 'branch'), copy),
   });
 
 export const openExplorationLink = makeMeasurementLinkHandler(parseExplorationFragment, (options) => {
