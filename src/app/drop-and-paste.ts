@@ -65,7 +65,7 @@ export function classifyImportedText(text: string): ImportedText {
   if (!/\s/.test(trimmed) && fragments.some((fragment) => fragment.has('event')))
     return {
       kind: 'refused',
-      why: `This address refers to a run stored in a browser, but does not contain the run. To share a run, copy its link from the Share menu.`,
+      why: `This address refers to a run stored in a browser, but does not contain the run. To share a run, choose Share > Copy a link.`,
     };
   if (/\.synod(\.json)?$/.test(trimmed) && trimmed.length < 300)
     return {

@@ -10,7 +10,7 @@ import { dismissNotice, showNotice } from '../../../ui/state/page/notices.ts';
 import type { Audience } from '../../../core/scenario/student-copy.ts';
 import { describeCopy, fileNameOfCopy, traceForAudience, type SharedCopy } from '../../../ui/state/sharing/shared-copy.ts';
 import type { VideoFormat } from '../model/video-timing.ts';
-import type { ExportJob, ExportProgress, ExportResult, ImageFileFormat } from '../job/export-types.ts';
+import type { ExportJob, ExportProgress, ExportResult, ImageFileFormat, SlidesFormat } from '../job/export-types.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
@@ -48,7 +48,7 @@ export interface ExportDialogOptions {
   readonly figure: { readonly question: boolean; readonly title: boolean; readonly caption: boolean };
   readonly slidesView: BoardView;
   readonly boardOnly: boolean;
-  readonly slidesFormat: Exclude<ImageFileFormat, 'tikz'>;
+  readonly slidesFormat: SlidesFormat;
   readonly videoFormat: VideoFormat;
   /** Whether a video plays a range of events at a fixed speed, instead of the lecture. */
   readonly hasFixedSpeed: boolean;
@@ -125,12 +125,13 @@ const slot = new LatestJobController();
 export const startExport = (job: ExportJob, text: string, copy: SharedCopy): Promise<void> =>
   runExport(copy, async (signal) => {
     const trace = await selectJobTrace(job, text, copy);
-    const request = { title: useRunState.getState().run?.title ?? '', trace, job, fonts: listPageFonts() };
+    const title = job.kind === 'deck' ? job.lecture.title : (useRunState.getState().run?.title ?? '');
+    const request = { title, trace, job, fonts: listPageFonts() };
     return runJob('exportFile', request, { signal, onProgress: (progress) => setStatus({ stage: 'working', ...progress }) });
   });
 
 async function selectJobTrace({ kind }: ExportJob, text: string, copy: SharedCopy): Promise<string> {
-  if (kind === 'image') return '';
+  if (kind === 'image' || kind === 'deck') return '';
   // An action after the lecture could change its last step: a run that continues has no summary there.
   return kind === 'slides' || kind === 'video'
     ? traceForAudience({ ...copy, audience: 'students' }, text, 'stored')

@@ -51,6 +51,10 @@ import { compareToPlayhead, displayedPositionOf, positionOfStop } from '../../..
 import { positionOf, type StepPosition } from '../../../core/view/board/step.ts';
 import type { StepRange } from '../../../core/view/board/shared-steps.ts';
 import { endRangeAt, findDefaultRange, findRangeWithoutAnswers, type RangeKind } from '../model/step-range.ts';
+import { DeckFields } from './DeckFields.tsx';
+import { useDeck } from './use-deck.ts';
+import { useOpenPart } from '../../../ui/state/lecture/open-lecture.ts';
+import { LectureOrPartField } from '../../../ui/panels/share/LectureFields.tsx';
 import { RunBranchField, RunTitleField } from '../../../ui/panels/share/RunFields.tsx';
 import { readExportedTrace, useExportedRun, type ExportedRun } from './use-exported-run.ts';
 import type { DiagramSource } from './load-diagram.ts';
@@ -121,16 +125,17 @@ function ExportForm({ frame }: { readonly frame: Frame }) {
   const speed = options.speed ?? nearestVideoSpeed(playbackSpeed);
   const settings = exported &&
     steps && { ...content, exported, steps, theme, speed, frame, image: still.image, selection: still.selection, slots };
-  const hasHiddenSteps = useConcealment(content.bookmarks).questions.length > 0;
+  const deck = useDeck(options, theme);
+  const part = useOpenPart();
   const phone = useLayoutMode() === 'phone';
-  const start = settings && prepareExport(settings);
+  const start = deck === null ? settings && prepareExport(settings) : deck.start;
   return (
     <Dialog
       title="Export"
       width="wide"
       actions={
         <>
-          <ExportStatus description={settings === null ? '' : describeExport(settings)} />
+          <ExportStatus description={deck?.description ?? (settings === null ? '' : describeExport(settings))} />
           {working ? (
             <Button onClick={cancelExport}>Cancel the export</Button>
           ) : (
@@ -145,28 +150,52 @@ function ExportForm({ frame }: { readonly frame: Frame }) {
         <EntryField format={options.format} isPhone={phone} />
         <section className="export-options" aria-label="Options">
           <FormatSentence format={options.format} />
-          <OtherBranchWarning />
-          {hasHiddenSteps && (
-            <ConcealmentNote>This dialog hides what could answer an open question. That does not change the export.</ConcealmentNote>
+          {part !== null && options.format === 'slides' && <LectureOrPartField part={part} />}
+          {deck === null ? (
+            <RunExportFields settings={settings} error={error} exportImage={still} onRange={setRange} />
+          ) : (
+            <DeckFields deck={deck} theme={theme} />
           )}
-          {error !== '' && <p role="alert">{error}</p>}
-          <div className="export-figure">
-            <div className="export-options">
-              <RunTitleField />
-              <RunBranchField isFixed={showsDisplayedBranch(options)} />
-              <FormatField format={options.format} />
-              {settings === null && error === '' && <p className="kit-sentence">Reading the run.</p>}
-              {settings && <AudienceField copy={toSharedCopy(settings)} onChange={updateExportOptions} />}
-              {settings && offersAnswerChoice(settings) && <AnswersField settings={settings} />}
-              {settings && <FormatOptions settings={settings} exportImage={still} onRange={setRange} />}
-            </div>
-            {FORMATS_WITH_PREVIEW.includes(options.format) && (
-              <div className="export-pages">{settings && <FormatPreview settings={settings} exportImage={still} />}</div>
-            )}
-          </div>
         </section>
       </div>
     </Dialog>
+  );
+}
+
+interface RunExportFieldsProps extends Omit<FormatOptionsProps, 'settings'> {
+  /** Null while the run is read. */
+  readonly settings: ExportSettings | null;
+  readonly error: string;
+}
+
+function RunExportFields({ settings, error, exportImage, onRange }: RunExportFieldsProps) {
+  const options = useExportState((s) => s.options);
+  const hasHiddenSteps = useConcealment(settings?.bookmarks ?? []).questions.length > 0;
+  const copy = settings && toSharedCopy(settings);
+  // The speaker notes of slides belong to the choice of a file format.
+  const isChosenWithFormat = options.format === 'slides' && copy?.privateContent.includes('notes') === true;
+  return (
+    <>
+      <OtherBranchWarning />
+      {hasHiddenSteps && (
+        <ConcealmentNote>This dialog hides what could answer an open question. That does not change the export.</ConcealmentNote>
+      )}
+      {error !== '' && <p role="alert">{error}</p>}
+      <div className="export-figure">
+        <div className="export-options">
+          <RunTitleField />
+          <RunBranchField isFixed={showsDisplayedBranch(options)} />
+          <FormatField format={options.format} />
+          {settings === null && error === '' && <p className="kit-sentence">Reading the run.</p>}
+          {copy && !isChosenWithFormat && <AudienceField copy={copy} onChange={updateExportOptions} />}
+          {settings && offersAnswerChoice(settings) && <AnswersField />}
+          {settings && <FormatOptions settings={settings} exportImage={exportImage} onRange={onRange} />}
+        </div>
+        {FORMATS_WITH_PREVIEW.includes(options.format) && (
+          <div className="export-pages">{settings && <FormatPreview settings={settings} exportImage={exportImage} />}</div>
+        )}
+      </div>
+    </>
   );
 }
 

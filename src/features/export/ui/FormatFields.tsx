@@ -1,11 +1,29 @@
 // The choice of an entry of the export dialog, and of a format within the entry.
+import { ArrowLeft } from 'lucide-react';
 import { RadioGroup } from 'radix-ui';
+import { Button } from '../../../ui/kit/Button.tsx';
 import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { useMode } from '../../../ui/state/engine/run-mode.ts';
+import { openShareDialog, useShareChoices } from '../../../ui/state/sharing/share.ts';
+import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { updateExportOptions, type ExportFormatId } from '../state/export-state.ts';
 import { CLIENT_FORMATS, EXPORT_ENTRIES, findExportEntry } from './export-formats.ts';
 
-export function EntryField({ format, isPhone }: { readonly format: ExportFormatId; readonly isPhone: boolean }) {
+interface EntryFieldProps {
+  readonly format: ExportFormatId;
+  readonly isPhone: boolean;
+}
+
+export const EntryField = (props: EntryFieldProps) => (
+  <div className="export-entries">
+    <Button size="sm" variant="quiet" icon={ArrowLeft} onClick={() => (closeDialog(), openShareDialog({}, useShareChoices.getState()))}>
+      Link or web page
+    </Button>
+    <EntryList {...props} />
+  </div>
+);
+
+function EntryList({ format, isPhone }: EntryFieldProps) {
   const chosen = findExportEntry(format).formats[0]!.id;
   const options = EXPORT_ENTRIES.map(({ title, formats }) => ({ value: formats[0]!.id, label: title }));
   const choose = (id: string): void => updateExportOptions({ format: id as ExportFormatId });

@@ -7,7 +7,7 @@ import { SLIDE_SIZE } from '../../../core/view/board/draw-slide.ts';
 import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
 import { Select, ToggleSwitch, Segmented } from '../../../ui/kit/ChoiceControls.tsx';
 import { useBoardViews } from '../../../ui/panels/guided/board-view-labels.ts';
-import type { ImageFileFormat } from '../job/export-types.ts';
+import type { ImageFileFormat, SlidesFormat } from '../job/export-types.ts';
 import { updateExportOptions, useExportState } from '../state/export-state.ts';
 import { DiagramWarningNote } from './DiagramWarningNote.tsx';
 import { ImagePreview } from './ImagePreview.tsx';
@@ -86,19 +86,16 @@ const ViewField = ({ view, onChange }: { readonly view: BoardView; readonly onCh
 export function StillPreview({ still: { image, error }, className }: { readonly still: ExportImage; readonly className: string }) {
   if (error !== '') return <p role="alert">{error}</p>;
   return (
-    <>
-      {image !== null && image.length > 1 && <p className="kit-sentence">The figure has {image.length} pages.</p>}
-      {image?.map((page, i) => <ImagePreview key={i} picture={page} className={className} />) ?? <div className="export-preview" />}
-    </>
+    <>{image?.map((page, i) => <ImagePreview key={i} picture={page} className={className} />) ?? <div className="export-preview" />}</>
   );
 }
 
-const IMAGE_FORMAT_HINTS = {
+const IMAGE_FORMAT_HINTS: Readonly<Partial<Record<ImageFileFormat | SlidesFormat, string>>> = {
   svg: 'Sharp at every size, with editable text.',
   png: 'For programs that cannot open SVG.',
   pdf: 'Vector graphics with searchable text.',
   tikz: 'LaTeX source for \\input.',
-} as const;
+};
 
 interface FileFormatFieldProps<Format> {
   readonly formats: readonly Format[];
@@ -107,8 +104,10 @@ interface FileFormatFieldProps<Format> {
   readonly onChange: (format: Format) => void;
 }
 
-export function FileFormatField<Format extends ImageFileFormat>({ formats, ...field }: FileFormatFieldProps<Format>) {
-  const options = formats.map((value) => ({ value, label: value === 'tikz' ? 'TikZ' : value.toUpperCase() }));
+const FILE_FORMAT_LABELS = { svg: 'SVG', png: 'PNG', pdf: 'PDF', tikz: 'TikZ', pptx: 'PowerPoint' } as const;
+
+export function FileFormatField<Format extends ImageFileFormat | SlidesFormat>({ formats, ...field }: FileFormatFieldProps<Format>) {
+  const options = formats.map((value) => ({ value, label: FILE_FORMAT_LABELS[value] }));
   return <Segmented label="File" options={options} sentence={IMAGE_FORMAT_HINTS[field.value]} {...field} />;
 }
 

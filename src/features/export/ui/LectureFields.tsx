@@ -4,6 +4,7 @@ import { ChevronLeft, ChevronRight } from 'lucide-react';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import type { SlotRange } from '../../../core/print/figure-style.ts';
 import { drawLectureSlide } from '../../../core/view/board/draw-slide.ts';
+import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
 import type { SequenceItem } from '../../../core/view/board/sequence.ts';
 import { IconButton, Button } from '../../../ui/kit/Button.tsx';
 import { Segmented, Select, ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
@@ -13,9 +14,12 @@ import { useLatestReply } from '../../../ui/state/engine/use-reply.ts';
 import { isAfterNextQuestion, isConcealedQuestion, useConcealment } from '../../../ui/state/lecture/concealment.ts';
 import { listStills } from '../model/lecture-slides.ts';
 import { countSlides } from '../model/export-plan.ts';
-import { updateExportOptions } from '../state/export-state.ts';
+import { updateExportOptions, useExportState } from '../state/export-state.ts';
 import { MAX_SLIDE_SLOTS, setSlideSlots } from '../state/slide-draft.ts';
-import { answerAudienceOf, planOf, type ExportSettings } from './export-job.ts';
+import type { SlidesFormat } from '../job/export-types.ts';
+import { AudienceField } from '../../../ui/panels/AudienceField.tsx';
+import { standalonePageData } from '../../../ui/state/sharing/standalone.ts';
+import { answerAudienceOf, planOf, toSharedCopy, type ExportSettings } from './export-job.ts';
 import { ExportThemeField, FileFormatField } from './ImageFields.tsx';
 import { HiddenPreview, ImagePreview } from './ImagePreview.tsx';
 import { SlotRangeFields } from './RangeFields.tsx';
@@ -27,25 +31,34 @@ import { positionOf, showsPlainState } from '../../../core/history/step-position
 
 const DEFAULT_SLOTS = 6;
 
-export function BoardFields({ settings }: { readonly settings: ExportSettings }) {
-  const { options, slots, frame } = settings;
+export function SlideStyleFields({ theme }: { readonly theme: ImageTheme }) {
+  const { format, slidesView, slidesFormat, boardOnly } = useExportState((s) => s.options);
   const views = useBoardViews();
+  return (
+    <>
+      <Select label="View" value={slidesView} options={views} onChange={(view) => updateExportOptions({ slidesView: view })} />
+      <ExportThemeField theme={theme} />
+      {format === 'slides' && slidesFormat !== 'pptx' && (
+        <ToggleSwitch
+          label="Board only"
+          checked={boardOnly}
+          sentence="Leaves out the caption, the question and the footer, for your own deck."
+          onChange={(isOn) => updateExportOptions({ boardOnly: isOn })}
+        />
+      )}
+    </>
+  );
+}
+
+export function BoardFields({ settings }: { readonly settings: ExportSettings }) {
+  const { slots, frame } = settings;
   const { slot } = useTerms();
   const range = slots && { first: slots.firstSlot ?? 1, last: (slots.firstSlot ?? 1) + slots.slots - 1 };
   const setRange = (next: SlotRange | null): void => setSlideSlots(next && { firstSlot: next.first, slots: next.last - next.first + 1 });
   const last = Math.max(DEFAULT_SLOTS, frame.log.last);
   return (
     <>
-      <Select label="View" value={options.slidesView} options={views} onChange={(slidesView) => updateExportOptions({ slidesView })} />
-      <ExportThemeField theme={settings.theme} />
-      {options.format === 'slides' && (
-        <ToggleSwitch
-          label="Board only"
-          checked={options.boardOnly}
-          sentence="Leaves out the caption, the question and the footer, for your own deck."
-          onChange={(boardOnly) => updateExportOptions({ boardOnly })}
-        />
-      )}
+      <SlideStyleFields theme={settings.theme} />
       {modeOf(frame.config).hasLog && (
         <ToggleSwitch
           label={`Fixed ${slot.singular} range`}
@@ -64,31 +77,50 @@ const ANSWER_OPTIONS = [
   { value: 'with', label: 'With answers' },
 ] as const;
 
-export function AnswersField({ settings }: { readonly settings: ExportSettings }) {
+export function AnswersField() {
+  const chosen = useExportState((s) => s.options.answers);
   return (
     <Segmented<'with' | 'without' | ''>
       bare
       label="Answers"
-      value={settings.options.answers ?? ''}
+      value={chosen ?? ''}
       options={ANSWER_OPTIONS}
       onChange={(answers) => updateExportOptions({ answers: answers || null })}
     />
   );
 }
 
+const SLIDE_FORMAT_HINTS: Readonly<Record<SlidesFormat, string>> = {
+  pdf: 'One page per slide.',
+  pptx: 'With editable captions. Keynote and Google Slides open it too.',
+  png: 'Numbered images in a ZIP file.',
+  svg: 'Numbered images in a ZIP file.',
+};
+
+/** A standalone page can write neither PDF nor PowerPoint. */
+const SLIDE_FORMATS: readonly SlidesFormat[] = standalonePageData === null ? ['pdf', 'pptx', 'png', 'svg'] : ['png', 'svg'];
+
+export function SlideFormatField() {
+  const format = useExportState((s) => s.options.slidesFormat);
+  return (
+    <FileFormatField
+      formats={SLIDE_FORMATS}
+      value={format}
+      sentence={SLIDE_FORMAT_HINTS[format]}
+      onChange={(slidesFormat) => updateExportOptions({ slidesFormat })}
+    />
+  );
+}
+
 /** `children` say which steps the slides have. */
 export function SlideFields({ settings, children }: { readonly settings: ExportSettings; readonly children: ReactNode }) {
-  const { slidesFormat: as, boardOnly } = settings.options;
+  const copy = toSharedCopy(settings);
   return (
     <>
       {children}
-      <FileFormatField
-        formats={['pdf', 'png', 'svg']}
-        value={as}
-        sentence={as === 'pdf' ? 'One page per slide.' : 'Numbered images in a ZIP file.'}
-        onChange={(slidesFormat) => updateExportOptions({ slidesFormat })}
-      />
-      <MoreOptions startsOpen={boardOnly || settings.slots !== null}>
+      <SlideFormatField />
+      {copy.privateContent.includes('notes') && <AudienceField copy={copy} onChange={updateExportOptions} />}
+      <MoreOptions startsOpen={settings.options.boardOnly || settings.slots !== null}>
         <BoardFields settings={settings} />
       </MoreOptions>
     </>
@@ -148,7 +180,7 @@ function ItemPreview({ item, stillIndex, settings }: PreviewedSlide & { readonly
     view,
     frame: await engine.request('frame-at', request),
   }));
-  const isBoardOnly = options.format === 'slides' && options.boardOnly;
+  const isBoardOnly = options.format === 'slides' && options.slidesFormat !== 'pptx' && options.boardOnly;
   const picture = useMemo(() => {
     if (reply === null) return null;
     const { frame, item: loaded } = reply;

@@ -22,7 +22,7 @@ export const EXPORT_ENTRIES: readonly ExportEntry[] = [
     title: 'Slides',
     listLabel: 'Content',
     formats: [
-      { id: 'slides', title: 'Each step', sentence: 'One slide for each step of the lecture, without your private notes.' },
+      { id: 'slides', title: 'Each step', sentence: 'One slide for each step of the lecture.' },
       { id: 'picture', title: 'The current moment', sentence: 'One picture of the current moment.' },
       { id: 'messages', title: 'Each message', sentence: 'One captioned picture for each message, in a ZIP file.' },
     ],

@@ -80,6 +80,7 @@ export function buildExportJob(settings: ExportSettings): ExportJob | null {
         source,
         audience,
         endNote: describeEarlyEnd(settings),
+        hasSpeakerNotes: hasSpeakerNotes(toSharedCopy(settings)),
         isBoardOnly: options.boardOnly,
       };
     case 'video': {
@@ -180,6 +181,9 @@ function describeSteps(settings: ExportSettings): string {
   return format === 'lesson' ? `${counts} ${describeUnaskedQuestions(stops)}` : counts;
 }
 
+export const hasSpeakerNotes = ({ audience, privateContent }: SharedCopy): boolean =>
+  audience === 'teacher' && privateContent.includes('notes');
+
 export const toSharedCopy = (settings: ExportSettings): SharedCopy => ({
   audience: settings.options.audience,
   includesRest: settings.options.includesRest,
@@ -188,7 +192,8 @@ export const toSharedCopy = (settings: ExportSettings): SharedCopy => ({
 });
 
 function listPrivateExportContent(settings: ExportSettings): readonly PrivateContent[] {
-  const { format } = settings.options;
+  const { format, slidesFormat } = settings.options;
   if (settings.exported.privateContent.includes('work')) return ['work'];
-  return format === 'lesson' && settings.bookmarks.some(hasPrivateNote) ? ['notes'] : [];
+  const canHoldNotes = format === 'lesson' || (format === 'slides' && slidesFormat === 'pptx');
+  return canHoldNotes && settings.bookmarks.some(hasPrivateNote) ? ['notes'] : [];
 }
