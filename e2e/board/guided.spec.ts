@@ -118,7 +118,8 @@ test('a run without bookmarks is presented by its steps', async ({ lab, page }) 
   await page.getByRole('menuitem', { name: /^Present/ }).click();
   await lab.button(/^Present on this screen/).click();
   const caption = page.locator('.hall-sentence');
-  await expect(page.locator('.hall-caption').getByRole('group', { name: 'Things to try' })).toContainText('Press Next');
+  await expect(caption).toBeVisible();
+  await expect(page.getByRole('group', { name: 'Things to try' })).toHaveCount(0);
   for (const text of ['A leader failover', 'now chosen', 'times out', 'sends Prepare', 'becomes the leader', 'adopts']) {
     await expect(caption).toContainText(text);
     await page.keyboard.press('PageDown');

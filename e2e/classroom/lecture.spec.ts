@@ -317,11 +317,7 @@ test('a lesson with several runs can be presented as a lecture', async ({ lab, p
     await page.keyboard.press('PageDown');
     await page.keyboard.press('PageDown');
     await expect(page.locator('.hall-sentence')).toHaveText('Two sides, two prices');
-    expect(await read.evaluate((texts) => [...texts])).toEqual([
-      'One node cannot decide alone',
-      'The cluster is starting.',
-      'Two sides, two prices',
-    ]);
+    expect(await read.evaluate((texts) => [...texts])).toEqual(['One node cannot decide alone', 'Two sides, two prices']);
   });
 });
 

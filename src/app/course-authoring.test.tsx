@@ -15,7 +15,7 @@ import { openTraceFile } from '../ui/state/runs/open-file.ts';
 import { chooseMenuEntry, closePage, currentFrame, openScenario, renderPage, runUntil, settle } from './page-testing.tsx';
 import { LESSONS } from '../addons/classroom/lessons/model/index.ts';
 import { lastLessonStopInRun } from '../addons/classroom/lessons/model/stop-scenario.ts';
-import { findLessonResumePoint, openLessonAsLecture } from '../addons/classroom/lecture/state/lesson-lecture.ts';
+import { findPresentedRun, openPresentedStop } from '../addons/classroom/lecture/state/lesson-lecture.ts';
 import { useRunState } from '../ui/state/engine/run-state.ts';
 
 vi.mock('../ui/state/sharing/download.ts');
@@ -80,9 +80,9 @@ it('the lesson editor saves the notation, and declares it when the author types 
 it('a presented lesson continues in the same lesson after its run is renamed', async () => {
   const lesson = LESSONS.find((each) => lastLessonStopInRun(each, 0) < each.stops.length - 1)!;
   await openScenario('cluster 3');
-  await act(() => openLessonAsLecture({ lesson, stop: 0 }));
+  await act(() => openPresentedStop({ lesson, stop: 0 }, []));
   const run = useRunState.getState().run!;
-  const expected = { lesson, stop: lastLessonStopInRun(lesson, 0) + 1 };
-  expect(findLessonResumePoint({ ...run, title: 'Week 3' })).toEqual(expected);
-  expect(findLessonResumePoint({ ...run, session: 'from a file' })).toEqual(expected);
+  const expected = { lesson, first: 0, last: lastLessonStopInRun(lesson, 0) };
+  expect(findPresentedRun({ ...run, title: 'Week 3' })).toMatchObject(expected);
+  expect(findPresentedRun({ ...run, session: 'from a file' })).toMatchObject(expected);
 });

@@ -11,6 +11,7 @@ import { useOpeningLink } from './opening-link.ts';
 import { formatPageAddress, formatPageHash, OPENING_PAGE_TITLE, updatePageTitle } from './url-sync.ts';
 import { useEditorNavigation } from '../addons/build-paxos/state/editor-navigation.ts';
 import { useOpenCourseItem } from '../addons/classroom/learn/state/open-item.ts';
+import { useOpenLecture } from '../ui/state/lecture/open-lecture.ts';
 import { hasPlayheadMoved } from '../core/view/board/sequence.ts';
 
 /** Browsers reject more than 100 URL updates in 30 seconds. */
@@ -123,7 +124,15 @@ export function startPageHistory(handlers: NavigationHandlers): Promise<boolean>
   const pageHistory = new PageHistory(handlers, stored ?? adoptLink(0));
   const { recordSoon, recordLater, recordPlayback } = pageHistory;
   for (const event of ['popstate', 'hashchange']) window.addEventListener(event, () => pageHistory.handleNavigation());
-  for (const store of [useUrlParams, useDialogFragments, useOpenDialogs, useOpeningLink, useOpenCourseItem, useEditorNavigation])
+  for (const store of [
+    useUrlParams,
+    useDialogFragments,
+    useOpenDialogs,
+    useOpeningLink,
+    useOpenCourseItem,
+    useEditorNavigation,
+    useOpenLecture,
+  ])
     store.subscribe(recordSoon);
   useUiState.subscribe((now, before) => {
     const fields = ['lesson', 'lessonAt', 'dialog', 'drawer', 'embed', 'lecture'] as const;

@@ -5,7 +5,12 @@ import { startRenderLoop } from '../ui/state/engine/connect.ts';
 import { frameSource } from '../ui/state/engine/frame-source.ts';
 import { preferenceAutosave } from '../ui/state/persistence/preferences.ts';
 import { initLecture } from '../addons/classroom/lecture/state/lecture.ts';
-import { applySharedState, type FromProjectorMessage, type ToProjectorMessage } from '../addons/classroom/lecture/state/projector.ts';
+import {
+  applySharedState,
+  type FromProjectorMessage,
+  type ProjectorView,
+  type ToProjectorMessage,
+} from '../addons/classroom/lecture/state/projector.ts';
 import { getProjectedPlace, goToProjectedPlace } from '../addons/classroom/lecture/state/projected-place.ts';
 import { runTransition } from '../ui/state/playback/transitions.ts';
 import { toggleFullScreen, type ProjectorHandshake } from '../addons/classroom/lecture/state/projector-window.ts';
@@ -18,11 +23,23 @@ const HEARTBEAT_TIMEOUT_MS = 2_000;
 /** How long to wait for a presenter window that has reloaded or navigated away. */
 const RECONNECT_TIMEOUT_MS = 12_000;
 
+interface PresentedRun {
+  /** The run as a file, if it is not stored. */
+  trace: string | null;
+  /** The run's index in its lecture. */
+  part?: number | undefined;
+}
+
+interface PresenterConnection extends PresentedRun {
+  lastMessageAt: number;
+  connected: boolean;
+}
+
 /** Runs this window as a lecture's audience display. `start` starts a local engine, with the trace of any unpersisted run. */
 export function runProjectorWindow(start: (trace: string | null) => Promise<void>): void {
   const presenter = window.opener as Window | null;
-  if (presenter === null) return continueWithOwnEngine(start, null);
-  const connection = { lastMessageAt: performance.now(), connected: false, trace: null as string | null };
+  if (presenter === null) return continueWithOwnEngine(start, { trace: null });
+  const connection: PresenterConnection = { lastMessageAt: performance.now(), connected: false, trace: null };
   preferenceAutosave.on = false;
   document.title = AUDIENCE_PAGE_TITLE;
   const post = (message: FromProjectorMessage | ProjectorHandshake): void =>
@@ -33,7 +50,8 @@ export function runProjectorWindow(start: (trace: string | null) => Promise<void
     if (source !== presenter || typeof data !== 'object') return;
     connection.lastMessageAt = performance.now();
     connection.connected = !('left' in data);
-    applyMessage(data);
+    if ('view' in data) showView(data.view);
+    if ('view' in data && data.view.state !== undefined) connection.part = data.view.state.part;
     if ('trace' in data) connection.trace = data.trace;
   };
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -52,24 +70,24 @@ export function runProjectorWindow(start: (trace: string | null) => Promise<void
     clearInterval(watchdog);
     window.removeEventListener('message', onMessage);
     window.removeEventListener('keydown', onKeyDown);
-    continueWithOwnEngine(start, connection.trace);
+    continueWithOwnEngine(start, connection);
   }, HELLO_INTERVAL_MS);
   postHandshake();
 }
 
-function applyMessage(message: ToProjectorMessage): void {
-  if ('frame' in message) {
-    if (useRunState.getState().engine !== 'ready') useRunState.setState({ engine: 'ready' });
-    frameSource.accept(message.frame);
-  } else if ('run' in message) useRunState.setState({ run: message.run });
-  else if ('state' in message) applySharedState(message.state);
+function showView({ state, run, frame }: ProjectorView): void {
+  if (state !== undefined) applySharedState(state);
+  if (run !== undefined) useRunState.setState({ run });
+  if (frame === undefined) return;
+  if (useRunState.getState().engine !== 'ready') useRunState.setState({ engine: 'ready' });
+  frameSource.accept(frame);
 }
 
 /** Starts a local engine and continues the lecture from the same position. */
-function continueWithOwnEngine(start: (trace: string | null) => Promise<void>, trace: string | null): void {
+function continueWithOwnEngine(start: (trace: string | null) => Promise<void>, { trace, part }: PresentedRun): void {
   const { run } = useRunState.getState();
   const place = getProjectedPlace();
-  history.replaceState(history.state, '', formatPageHash() ?? location.pathname);
+  history.replaceState(history.state, '', formatPageHash(part) ?? location.pathname);
   preferenceAutosave.on = true;
   useUiState.setState({ lecture: run === null ? 'off' : 'hall' });
   if (run !== null) initLecture();

@@ -22,8 +22,9 @@ import './features.ts';
 import { isSameRunOrLesson, type HistoryEntry } from './history-entry.ts';
 import { hideRunDuring } from './opening-link.ts';
 import { currentPlace, startPageHistory, wasWrittenByThisPage } from './page-history.ts';
-import { runAddressKeyOf } from './url-sync.ts';
+import { findAddressedPart, runAddressKeyOf } from './url-sync.ts';
 import { assignedBookmark } from '../ui/state/lecture/bookmark-queries.ts';
+import { useOpenLecture } from '../ui/state/lecture/open-lecture.ts';
 import { findDrawer, listFeatureHooks, featureRegistry } from '../ui/state/feature-registry.ts';
 import type { BuiltInScenario } from '../core/scenario/built-in-scenarios.ts';
 import { runTransition } from '../ui/state/playback/transitions.ts';
@@ -93,11 +94,17 @@ async function restoreRunOrLesson({ index, place, position }: HistoryEntry): Pro
     if (lesson !== null) return resumeLesson(lesson);
   }
   if (place.run === currentPlace().run) return leaveLesson();
+  const address = parseFragment(position);
+  const part = findAddressedPart(address);
+  if (part !== undefined && useOpenLecture.getState().lecture?.parts[part] !== undefined) {
+    if (await (await import('../ui/state/lecture/show-part.ts')).showPart(part)) await openRunAndRoutes(address, true);
+    return;
+  }
   const stored = (await listStoredRuns()).find(({ id }) => id === place.run);
   const pageTrace = index === 0 ? (standalonePageData?.trace ?? null) : null;
   if (stored !== undefined) await openStoredRun(stored.id, stored.title);
   else if (pageTrace !== null) await openTraceFile({ name: 'The run in this page', text: pageTrace });
-  else await openPosition(parseFragment(position), false);
+  else await openPosition(address, false);
 }
 
 /** Whether a link works in any browser. A link to an event works only where the run is stored, unless the link contains the run. */

@@ -1,4 +1,4 @@
-// Starts the standalone page, which embeds the engine and a trace and stores no run. The worker replays and verifies the trace,
+// Starts the standalone page, which embeds the engine and a trace or a lecture, and stores no run. The worker replays and verifies the trace,
 // then seeks to the requested event.
 import './standalone-fonts.css';
 import { createRoot } from 'react-dom/client';
@@ -23,9 +23,16 @@ import { startFeatures } from './features.ts';
 import { runTransition } from '../ui/state/playback/transitions.ts';
 import { setViewedRun } from '../ui/state/runs/saved-run.ts';
 import { rememberRecordedEnd } from '../ui/state/runs/detour.ts';
+import { readLectureFile, type LectureFile } from '../core/trace/lecture-file.ts';
+import { markOpenRunAsPart } from '../ui/state/lecture/lecture-parts.ts';
+import { loadLectureFile } from '../ui/state/lecture/open-lecture-file.ts';
+import { getOpenPart } from '../ui/state/lecture/open-lecture.ts';
+import { showPart } from '../ui/state/lecture/show-part.ts';
+import { findAddressedPart } from './url-sync.ts';
 import { goToLectureStart } from '../ui/state/playback/play-from-start.ts';
 
-const trace = standalonePageData?.trace ?? null;
+const embedded = standalonePageData?.trace ?? null;
+const lecture = readLectureFile(embedded ?? '', '');
 const event = standalonePageData?.event ?? null;
 const fragment = standalonePageData?.fragment ?? '';
 
@@ -35,21 +42,20 @@ const programUrl = URL.createObjectURL(
 );
 const makeWorker = (name: string): Worker => new Worker(programUrl, { name });
 
-const fallback: FallbackRun = {
-  title: DEFAULT_SCENARIO.title,
-  scenario: DEFAULT_SCENARIO.text,
-  ...(trace === null ? {} : { trace: { name: 'The run in this page', text: trace, event: event ?? 0 } }),
-};
-
-/** `lecture` is the trace file text to continue from when a lecture's presenter window has closed. */
-async function startEngine(lecture: string | null): Promise<void> {
+/** `presented` is the trace file text to continue from when a lecture's presenter window has closed. */
+async function startEngine(presented: string | null): Promise<void> {
   await startFeatures();
-  const initialRun = lecture === null ? fallback : { ...fallback, trace: { name: 'The run of the lecture', text: lecture, event: null } };
-  await connectEngine(() => makeWorker('synod engine'), initialRun);
-  if (lecture !== null) return startRouter().then(markStartupComplete);
+  const addressedPart = findAddressedPart(parseFragment(location.hash));
+  const part = lecture.ok && addressedPart !== undefined && addressedPart < lecture.value.parts.length ? addressedPart : 0;
+  const trace = lecture.ok ? lecture.value.parts[part]! : embedded;
+  await connectEngine(() => makeWorker('synod engine'), describeFirstRun(presented, trace));
+  // A presenter may have left the lecture for another run.
+  if (lecture.ok) await loadEmbeddedLecture(lecture.value, presented === null ? part : addressedPart);
+  if (presented !== null) return startRouter().then(markStartupComplete);
   markRunSaved(); // The standalone HTML file already contains the run.
   const assignment = assignedBookmark(useRunState.getState().run);
-  if (assignment === undefined) {
+  if (getOpenPart() !== null) await showPart(part);
+  else if (assignment === undefined) {
     rememberRecordedEnd();
     await goToLectureStart(event);
     if (trace !== null) setViewedRun(useRunState.getState().run?.id ?? null);
@@ -63,8 +69,18 @@ async function startEngine(lecture: string | null): Promise<void> {
   markStartupComplete();
 }
 
+function describeFirstRun(presented: string | null, trace: string | null): FallbackRun {
+  const scenario = { title: DEFAULT_SCENARIO.title, scenario: DEFAULT_SCENARIO.text };
+  if (presented !== null) return { ...scenario, trace: { name: 'The run of the lecture', text: presented, event: null } };
+  return trace === null ? scenario : { ...scenario, trace: { name: 'The run in this page', text: trace, event: event ?? 0 } };
+}
+
+async function loadEmbeddedLecture(file: LectureFile, openPart: number | undefined): Promise<void> {
+  if ((await loadLectureFile(file, 'The lecture in this page')).ok && openPart !== undefined) markOpenRunAsPart(openPart);
+}
+
 function showStandaloneNotice(): void {
-  const noRunHint = trace === null && fragment === '' ? 'The page contains no run, so it starts a built-in scenario. ' : '';
+  const noRunHint = embedded === null && fragment === '' ? 'The page contains no run, so it starts a built-in scenario. ' : '';
   const keptWork = parseFragment(fragment).has('lesson-text')
     ? 'This browser keeps your answers, but not your changes to the run.'
     : 'Changes are lost when you close the page, so save the run to keep them.';
@@ -89,8 +105,10 @@ function showNotesIfPresent(): void {
   });
 }
 
-const start = (lecture: string | null = null): Promise<void> =>
-  runTransition(() => whileOpeningLink(new Map([...parseFragment(fragment), ...parseFragment(location.hash)]), () => startEngine(lecture)));
+const start = (presented: string | null = null): Promise<void> =>
+  runTransition(() =>
+    whileOpeningLink(new Map([...parseFragment(fragment), ...parseFragment(location.hash)]), () => startEngine(presented)),
+  );
 
 setJobWorkerFactory(() => makeWorker(JOB_WORKER_NAME));
 renderApp(createRoot(document.getElementById('root')!));

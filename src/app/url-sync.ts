@@ -1,8 +1,17 @@
 // Formats the page's title and URL fragment, such as `#world=the-leader-dies&run=3f9a61c07b&event=1204`. At the latest event the fragment
 // includes `&now`, so a reload resumes instead of seeking. page-history.ts writes the fragment, and router.ts reads it.
-import { titleToUrlSlug, formatInteger, formatTime, formatFragment, jsonChecksum } from '../base/index.ts';
+import {
+  titleToUrlSlug,
+  formatInteger,
+  formatTime,
+  formatFragment,
+  jsonChecksum,
+  parseEventNumber,
+  type FragmentParams,
+} from '../base/index.ts';
 import { announcedCourse } from '../addons/classroom/learn/state/announced-course.ts';
 import { assignedBookmark } from '../ui/state/lecture/bookmark-queries.ts';
+import { getOpenPart } from '../ui/state/lecture/open-lecture.ts';
 import { useRunState, type RunState } from '../ui/state/engine/run-state.ts';
 import { isUserLessonId } from '../ui/state/content/user-lessons.ts';
 import { useUiState } from '../ui/state/ui-state.ts';
@@ -29,8 +38,14 @@ export function formatPageTitle({ frame, run, playing }: Pick<RunState, 'frame' 
 /** The `run` parameter of a stored run. Unlike the title, it never changes, and no other run has it. */
 export const runAddressKeyOf = (id: string): string => jsonChecksum(id).slice(-10);
 
+/** Returns the index of the lecture's part that an address names. */
+export function findAddressedPart(params: FragmentParams): number | undefined {
+  const part = parseEventNumber(params.get('part'));
+  return part === null || part === 0 ? undefined : part - 1;
+}
+
 /** Returns the fragment that names the open run and the playhead, or null if no run is open. */
-export function formatPageHash(): string | null {
+export function formatPageHash(partIndex = getOpenPart()?.index): string | null {
   const { run, frame, live } = useRunState.getState();
   if (run === null || frame === null) return null;
   const world = titleToUrlSlug(run.title) || null;
@@ -38,7 +53,9 @@ export function formatPageHash(): string | null {
   const assignment = assignedBookmark(run) !== undefined;
   const position = { event: frame.event, ...toStepParams(findDisplayedPosition(frame)), now: live };
   const key = run.storage.kind === 'indexeddb' ? runAddressKeyOf(run.id) : null;
-  return `#${formatFragment({ world, run: key, assignment, ...position, embed: useUiState.getState().embed, ...useUrlParams.getState() })}`;
+  // A run that is not stored has no key, but its lecture can open it again.
+  const part = key === null && partIndex !== undefined ? partIndex + 1 : null;
+  return `#${formatFragment({ world, run: key, part, assignment, ...position, embed: useUiState.getState().embed, ...useUrlParams.getState() })}`;
 }
 
 /** Returns the fragment of the open exercise, editor, course item or built-in lesson, or null. It replaces the run's fragment in the address bar. */

@@ -8,6 +8,7 @@ import { listenForProjector, startPresenting, toggleFullScreen } from './state/p
 
 export const lectureManifest: Feature<{
   commands: 'lectureNext' | 'lectureBack' | 'present' | 'lecture' | 'lectureOnOneScreen' | 'endLecture';
+  routes: 'lecture';
 }> = {
   commands: {
     lectureNext: {
@@ -45,6 +46,8 @@ export const lectureManifest: Feature<{
     },
     endLecture: { label: 'End the lecture', run: async () => (await import('./state/lecture.ts')).endLecture() },
   },
+  routes: { lecture: async () => (await import('./state/open-lecture-link.ts')).openLectureLink },
+  routesWithOwnRun: ['lecture'],
   start: listenForProjector,
   guide: {
     tabLabel: 'Lecture',

@@ -1,5 +1,5 @@
 // The playback controls and the bar of episodes.
-import { useLayoutEffect, type ReactNode } from 'react';
+import { Suspense, useLayoutEffect, type ReactNode } from 'react';
 import { Maximize2 } from 'lucide-react';
 import { type NearbySequence, mayHaveNextStep, sequenceUpToQuestion } from '../../../core/view/board/sequence.ts';
 import { IconButton } from '../../kit/Button.tsx';
@@ -13,7 +13,11 @@ import { setEmbedMode, useUiState } from '../../state/ui-state.ts';
 import { PlaybackControls } from '../transport/PlaybackControls.tsx';
 import { EpisodeBar } from './EpisodeBar.tsx';
 import './step-bar.css';
-import { useEditorShowsAnswers, useIsEditingCaption, useIsFollowingSelection } from '../../state/lecture/lecture-mode.ts';
+import { useOpenPart } from '../../state/lecture/open-lecture.ts';
+import { lazyComponent } from '../../state/page/lazy-component.ts';
+import { leadsToOtherPart, useEditorShowsAnswers, useIsEditingCaption, useIsFollowingSelection } from '../../state/lecture/lecture-mode.ts';
+
+const PartMenu = lazyComponent(async () => (await import('./PartMenu.tsx')).PartMenu);
 
 export function StepBar(): ReactNode {
   const frame = useRunState((s) => s.frame);
@@ -31,6 +35,7 @@ export function StepBar(): ReactNode {
   const isEditing = useIsEditingCaption();
   const showsAnswers = useEditorShowsAnswers() && isEditing;
   const isFollowing = useIsFollowingSelection();
+  const part = useOpenPart();
   const nearby = sequenceUpToQuestion(frame ?? { event: 0 }, bookmarks, (bookmark) => !showsAnswers && isUnanswered(bookmark, responses));
   const sequence = guide?.sequence ?? (isFollowing ? withOnlyStops(nearby) : nearby);
   const hasPrevious = isFollowing
@@ -39,11 +44,12 @@ export function StepBar(): ReactNode {
   return (
     <div className="step-bar">
       <PlaybackControls
-        hasPrevious={guide?.hasPrevious ?? hasPrevious}
-        hasNext={guide?.hasNext ?? (sequence.later.length > 0 || mayHaveNextStep(frame?.board))}
+        hasPrevious={guide?.hasPrevious ?? (hasPrevious || leadsToOtherPart(-1, part))}
+        hasNext={guide?.hasNext ?? (sequence.later.length > 0 || mayHaveNextStep(frame?.board) || leadsToOtherPart(1, part))}
       >
         {embed && <IconButton icon={Maximize2} label="Open the full page" variant="quiet" onClick={() => setEmbedMode(false)} />}
       </PlaybackControls>
+      <Suspense>{part !== null && <PartMenu />}</Suspense>
       {/* The bar waits for the complete list of steps, so that its cells move only once. */}
       <KeepLast>
         {frame?.board?.isPartial !== true && (

@@ -7,7 +7,7 @@ const ScenarioSuggestions = secondStageComponent((stage) => stage.ScenarioSugges
 
 /** A run with bookmarks is a lecture or an assignment, whose answers a suggestion could give away. */
 export function useShowsSuggestions(): boolean {
-  const allowsHints = useUiState((c) => c.hints);
+  const allowsHints = useUiState((c) => c.hints && c.lecture === 'off');
   return useRunState(({ run }) => run?.suggestions !== undefined && run.bookmarks.length === 0) && allowsHints;
 }
 

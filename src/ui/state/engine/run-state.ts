@@ -49,6 +49,8 @@ export interface RunState {
   readonly opening: RunOpeningStatus | null;
   /** Number of unfinished requests to open another run. While it is above 0, the stores may describe either run. */
   readonly pendingOpens: number;
+  /** Set while a lecture goes to another run. The displayed frame keeps the captions and questions of its own run until then. */
+  readonly held?: Pick<RunState, 'run' | 'frame'> | undefined;
   /** 'lost': the worker crashed and is restarting. 'stopped': the worker crashed too often or could not start. */
   readonly engine: 'starting' | 'ready' | 'lost' | 'stopped';
   /** Reason that the engine is lost or stopped. */
@@ -79,6 +81,10 @@ export const useRunState = create<RunState>()(() => ({
 
 /** Whether the page shows the frame that the build has recorded, because the engine is still loading. No run is open then. */
 export const isFrameRecorded = ({ frame, run }: Pick<RunState, 'frame' | 'run'>): boolean => frame !== null && run === null;
+
+/** Returns the run to which the displayed frame belongs. */
+export const selectDisplayedRun = ({ run, frame, held }: Pick<RunState, 'run' | 'frame' | 'held'>): RunViewModel | null =>
+  held?.frame === frame ? held.run : run;
 
 /** Whether the run is read-only because its events differ on the current engine. `run.readOnly` is about other tabs. */
 export const isOldRun = ({ run }: Pick<RunState, 'run'>): boolean => run?.oldEngine !== undefined;

@@ -4,6 +4,7 @@ import { bookmarkAt, findAdjacentBookmark } from './bookmark-queries.ts';
 import { useInstructionPanel } from '../feature-registry.ts';
 import { scopeToRun } from '../runs/run-scope.ts';
 import { useRunState, type RunState } from '../engine/run-state.ts';
+import { getOpenPart, type OpenPart } from './open-lecture.ts';
 import { useUiState } from '../ui-state.ts';
 
 interface CaptionEditorState {
@@ -44,14 +45,21 @@ export function useIsEditingCaption(): boolean {
 
 type RunAndFrame = Pick<RunState, 'run' | 'frame'>;
 
+/** While the user edits a lecture or follows a lesson, Next and Back reach every step of the run. */
+const showsWholeRun = (ui = useUiState.getState(), editor = useCaptionEditor.getState()): boolean =>
+  ui.lecture === 'off' && (editor.isOpen || (ui.drawer === 'notes' && !ui.embed) || ui.lesson !== '');
+
+/** Whether Next (1) or Back (-1) can lead from the open run to another part of its lecture. */
+export const leadsToOtherPart = (direction: 1 | -1, part: OpenPart | null = getOpenPart()): boolean =>
+  part?.lecture.parts[part.index + direction] !== undefined && !showsWholeRun();
+
 /** Whether Next and Back skip the steps that are not selected. They do not while editing, or beyond the branch's last bookmark. */
 export function isFollowingSelection(
   { run, frame }: RunAndFrame,
   ui = useUiState.getState(),
   editor = useCaptionEditor.getState(),
 ): boolean {
-  if (run?.lecture !== 'bookmarks' || frame === null) return false;
-  if (ui.lecture === 'off' && (editor.isOpen || (ui.drawer === 'notes' && !ui.embed) || ui.lesson !== '')) return false;
+  if (run?.lecture !== 'bookmarks' || frame === null || showsWholeRun(ui, editor)) return false;
   return (bookmarkAt(run, frame) ?? findAdjacentBookmark(run, frame, 1)) !== undefined;
 }
 

@@ -15,12 +15,16 @@ export async function openPart(index: number): Promise<OpenRunResult> {
   if (lecture?.parts[index] === undefined) return { ok: false, error: `The lecture has no part ${index + 1}.` };
   if (lecture.parts[index].run === useRunState.getState().run?.id) return { ok: true };
   const opened = await lecture.openRun(index);
-  // A stored lecture knows its runs. Any other source learns them here.
-  if (opened.ok && lecture.storedId === undefined && useOpenLecture.getState().lecture === lecture) {
-    const parts = lecture.parts.with(index, { ...lecture.parts[index], run: useRunState.getState().run!.id });
-    useOpenLecture.setState({ lecture: { ...lecture, parts } });
-  }
+  if (opened.ok && useOpenLecture.getState().lecture === lecture) markOpenRunAsPart(index);
   return opened;
+}
+
+/** A stored lecture knows its runs. Any other source learns them here. */
+export function markOpenRunAsPart(index: number): void {
+  const { lecture } = useOpenLecture.getState();
+  if (lecture?.parts[index] === undefined || lecture.storedId !== undefined) return;
+  const parts = lecture.parts.with(index, { ...lecture.parts[index], run: useRunState.getState().run!.id });
+  useOpenLecture.setState({ lecture: { ...lecture, parts } });
 }
 
 /** Returns a copy of every part. Rejects with a message that names a part that cannot be read, so no export is ever incomplete. */

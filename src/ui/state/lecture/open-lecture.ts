@@ -1,6 +1,6 @@
 // The lecture with several parts that this page shows, whatever its source: this browser's list, a link, a web page or a course.
 import { create } from 'zustand';
-import { useRunState } from '../engine/run-state.ts';
+import { selectDisplayedRun, useRunState } from '../engine/run-state.ts';
 import type { OpenRunResult } from '../runs/open-run.ts';
 
 export interface LecturePart {
@@ -37,6 +37,6 @@ function findPart(lecture: OpenLecture | null, run: string | undefined): OpenPar
 export const getOpenPart = (): OpenPart | null => findPart(useOpenLecture.getState().lecture, useRunState.getState().run?.id);
 
 export function useOpenPart(): OpenPart | null {
-  const run = useRunState((state) => state.run?.id);
+  const run = useRunState((state) => selectDisplayedRun(state)?.id);
   return findPart(useOpenLecture().lecture, run);
 }

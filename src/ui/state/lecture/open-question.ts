@@ -5,7 +5,7 @@ import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import type { BookmarkViewModel } from '../../../runtime/host/protocol.ts';
 import { bookmarkAt } from './bookmark-queries.ts';
 import { latestSimFrame } from '../engine/frame-source.ts';
-import { useRunState, type RunState } from '../engine/run-state.ts';
+import { selectDisplayedRun, useRunState, type RunState } from '../engine/run-state.ts';
 import { hiddenByQuestion } from '../../../core/view/board/conclusions.ts';
 import type { Conclusion } from '../../../core/history/question-conclusions.ts';
 
@@ -45,7 +45,8 @@ export const useIsHiddenByQuestion = (source: AnswerSource): boolean => hides(so
 /** Returns what the open question hides on the board, or null if no question is open. */
 export const useHiddenConclusions = (): readonly Conclusion[] | null => useOpenQuestion()?.hidden ?? null;
 
-export function findCurrentBookmark({ run, frame }: Pick<RunState, 'run' | 'frame'>): BookmarkViewModel | null {
+export function findCurrentBookmark(state: Pick<RunState, 'run' | 'frame' | 'held'>): BookmarkViewModel | null {
+  const [run, { frame }] = [selectDisplayedRun(state), state];
   if (run === null || frame === null || run.bookmarks.length === 0) return null;
   return bookmarkAt(run, frame) ?? null;
 }
@@ -73,7 +74,7 @@ export interface CurrentBookmark {
 }
 
 export function getCurrentBookmark(
-  bookmark = findCurrentBookmark({ run: useRunState.getState().run, frame: latestSimFrame() }),
+  bookmark = findCurrentBookmark({ ...useRunState.getState(), frame: latestSimFrame() }),
   responses = useBookmarkResponses.getState(),
 ): CurrentBookmark | null {
   return bookmark && { bookmark, response: responses[responseKeyOf(bookmark)], isOpen: isUnanswered(bookmark, responses) };
@@ -93,8 +94,8 @@ export function revealAnswer(): boolean {
 const MAX_SHORT_QUESTION_LENGTH = 520;
 
 /** The caption reserves room for the run's longest question, so that the board keeps its size when one appears. */
-export function findQuestionRoom({ run }: RunState): 'short' | 'long' | undefined {
-  const lengths = (run?.bookmarks ?? []).flatMap(({ question }) =>
+export function findQuestionRoom(state: RunState): 'short' | 'long' | undefined {
+  const lengths = (selectDisplayedRun(state)?.bookmarks ?? []).flatMap(({ question }) =>
     question === undefined ? [] : [question.ask, question.why, ...question.answers.map(({ text }) => text)].join('').length,
   );
   if (lengths.length === 0) return undefined;

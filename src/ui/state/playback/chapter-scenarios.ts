@@ -3,6 +3,7 @@ import type { Frame } from '../../../core/view/frame.ts';
 import { latestSimFrame } from '../engine/frame-source.ts';
 import type { ChapterOptions } from '../runs/one-value-runs.ts';
 import { useRunState } from '../engine/run-state.ts';
+import { leadsToOtherPart } from '../lecture/lecture-mode.ts';
 import { useSequenceGuide } from './sequence-guide.ts';
 import { runTransition } from './transitions.ts';
 
@@ -18,7 +19,7 @@ export const openChapterScenario = (scenario: string, options?: ChapterOptions):
 export function isAtChapterEnd(frame: Frame | null): boolean {
   const isAtEnd =
     frame?.board?.later.length === 0 && frame.board.story?.status !== 'playing' && frame.flights.every(({ waits }) => waits === undefined);
-  const isLed = useSequenceGuide.getState().guide !== null || useRunState.getState().run?.bookmarks.length !== 0;
+  const isLed = useSequenceGuide.getState().guide !== null || leadsToOtherPart(1) || useRunState.getState().run?.bookmarks.length !== 0;
   return isAtEnd && !isLed;
 }
 

@@ -24,7 +24,7 @@ import { useRunState } from '../engine/run-state.ts';
 import { useSequenceGuide, type StepTarget } from './sequence-guide.ts';
 import { afterTransitions } from './transitions.ts';
 import { pausePlayback } from './playback.ts';
-import { isFollowingSelection } from '../lecture/lecture-mode.ts';
+import { isFollowingSelection, leadsToOtherPart } from '../lecture/lecture-mode.ts';
 import { findFollowingChapter, openChapterScenario } from './chapter-scenarios.ts';
 import { offerToContinueOldRun, OLD_RUN_END_TITLE } from '../runs/old-run.ts';
 import { showsPlainState } from '../../../core/history/step-position.ts';
@@ -94,7 +94,12 @@ async function moveTo(to: StepTarget): Promise<boolean> {
 export function showStep(to: StepTarget): Promise<boolean> {
   dismissNotice('forked');
   dismissNotice('lecture-end');
-  return afterTransitions(() => (useSequenceGuide.getState().guide?.move ?? moveInSequence)(to));
+  return afterTransitions(() => (useSequenceGuide.getState().guide?.move ?? moveUnguided)(to));
+}
+
+async function moveUnguided(to: StepTarget): Promise<boolean> {
+  if (!leadsToOtherPart(1) && !leadsToOtherPart(-1)) return moveInSequence(to);
+  return (await import('../lecture/show-part.ts')).moveThroughParts(to);
 }
 
 /** Moves to a bookmark. It switches to `branch` if that is given, and otherwise only if the current branch lacks the bookmark. */

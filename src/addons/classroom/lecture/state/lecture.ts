@@ -1,40 +1,49 @@
 // Lecture mode. One key goes through the run's steps, and at a bookmark with a question it first reveals the answer. Loaded when a lecture
 // starts.
 import { create } from 'zustand';
+import { sameJson } from '../../../../base/index.ts';
 import type { BookmarkLocation } from '../../../../core/history/run-annotations.ts';
 import type { BookmarkViewModel } from '../../../../runtime/host/protocol.ts';
-import { bookmarksOnBranchPath, currentBranchOf, findUpcomingStop, lectureOf } from '../../../../ui/state/lecture/bookmark-queries.ts';
-import { reportDisplayError } from '../../../../ui/state/page/error-reports.ts';
+import { currentBranchOf, findUpcomingStop, lectureOf } from '../../../../ui/state/lecture/bookmark-queries.ts';
+import { continueIn, enqueueMove, moveBackward, moveForward, type Continuation } from '../../../../ui/state/lecture/continuation.ts';
+import { openPart } from '../../../../ui/state/lecture/lecture-parts.ts';
+import { getOpenPart, useOpenLecture } from '../../../../ui/state/lecture/open-lecture.ts';
+import { findAdjacentPart } from '../../../../ui/state/lecture/show-part.ts';
+import type { OpenRunResult } from '../../../../ui/state/runs/open-run.ts';
 import { dismissNotice, showNotice } from '../../../../ui/state/page/notices.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
-import { getCurrentBookmark, respondToBookmark, revealAnswer, useBookmarkResponses } from '../../../../ui/state/lecture/open-question.ts';
+import { getCurrentBookmark, respondToBookmark, useBookmarkResponses } from '../../../../ui/state/lecture/open-question.ts';
 import { frameSource, latestSimFrame } from '../../../../ui/state/engine/frame-source.ts';
 import { useSequenceGuide, type StepTarget } from '../../../../ui/state/playback/sequence-guide.ts';
 import { goToBookmark, moveInSequence } from '../../../../ui/state/playback/step-playback.ts';
 import { leaveLesson, selectPhoneLessonTab, useUiState } from '../../../../ui/state/ui-state.ts';
-import type { LessonResumePoint } from './lesson-lecture.ts';
+import type { LessonPlace, PresentedRun } from './lesson-lecture.ts';
 import { goToProjectedPlace, type ProjectedPlace } from './projected-place.ts';
 import { afterTransitions } from '../../../../ui/state/playback/transitions.ts';
-import { askProjectorToWait, closeProjector, connectProjector, markProjectorOpening, useAudience } from './projector.ts';
+import { askProjectorToWait, closeProjector, connectProjector, markProjectorOpening } from './projector.ts';
+import { finishMotion } from '../../../../ui/state/playback/step-motion.ts';
 import { pausePlayback } from '../../../../ui/state/playback/playback.ts';
 import { closeCaptionEditor } from '../../../../ui/state/lecture/lecture-mode.ts';
 import { displayedPositionOf, toStopPosition } from '../../../../core/view/board/sequence.ts';
 
-/** A move that skipped steps or changed the branch or the run. Back reverses it as a whole. */
+/** A move that skipped steps or changed the branch. Back reverses it as a whole. */
 interface Jump {
-  readonly from: BookmarkLocation & Pick<LectureState, 'continuation'> & { readonly run: string };
+  readonly from: BookmarkLocation;
   readonly to: BookmarkLocation;
 }
 
 export interface LectureState {
   /** Start time in ms since the Unix epoch. */
   readonly startedAt: number;
+  /** True until the first step is shown. The step at which the teacher has left the run could answer a question. */
+  readonly isStarting: boolean;
+  /** The jumps within the open run. */
   readonly jumps: readonly Jump[];
-  /** The stop that starts the presented lesson's next simulation run, or null. */
-  readonly continuation: LessonResumePoint | null;
+  /** The runs of lessons that this presentation has shown. */
+  readonly lessonRuns: readonly PresentedRun[];
 }
 
-const INITIAL_LECTURE_STATE: LectureState = { startedAt: 0, jumps: [], continuation: null };
+const INITIAL_LECTURE_STATE: LectureState = { startedAt: 0, isStarting: false, jumps: [], lessonRuns: [] };
 
 export const useLecture = create<LectureState>()(() => INITIAL_LECTURE_STATE);
 
@@ -45,14 +54,17 @@ export async function startLecture(where: 'two' | 'one', opened: Window | null):
   const { lecture } = useUiState.getState();
   if (where === 'two') markProjectorOpening(opened);
   else closeProjector();
-  if (lecture === 'off') initLecture();
+  if (lecture === 'off') initLecture({ isStarting: true });
   useUiState.setState({ lecture: where === 'two' ? 'desk' : 'hall', drawer: null });
   closeCaptionEditor();
   selectPhoneLessonTab();
-  if (lecture === 'off') await enqueueMove(showBeginning);
+  if (lecture === 'off') await enqueueMove(() => showBeginning().finally(() => useLecture.setState({ isStarting: false })));
 }
 
-/** A prepared lecture begins at its first bookmark. Any other run begins there or at the playhead, whichever is earlier. */
+/**
+ * A lecture with parts begins with its first part, and a prepared lecture at its first bookmark. Any other run begins there or at the
+ * playhead, whichever is earlier.
+ */
 async function showBeginning(): Promise<boolean> {
   useBookmarkResponses.setState({}, true);
   await pausePlayback();
@@ -62,24 +74,32 @@ async function showBeginning(): Promise<boolean> {
   const stop = lesson ? (await import('./lesson-lecture.ts')).getActiveLessonStop() : null;
   const { branch, stops } = lectureOf(run);
   const [first] = stops;
-  if (stop !== null) await presentLessonRun(stop).then(leaveLesson);
+  if (stop !== null) await continueIn({ open: () => openLessonStop(stop) }, 'start').then(leaveLesson);
+  else if (getOpenPart() !== null) await continueIn({ open: () => openPart(0) }, 'start');
   else if (first !== undefined && (run.lecture !== undefined || first.event <= frame.event)) await goToBookmark(first, branch);
+  finishMotion();
   return true;
 }
 
-/** Opens one simulation run of a lesson, with a bookmark for each stop, and shows the first. */
-const presentLessonRun = (lesson: LessonResumePoint): Promise<void> =>
-  withAudienceHidden(async () => {
-    const given = await (await import('./lesson-lecture.ts')).openLessonAsLecture(lesson);
-    if (given === null) return;
-    useLecture.setState({ continuation: given.further });
-    const [first] = bookmarksOnBranchPath(useRunState.getState().run!);
-    if (first !== undefined) await goToBookmark(first);
-  });
+/** Opens the run that presents a lesson's stop, with a bookmark for each of its stops. */
+async function openLessonStop(place: LessonPlace): Promise<OpenRunResult> {
+  const opened = await (await import('./lesson-lecture.ts')).openPresentedStop(place, useLecture.getState().lessonRuns);
+  if (opened === null) return { ok: false, error: 'The lesson’s run was not opened.' };
+  addLessonRun(opened);
+  return { ok: true };
+}
 
-async function withAudienceHidden(open: () => Promise<void>): Promise<void> {
-  useAudience.setState({ isBlank: true });
-  await open().finally(() => useAudience.setState({ isBlank: false }));
+const addLessonRun = (run: PresentedRun): void =>
+  useLecture.setState(({ lessonRuns }) => ({ lessonRuns: [...lessonRuns.filter(({ session }) => session !== run.session), run] }));
+
+/** Returns the run that follows (1) or precedes (-1) the open one in the presented lecture or lesson. */
+export function findContinuation(direction: 1 | -1): Continuation | null {
+  const presented = useLecture.getState().lessonRuns.find(({ session }) => session === useRunState.getState().run?.session);
+  if (presented === undefined || getOpenPart() !== null) return findAdjacentPart(direction);
+  const { lesson, first, last } = presented;
+  const stop = direction === 1 ? last + 1 : first - 1;
+  const title = lesson.stops[stop]?.title;
+  return title === undefined ? null : { label: `Step ${stop + 1} of the lesson`, title, open: () => openLessonStop({ lesson, stop }) };
 }
 
 /**
@@ -109,39 +129,38 @@ export function endLecture(): void {
 }
 
 /** Also continues a lecture in the projector window after the presenter window has closed. */
-export function initLecture(): void {
-  useLecture.setState({ ...INITIAL_LECTURE_STATE, startedAt: Date.now() });
+export function initLecture({ isStarting = false } = {}): void {
+  useLecture.setState({ ...INITIAL_LECTURE_STATE, isStarting, startedAt: Date.now() });
   watch.stop();
   const unsubscribers = [
     frameSource.onFrame(updateGuide),
     useLecture.subscribe(updateGuide),
-    useRunState.subscribe(({ run }, before) => {
+    useOpenLecture.subscribe(updateGuide),
+    useRunState.subscribe(({ run, held }, before) => {
       if (run !== before.run) updateGuide();
       if (run?.session === before.run?.session) return;
-      // Identical bookmarks mean that the same run was reopened in another window.
-      const continues = useAudience.getState().isBlank || JSON.stringify(run?.bookmarks) === JSON.stringify(before.run?.bookmarks);
-      if (!continues) useLecture.setState({ jumps: [], continuation: null });
-      void restoreContinuation();
+      useLecture.setState({ jumps: [] });
+      if (held === undefined) void recognizeLessonRun();
     }),
   ];
   watch.stop = () => unsubscribers.forEach((stop) => stop());
   updateGuide();
-  void restoreContinuation();
+  void recognizeLessonRun();
 }
 
-/** Next stays available beyond the last step if the lecture continues on another branch or in another run. */
+/** Next and Back stay available beyond the run's steps if the lecture continues on another branch or in another run. */
 function updateGuide(): void {
-  const hasMore = useLecture.getState().continuation !== null || findUpcomingBookmark() !== undefined;
-  useSequenceGuide.setState({ guide: { move: moveInLecture, ...(hasMore && { hasNext: true }) } });
+  const hasNext = findContinuation(1) !== null || findUpcomingBookmark() !== undefined;
+  const hasPrevious = findContinuation(-1) !== null;
+  useSequenceGuide.setState({ guide: { move: moveInLecture, ...(hasNext && { hasNext }), ...(hasPrevious && { hasPrevious }) } });
 }
 
-/** If the open run belongs to a lesson presented earlier, restores the stop at which the lecture continues. */
-async function restoreContinuation(): Promise<void> {
+/** If the open run belongs to a lesson presented earlier, the presentation continues with that lesson's other runs. */
+async function recognizeLessonRun(): Promise<void> {
   const { run } = useRunState.getState();
-  if (run === null || run.bookmarks.length === 0 || useAudience.getState().isBlank) return;
-  const further = (await import('./lesson-lecture.ts')).findLessonResumePoint(run);
-  if (useRunState.getState().run?.session === run.session && useLecture.getState().continuation === null)
-    useLecture.setState({ continuation: further });
+  if (run === null || run.bookmarks.length === 0) return;
+  const presented = (await import('./lesson-lecture.ts')).findPresentedRun(run);
+  if (presented !== null && useUiState.getState().lecture !== 'off') addLessonRun(presented);
 }
 
 export function findUpcomingBookmark(): BookmarkViewModel | undefined {
@@ -150,38 +169,32 @@ export function findUpcomingBookmark(): BookmarkViewModel | undefined {
   return run === null || frame === null ? undefined : findUpcomingStop(run, frame);
 }
 
-let lastMove = Promise.resolve(true);
-
-/** Serializes moves, so that each starts after the previous one has finished or failed. */
-function enqueueMove(move: () => Promise<boolean>): Promise<boolean> {
-  lastMove = lastMove.then(move).catch((error: unknown) => (reportDisplayError(error), false));
-  return lastMove;
-}
-
 const moveInLecture = (to: StepTarget): Promise<boolean> =>
   enqueueMove(() => (to === 'next' ? advance() : to === 'previous' ? goBack() : moveInSequence(to)));
 
 async function advance(): Promise<boolean> {
-  if (revealAnswer()) return true;
-  // A lesson's run ends at its last stop, although the cluster could go on.
-  const hasRunEnded = useLecture.getState().continuation !== null && findUpcomingBookmark() === undefined;
-  if ((!hasRunEnded && (await moveInSequence('next'))) || (await jumpToNextBookmark())) return true;
-  showNotice({ id: 'key', title: 'That was the last step', text: 'Page Up goes back.' });
+  const next = findContinuation(1);
+  // The end of a detour leads to the lecture's next step in this run.
+  const hasBookmark = findUpcomingBookmark() !== undefined;
+  if ((await moveForward(hasBookmark ? null : next)) || (hasBookmark && (await jumpToNextBookmark()))) return true;
+  if (next === null) showNotice({ id: 'key', title: 'That was the last step', text: 'Page Up goes back.' });
   return false;
 }
 
-/** Skips the steps before the next bookmark, and leaves an open question unanswered. */
+/** Skips the steps before the next bookmark or run, and leaves an open question unanswered. */
 export function skipToNextBookmark(): Promise<boolean> {
   return enqueueMove(jumpToNextBookmark);
 }
 
 async function jumpToNextBookmark(): Promise<boolean> {
   const next = findUpcomingBookmark();
-  const { continuation, jumps } = useLecture.getState();
-  if (next === undefined && continuation === null) return false;
-  const from = { ...locatePlayhead(), run: useRunState.getState().run!.id, continuation };
-  await (next === undefined ? presentLessonRun(continuation!) : goToBookmark(next));
-  useLecture.setState({ jumps: [...jumps, { from, to: locatePlayhead() }] });
+  if (next === undefined) {
+    const continuation = findContinuation(1);
+    return continuation !== null && continueIn(continuation, 'start');
+  }
+  const from = locatePlayhead();
+  await goToBookmark(next);
+  useLecture.setState(({ jumps }) => ({ jumps: [...jumps, { from, to: locatePlayhead() }] }));
   return true;
 }
 
@@ -197,16 +210,10 @@ async function goBack(): Promise<boolean> {
     respondToBookmark(current.bookmark, undefined);
     return true;
   }
-  const { jumps, continuation } = useLecture.getState();
+  const { jumps } = useLecture.getState();
   const jump = jumps.at(-1);
-  if (jump === undefined || JSON.stringify(jump.to) !== JSON.stringify(locatePlayhead())) return moveInSequence('previous');
-  const { from } = jump;
-  if (from.continuation === null || from.continuation === continuation) await goToBookmark(from);
-  else
-    await withAudienceHidden(async () => {
-      const { reopenPreviousLessonRun } = await import('./lesson-lecture.ts');
-      if (await reopenPreviousLessonRun(from.continuation!, from.run)) await goToBookmark(from);
-    });
-  useLecture.setState({ jumps: jumps.slice(0, -1), continuation: from.continuation });
+  if (jump === undefined || !sameJson(jump.to, locatePlayhead())) return moveBackward(findContinuation(-1));
+  await goToBookmark(jump.from);
+  useLecture.setState({ jumps: jumps.slice(0, -1) });
   return true;
 }

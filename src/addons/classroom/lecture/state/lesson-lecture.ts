@@ -1,10 +1,10 @@
 // Presents the open lesson as a lecture: each run is executed in full, and lesson stops become bookmarks. Loaded on demand.
 import * as v from 'valibot';
 import { openStoredRun } from '../../../../ui/state/runs/open-run.ts';
-import { lessonToBookmarks } from '../../lessons/model/lesson-to-bookmarks.ts';
+import { lessonToBookmarks, type PresentedStops } from '../../lessons/model/lesson-to-bookmarks.ts';
 import { LESSONS } from '../../lessons/model/index.ts';
 import type { Lesson } from '../../lessons/model/lesson.ts';
-import { lastLessonStopInRun, lessonRunScenarios } from '../../lessons/model/stop-scenario.ts';
+import { firstLessonStopInRun, lastLessonStopInRun, lessonRunScenarios } from '../../lessons/model/stop-scenario.ts';
 import type { RunViewModel } from '../../../../runtime/host/protocol.ts';
 import { requestOrShowError } from '../../../../ui/state/controls/actions.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
@@ -15,72 +15,83 @@ import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { readLocalJson, writeLocalJson } from '../../../../ui/state/persistence/local-storage.ts';
 import { loadCodeForText } from '../../../../runtime/engines/load-old-runs.ts';
 
-/** The lesson stop at which a presented lesson continues in a new simulation run. */
-export interface LessonResumePoint {
+/** A lesson's stop, by its index. */
+export interface LessonPlace {
   readonly lesson: Lesson;
   readonly stop: number;
+}
+
+/** A simulation run that presents some of a lesson's stops. */
+export interface PresentedRun extends PresentedStops, Pick<RunViewModel, 'id' | 'session'> {
+  readonly lesson: Lesson;
 }
 
 const findLesson = (id: string): Lesson | null => LESSONS.find((l) => l.id === id) ?? parseUserLesson(id)?.lesson ?? null;
 
 const PRESENTED_RUNS_KEY = 'synod presented lesson runs';
 const MAX_PRESENTED_RUNS = 100;
+const stopSchema = v.pipe(v.number(), v.integer(), v.minValue(0));
+/** `stop` and `last` are the run's first and last stop. Release 0.5.0 stored only one of its stops. */
 const presentedRunsSchema = v.array(
-  v.object({ session: v.string(), lessonId: v.string(), stop: v.pipe(v.number(), v.integer(), v.minValue(0)) }),
+  v.object({ session: v.string(), lessonId: v.string(), stop: stopSchema, last: v.optional(stopSchema) }),
 );
 
 /** The latest runs that this browser has made from lessons, newest last. */
 const readPresentedRuns = (): v.InferOutput<typeof presentedRunsSchema> =>
   v.parse(v.fallback(presentedRunsSchema, []), readLocalJson(PRESENTED_RUNS_KEY));
 
-export function getActiveLessonStop(): LessonResumePoint | null {
+export function getActiveLessonStop(): LessonPlace | null {
   const { lesson: id, lessonAt, lessons } = useUiState.getState();
   const lesson = findLesson(id);
   return lesson === null ? null : { lesson, stop: Math.min(lessonAt?.stop ?? lessons[id]?.stop ?? 0, lesson.stops.length - 1) };
 }
 
-/** After a page reload, finds where a presented lesson continues. */
-export function findLessonResumePoint(run: RunViewModel): LessonResumePoint | null {
-  const presented = readPresentedRuns().find(({ session }) => session === run.session);
-  if (presented === undefined) return inferLessonResumePoint(run);
-  const lesson = findLesson(presented.lessonId);
-  return lesson?.stops[presented.stop] === undefined ? null : continuationAfter(lesson, lastLessonStopInRun(lesson, presented.stop));
+/** Recognizes a run that was made from a lesson earlier, such as before a reload. */
+export function findPresentedRun(run: RunViewModel): PresentedRun | null {
+  const { id, session } = run;
+  const presented = readPresentedRuns().find((each) => each.session === session);
+  if (presented === undefined) return inferPresentedRun(run);
+  const { lessonId, stop, last } = presented;
+  const lesson = findLesson(lessonId);
+  if (lesson?.stops[last ?? stop] === undefined) return null;
+  if (last !== undefined) return { id, session, lesson, first: stop, last };
+  return { id, session, lesson, first: firstLessonStopInRun(lesson, stop), last: lastLessonStopInRun(lesson, stop) };
 }
 
 /** A run from a file, or from release 0.3.0 or earlier, has only its title and bookmarks to identify its lesson. */
-function inferLessonResumePoint({ title, bookmarks }: RunViewModel): LessonResumePoint | null {
-  const own = useUserLessons.getState().lessons.flatMap(({ id }) => parseUserLesson(id)?.lesson ?? []);
+function inferPresentedRun({ id, session, title, bookmarks }: RunViewModel): PresentedRun | null {
+  const own = useUserLessons.getState().lessons.flatMap((each) => parseUserLesson(each.id)?.lesson ?? []);
   const lesson = [...LESSONS, ...own].find((l) => l.title === title);
-  if (lesson === undefined) return null;
-  const shown = lesson.stops.findLastIndex((s) => bookmarks.some((b) => b.title === s.title));
-  return shown < 0 ? null : continuationAfter(lesson, lastLessonStopInRun(lesson, shown));
+  const shown = lesson?.stops.flatMap((stop, i) => (bookmarks.some((b) => b.title === stop.title) ? i : [])) ?? [];
+  if (lesson === undefined || shown.length === 0) return null;
+  // The stops between the last bookmark and this one are in that bookmark's notes.
+  const next = lesson.stops.findIndex(({ scenario, question }, i) => i > shown.at(-1)! && (scenario !== undefined || question !== null));
+  return { id, session, lesson, first: shown[0]!, last: (next === -1 ? lesson.stops.length : next) - 1 };
 }
 
-const continuationAfter = (lesson: Lesson, last: number): LessonResumePoint | null =>
-  last + 1 < lesson.stops.length ? { lesson, stop: last + 1 } : null;
-
-/** Opens the run that contains the lesson stop as a lecture. Returns where the lesson's next run starts, or null on failure. */
-export async function openLessonAsLecture(from: LessonResumePoint): Promise<{ readonly further: LessonResumePoint | null } | null> {
-  const { lesson, stop } = from;
-  const last = lastLessonStopInRun(lesson, stop);
-  const opened = await openLessonRun(lesson, last);
-  if (!opened.ok) return null;
-  const presented = { session: useRunState.getState().run!.session, lessonId: lesson.id, stop };
-  writeLocalJson(PRESENTED_RUNS_KEY, [...readPresentedRuns(), presented].slice(-MAX_PRESENTED_RUNS));
-  await requestOrShowError('Could not present the lesson', async () => {
+/** Opens a new run that presents the lesson stop. Resolves to null on failure. */
+async function openLessonAsLecture({ lesson, stop }: LessonPlace): Promise<PresentedRun | null> {
+  return requestOrShowError('Could not present the lesson', async () => {
     await loadCodeForText(lessonRunScenarios(lesson));
-    for (const bookmark of lessonToBookmarks(lesson, stop).bookmarks)
-      await engine.request('put-bookmark', { bookmark: { branch: FIRST_BRANCH, ...bookmark } });
+    const { bookmarks, first, last } = lessonToBookmarks(lesson, stop);
+    if (!(await openLessonRun(lesson, last)).ok) return null;
+    const { id, session } = useRunState.getState().run!;
+    const presented = { session, lessonId: lesson.id, stop: first, last };
+    writeLocalJson(PRESENTED_RUNS_KEY, [...readPresentedRuns(), presented].slice(-MAX_PRESENTED_RUNS));
+    for (const bookmark of bookmarks) await engine.request('put-bookmark', { bookmark: { branch: FIRST_BRANCH, ...bookmark } });
+    await engine.request('lecture', { lecture: 'steps' });
+    return { id, session, lesson, first, last };
   });
-  return { further: continuationAfter(lesson, last) };
 }
 
-/** Reopens the stored run that precedes this lesson stop, including the user's actions. Recreates the run if it is not stored. */
-export async function reopenPreviousLessonRun({ lesson, stop }: LessonResumePoint, id: string): Promise<boolean> {
-  const stored = useRunState.getState().run?.storage.kind === 'indexeddb';
-  const runs = stored ? await engine.request('runs').catch(() => []) : [];
-  if (!runs.some((r) => r.id === id)) return (await openLessonAsLecture({ lesson, stop: stop - 1 })) !== null;
-  return (await openStoredRun(id, lesson.title, { forLesson: true })).ok;
+/** Reopens the run among `presented` that has the lesson stop, including the user's actions. Makes a new run if it is not stored. */
+export async function openPresentedStop(place: LessonPlace, presented: readonly PresentedRun[]): Promise<PresentedRun | null> {
+  const { lesson, stop } = place;
+  const earlier = presented.findLast((run) => run.lesson === lesson && run.first <= stop && stop <= run.last);
+  const canReopen = earlier !== undefined && useRunState.getState().run?.storage.kind === 'indexeddb';
+  const runs = canReopen ? await engine.request('runs').catch(() => []) : [];
+  if (earlier === undefined || !runs.some(({ id }) => id === earlier.id)) return openLessonAsLecture(place);
+  return (await openStoredRun(earlier.id, lesson.title, { forLesson: true })).ok ? earlier : null;
 }
 
 const FIRST_BRANCH = 1;

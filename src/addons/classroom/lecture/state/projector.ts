@@ -10,12 +10,19 @@ import { engine } from '../../../../ui/state/engine/engine-client.ts';
 import { frameSource, type ViewUpdateMessage } from '../../../../ui/state/engine/frame-source.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { useBookmarkResponses, type BookmarkResponse } from '../../../../ui/state/lecture/open-question.ts';
+import { getOpenPart, useOpenLecture } from '../../../../ui/state/lecture/open-lecture.ts';
+import { makeThrottle } from '../../../../ui/state/page/throttle.ts';
 import { usePseudocodeVisibility } from '../../../../ui/state/playback/step-playback.ts';
 
+export interface ProjectorView {
+  readonly state?: SharedLectureState;
+  readonly run?: RunViewModel | null;
+  readonly frame?: ViewUpdateMessage;
+}
+
 export type ToProjectorMessage =
-  | { readonly frame: ViewUpdateMessage }
-  | { readonly run: RunViewModel }
-  | { readonly state: SharedLectureState }
+  /** The projector window applies the fields of one message together. */
+  | { readonly view: ProjectorView }
   /** Trace of a run that is not persisted, so that the projector window can continue on its own. */
   | { readonly trace: string }
   /** Heartbeat. Needed because the `left` message of a closing page may be lost. */
@@ -27,9 +34,6 @@ export type FromProjectorMessage =
   /** `painted` acknowledges that the projector window has rendered the latest cluster snapshot. */
   { readonly painted: true } | { readonly key: Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'repeat'> };
 
-/** The audience sees no board while a lesson's run opens at its last event, which would reveal the answers. */
-export const useAudience = create<{ readonly isBlank: boolean }>()(() => ({ isBlank: false }));
-
 /** Projector window status. 'blocked': the browser blocked the popup. 'closed': the user closed the window. */
 export const useProjector = create<{ readonly state: 'none' | 'opening' | 'open' | 'blocked' | 'closed' }>()(() => ({ state: 'none' }));
 
@@ -37,7 +41,7 @@ const HEARTBEAT_INTERVAL_MS = 500;
 /** Minimum interval between trace exports, which use engine time. */
 const MIN_SAVE_INTERVAL_MS = 3_000;
 
-const connection = { window: null as Window | null, stop: (): void => undefined, savedAt: 0 };
+const connection = { window: null as Window | null, stop: (): void => undefined };
 
 /** Records whether the popup opened or was blocked. The projector window then starts the handshake. */
 export function markProjectorOpening(opened: Window | null): void {
@@ -48,6 +52,8 @@ export function markProjectorOpening(opened: Window | null): void {
 const postTo = (to: Window, outgoing: ToProjectorMessage): void =>
   to.postMessage(outgoing, location.origin === 'null' ? '*' : location.origin);
 
+const withoutMotion = ({ motion: _motion, ...message }: ViewUpdateMessage): ViewUpdateMessage => message;
+
 /** Keeps the projector window from starting its own engine while this page is starting. */
 export const askProjectorToWait = (to: Window): void => postTo(to, { here: true });
 
@@ -56,18 +62,29 @@ export function connectProjector(to: Window): void {
   connection.stop();
   connection.window = to;
   const post = (outgoing: ToProjectorMessage): void => postTo(to, outgoing);
-  const postState = (): void => post({ state: getSharedState() });
-  const { run } = useRunState.getState();
-  const frame = frameSource.latestMessage();
-  postState();
-  if (run !== null) postRun(run, post);
-  if (frame !== null) post({ frame });
+  // While the lecture goes to another run, the stores mix two runs. The projector keeps its picture, and then gets everything at once.
+  const postView = (view: ProjectorView): void => void (useRunState.getState().held === undefined && post({ view }));
+  const postState = (): void => postView({ state: getSharedState() });
+  const postTrace = makeThrottle(() => void postUnstoredRun(post), MIN_SAVE_INTERVAL_MS);
+  const postEverything = (): void => {
+    const frame = frameSource.latestMessage();
+    postView({ state: getSharedState(), run: useRunState.getState().run, ...(frame && { frame: withoutMotion(frame) }) });
+    void postUnstoredRun(post);
+  };
+  postEverything();
   const unsubscribers = [
-    frameSource.onFrame((message) => post({ frame: message })),
-    ...[useUiState, useBookmarkResponses, usePseudocodeVisibility, useAudience, useStepMotion, useNotation].map((store) =>
+    frameSource.onFrame((frame) => postView({ frame })),
+    ...[useUiState, useBookmarkResponses, usePseudocodeVisibility, useStepMotion, useNotation, useOpenLecture].map((store) =>
       store.subscribe(postState),
     ),
-    useRunState.subscribe((now, before) => now.run !== null && now.run !== before.run && postRun(now.run, post)),
+    useRunState.subscribe(({ run, held }, before) => {
+      if (held !== undefined) return;
+      if (before.held !== undefined) return postEverything();
+      if (run === before.run) return;
+      postView({ state: getSharedState(), run });
+      postTrace.schedule();
+    }),
+    postTrace.cancel,
   ];
   const onMessage = ({ data, source }: MessageEvent<FromProjectorMessage>): void => {
     if (source !== to || typeof data !== 'object') return;
@@ -104,13 +121,14 @@ export function closeProjector(): void {
   useProjector.setState({ state: 'none' });
 }
 
-interface SharedLectureState {
+export interface SharedLectureState {
   readonly ui: Pick<UiState, 'selection' | 'selectedRecord' | 'hoverCommand' | 'hoverFlight' | 'theme' | 'notation'>;
   /** True while the board plays the motion to another step. */
   readonly isMoving: boolean;
   readonly responses: Readonly<Partial<Record<string, BookmarkResponse>>>;
   readonly rule: { readonly isShown: boolean };
-  readonly audience: { readonly isBlank: boolean };
+  /** The index of the open part, if the lecture has parts. */
+  readonly part: number | undefined;
   readonly notationSources: { readonly course: Notation; readonly isSuspended: boolean };
 }
 
@@ -119,28 +137,23 @@ function getSharedState(): SharedLectureState {
   const ui = { selection, selectedRecord, hoverCommand, hoverFlight, theme, notation };
   const isMoving = useStepMotion.getState().motion !== null;
   const { course, isSuspended } = useNotation.getState();
-  const stores = { responses: useBookmarkResponses.getState(), rule: usePseudocodeVisibility.getState(), audience: useAudience.getState() };
+  const stores = { responses: useBookmarkResponses.getState(), rule: usePseudocodeVisibility.getState(), part: getOpenPart()?.index };
   return { ui, isMoving, ...stores, notationSources: { course, isSuspended } };
 }
 
 /** Copies the presenter's state into the stores of the projector window. */
-export function applySharedState({ ui, isMoving, responses, rule, audience, notationSources }: SharedLectureState): void {
+export function applySharedState({ ui, isMoving, responses, rule, notationSources }: SharedLectureState): void {
   if (!isMoving) finishMotion();
   useUiState.setState(ui);
   useBookmarkResponses.setState(responses, true);
   usePseudocodeVisibility.setState(rule);
   useNotation.setState(notationSources);
-  useAudience.setState(audience);
 }
 
-function postRun(run: RunViewModel, post: (outgoing: ToProjectorMessage) => void): void {
-  post({ run });
-  const now = performance.now();
-  if (run.storage.kind !== 'memory' || now - connection.savedAt < MIN_SAVE_INTERVAL_MS) return;
-  connection.savedAt = now;
-  // On failure, the projector window keeps the previous trace.
-  engine
-    .request('save')
-    .then(({ text }) => post({ trace: text }))
-    .catch(() => undefined);
+/** On failure, the projector window keeps the previous trace. */
+async function postUnstoredRun(post: (outgoing: ToProjectorMessage) => void): Promise<void> {
+  const { run, held } = useRunState.getState();
+  if (run?.storage.kind !== 'memory' || held !== undefined) return;
+  const saved = await engine.request('save').catch(() => null);
+  if (saved !== null) post({ trace: saved.text });
 }

@@ -1,14 +1,14 @@
 // Audience view: the board, a caption and the question. It reveals nothing after the playhead, and all text is at least 24 px at 1920 ×
 // 1080.
-import { ChevronLeft, ChevronRight, Code, Expand, MonitorUp, Pause, Play, SkipForward, X } from 'lucide-react';
+import { ChevronLeft, ChevronRight, Code, Expand, Hammer, MonitorUp, Pause, Play, SkipForward, X } from 'lucide-react';
 import { CommandIconButton } from '../../../../ui/kit/CommandButton.tsx';
 import { runCommand } from '../../../../ui/state/controls/commands.ts';
 import { usePseudocodeVisibility, togglePseudocode } from '../../../../ui/state/playback/step-playback.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
-import { endLecture, skipToNextBookmark } from '../state/lecture.ts';
+import { endLecture, skipToNextBookmark, useLecture } from '../state/lecture.ts';
 import { startPresenting, toggleFullScreen } from '../state/projector-window.ts';
 import { useIsCaptionDimmed } from '../../../../ui/state/playback/step-motion.ts';
-import { useRunState } from '../../../../ui/state/engine/run-state.ts';
+import { selectDisplayedRun, useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { IconButton } from '../../../../ui/kit/Button.tsx';
 import { BoardCards } from '../../../../ui/panels/guided/BoardCards.tsx';
 import { explainFrame } from '../../../../ui/panels/guided/explain-frame.ts';
@@ -24,21 +24,22 @@ import {
 } from '../../../../core/view/board/draw-slide.ts';
 import type { Frame } from '../../../../core/view/frame.ts';
 import { findQuestionRoom, useCurrentBookmark } from '../../../../ui/state/lecture/open-question.ts';
-import { useAudience } from '../state/projector.ts';
 import './lecture.css';
 import { NoticeBar } from '../../../../ui/kit/NoticeBar.tsx';
 import { warnsOfLoss } from '../../../../ui/state/page/notices.ts';
 import { FittedText } from '../../../../ui/kit/FittedText.tsx';
 import { ColoredText } from '../../../../ui/panels/guided/ColoredText.tsx';
 import { QuestionCaption } from '../../../../ui/panels/guided/QuestionCaption.tsx';
-import { SuggestionsSlot } from '../../../../ui/panels/start/SuggestionsSlot.tsx';
+import { PartMenu } from '../../../../ui/panels/guided/PartMenu.tsx';
+import { isBrokenOnPurpose } from '../../../../core/sim/config/unsafe-config.ts';
+import { useOpenPart } from '../../../../ui/state/lecture/open-lecture.ts';
 import { SpeedControl } from '../../../../ui/panels/transport/SpeedControls.tsx';
 
 export function AudienceView() {
   const frame = useRunState((s) => s.frame);
   const questionRoom = useRunState(findQuestionRoom);
   const isProjector = useUiState((c) => c.lecture === 'projector');
-  const shown = useAudience((s) => s.isBlank) ? null : frame;
+  const shown = useLecture((s) => s.isStarting) ? null : frame;
   const current = useCurrentBookmark();
   const showsRule = usePseudocodeVisibility((s) => s.isShown) && current?.isOpen !== true && shown?.board !== undefined;
   const slide = shown === null || current === null ? null : composeSlide(shown.board?.step ?? null, current.bookmark, !current.isOpen);
@@ -47,8 +48,13 @@ export function AudienceView() {
   return (
     <main className="hall" data-question-room={questionRoom} data-projects={isProjector || undefined}>
       <div className="hall-caption">
-        {shown === null ? <p className="hall-sentence">The cluster is starting.</p> : <Caption frame={shown} slide={slide} />}
-        {shown !== null && <SuggestionsSlot />}
+        {shown === null ? <p className="hall-sentence hall-waiting">The cluster is starting.</p> : <Caption frame={shown} slide={slide} />}
+        {shown !== null && isBrokenOnPurpose(shown.config) && (
+          <p className="hall-broken">
+            <Hammer aria-hidden />
+            Broken on purpose
+          </p>
+        )}
       </div>
       <div className="hall-board">{shown !== null && <BoardCards ignoresStep={plain} rule={showsRule ? <Pseudocode /> : null} />}</div>
       {isProjector ? <FullScreenButton /> : <LectureControls />}
@@ -110,7 +116,8 @@ const FullScreenButton = () => (
 function LectureControls() {
   const playing = useRunState((s) => s.playing);
   const notices = useRunState((s) => s.notices);
-  const hasBookmarks = useRunState((s) => s.run?.bookmarks.length !== 0);
+  const hasBookmarks = useRunState((s) => selectDisplayedRun(s)?.bookmarks.length !== 0);
+  const hasParts = useOpenPart() !== null;
   const showsRule = usePseudocodeVisibility((s) => s.isShown);
   return (
     <div className="hall-acts" role="group" aria-label="Lecture">
@@ -123,10 +130,11 @@ function LectureControls() {
         onClick={() => runCommand('play')}
       />
       <CommandIconButton command="lectureNext" icon={ChevronRight} variant="quiet" />
-      {hasBookmarks && (
+      {(hasBookmarks || hasParts) && (
         <IconButton icon={SkipForward} label="Skip to the next lecture step" variant="quiet" onClick={() => void skipToNextBookmark()} />
       )}
       <SpeedControl />
+      <PartMenu />
       <div className="hall-notices">
         <NoticeBar notices={notices.filter((notice) => notice.tone === 'error' || warnsOfLoss(notice))} />
       </div>

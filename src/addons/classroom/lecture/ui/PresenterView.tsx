@@ -4,8 +4,8 @@ import { MonitorUp, Pencil, Presentation, SkipForward, X } from 'lucide-react';
 import { composeSlide, explainAnswer } from '../../../../core/view/board/draw-slide.ts';
 import { formatTime } from '../../../../base/units.ts';
 import { CommandIconButton, CommandButton } from '../../../../ui/kit/CommandButton.tsx';
-import { endLecture, findUpcomingBookmark, skipToNextBookmark, useLecture, type LectureState } from '../state/lecture.ts';
-import { useAudience, useProjector } from '../state/projector.ts';
+import { endLecture, findContinuation, findUpcomingBookmark, skipToNextBookmark, useLecture } from '../state/lecture.ts';
+import { useProjector } from '../state/projector.ts';
 import { startPresenting } from '../state/projector-window.ts';
 import { useCurrentBookmark, type CurrentBookmark } from '../../../../ui/state/lecture/open-question.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
@@ -13,6 +13,8 @@ import type { BookmarkViewModel } from '../../../../runtime/host/protocol.ts';
 import { AnswerList } from '../../../../ui/kit/AnswerList.tsx';
 import { Button, IconButton } from '../../../../ui/kit/Button.tsx';
 import { PanelDetourButton } from '../../../../ui/panels/DetourButton.tsx';
+import type { Continuation } from '../../../../ui/state/lecture/continuation.ts';
+import { useOpenPart } from '../../../../ui/state/lecture/open-lecture.ts';
 import { Status } from '../../../../ui/kit/Status.tsx';
 import './lecture.css';
 
@@ -20,7 +22,8 @@ export function PresenterView() {
   const run = useRunState((s) => s.run);
   const event = useRunState((s) => s.frame?.event);
   const lecture = useLecture();
-  const isOpening = useAudience((s) => s.isBlank);
+  const isOpening = useRunState((s) => s.held !== undefined);
+  const part = useOpenPart();
   const current = useCurrentBookmark();
   if (run === null || event === undefined) return null;
   const next = findUpcomingBookmark();
@@ -28,15 +31,13 @@ export function PresenterView() {
     <section className="kit-panel desk" aria-label="Lecture" data-part="lecture">
       <header className="desk-head">
         <Presentation className="kit-icon" aria-hidden />
-        <b>Lecture</b>
+        <b>{part?.lecture.title ?? 'Lecture'}</b>
         <ElapsedMinutes since={lecture.startedAt} />
         <IconButton icon={X} label="End the lecture" variant="quiet" size="sm" onClick={endLecture} />
       </header>
       <ProjectorStatus />
       <div className="desk-body" tabIndex={0} role="group" aria-label="Notes and next lecture step">
-        {isOpening ? (
-          <p className="kit-note">Opening the lesson’s run.</p>
-        ) : current === null ? (
+        {current === null ? (
           <section>
             <p className="kit-note">The class sees the board and its explanation. You can add your own caption, notes or question.</p>
             <CommandButton command="bookmark" icon={Pencil}>
@@ -46,8 +47,8 @@ export function PresenterView() {
         ) : (
           <PresenterNotes {...current} readOnly={run.readOnly} />
         )}
-        <PanelDetourButton />
-        {!isOpening && <UpcomingBookmark next={next} lesson={lecture.continuation} />}
+        {!isOpening && <PanelDetourButton />}
+        {!isOpening && <Upcoming next={next} continuation={findContinuation(1)} hasParts={part !== null} />}
       </div>
     </section>
   );
@@ -104,24 +105,28 @@ function PresenterNotes({ bookmark, isOpen, readOnly }: CurrentBookmark & { read
   );
 }
 
-interface UpcomingBookmarkProps {
+interface UpcomingProps {
   readonly next: BookmarkViewModel | undefined;
-  /** The lesson's stop that follows this run's last bookmark. */
-  readonly lesson: LectureState['continuation'];
+  readonly continuation: Continuation | null;
+  readonly hasParts: boolean;
 }
 
-function UpcomingBookmark({ next, lesson }: UpcomingBookmarkProps) {
-  if (next === undefined && lesson === null) return null;
+/** The next bookmark, or else the next run. The next part is named throughout the part before it. */
+function Upcoming({ next, continuation, hasParts }: UpcomingProps) {
+  if (next === undefined && continuation === null) return null;
   return (
     <section className="desk-next" aria-label="Next">
       <h3 className="kit-note">
-        {next === undefined ? 'Next, in another run of the lesson' : `Next lecture step, at ${formatTime(next.at)} ms`}
+        {next === undefined ? `Next: ${continuation!.label}` : `Next lecture step, at ${formatTime(next.at)} ms`}
       </h3>
-      <p>{(next ?? lesson!.lesson.stops[lesson!.stop]!).title}</p>
+      <p>{(next ?? continuation!).title}</p>
       {next?.question !== undefined && <p className="kit-note">{next.question.ask}</p>}
       <Button size="sm" icon={SkipForward} onClick={() => void skipToNextBookmark()}>
-        Skip to the next lecture step
+        {next === undefined && hasParts ? 'Skip to the next part' : 'Skip to the next lecture step'}
       </Button>
+      {next !== undefined && hasParts && continuation !== null && (
+        <p className="kit-note">{`${continuation.label} follows: ${continuation.title}`}</p>
+      )}
     </section>
   );
 }

@@ -13,8 +13,13 @@ describe('converting a lesson to a lecture', () => {
     LESSONS.map((l) => [l.id, l] as const),
   )('%s', (_, lesson) => {
     for (let stop = 0; stop < lesson.stops.length;) {
-      const { bookmarks, last } = lessonToBookmarks(lesson, stop);
+      const { bookmarks, first, last } = lessonToBookmarks(lesson, stop);
       const stops = lesson.stops.slice(stop, last + 1);
+      expect(first).toBe(stop);
+      expect(lessonToBookmarks(lesson, last)).toEqual({ bookmarks, first, last });
+      const asked = (items: readonly { title: string; question?: unknown }[]): string[] =>
+        items.filter(({ question }) => question).map(({ title }) => title);
+      expect(asked(bookmarks), 'every question has a bookmark').toEqual(asked(stops).map(inlineToPlainText));
       expect(new Set(bookmarks.map((c) => c.event)).size).toBe(bookmarks.length);
       for (const { title, text, question } of bookmarks) {
         const { question: original } = stops.find((s) => inlineToPlainText(s.title) === title)!;

@@ -14,39 +14,43 @@ import { hiddenAtLessonStop } from './stop-question.ts';
 import { truncateText } from '../../../../base/index.ts';
 import { toStopPosition } from '../../../../core/history/step-position.ts';
 
-export interface LessonBookmarks {
-  readonly bookmarks: readonly StopBookmark[];
-  /** Index of the last lesson stop in this simulation run. The following step starts another run. */
+/** Consecutive lesson stops, by their indexes, that one simulation run presents. */
+export interface PresentedStops {
+  readonly first: number;
   readonly last: number;
+}
+
+export interface LessonBookmarks extends PresentedStops {
+  readonly bookmarks: readonly StopBookmark[];
 }
 
 type StopBookmark = Omit<Bookmark, 'branch'>;
 
-/** Returns the bookmarks of the run containing lesson stop `stop`. */
+/**
+ * Returns the bookmarks of the run that presents lesson stop `stop`. A position can have only one bookmark. So a further stop there goes
+ * into the speaker notes, or, if it has a question, starts another run.
+ */
 export function lessonToBookmarks(lesson: Lesson, stop: number): LessonBookmarks {
-  const first = firstLessonStopInRun(lesson, stop);
-  const last = lastLessonStopInRun(lesson, stop);
-  const bookmarks: StopBookmark[] = [];
-  const events = Array.from(visitLessonStops(lesson, first, last), ({ runner }) => runner.events);
+  const start = firstLessonStopInRun(lesson, stop);
+  const events = Array.from(visitLessonStops(lesson, start, lastLessonStopInRun(lesson, stop)), ({ runner }) => runner.events);
+  let first = start;
+  let bookmarks: StopBookmark[] = [];
   for (const [i, event] of events.entries()) {
-    const bookmark = bookmarkAtStop(lesson, first + i, event);
+    const bookmark = bookmarkAtStop(lesson, start + i, event);
     const before = bookmarks.at(-1);
-    // A position can have only one bookmark, so further lesson stops there go into the speaker notes.
-    if (before !== undefined && compareBookmarkPositions(bookmark, before) <= 0)
-      bookmarks[bookmarks.length - 1] = withNotes(before, bookmark);
-    else bookmarks.push(bookmark);
+    if (before === undefined || compareBookmarkPositions(bookmark, before) > 0) bookmarks.push(bookmark);
+    else if (bookmark.question === undefined) bookmarks[bookmarks.length - 1] = withNotes(before, bookmark);
+    else if (start + i > stop) return { bookmarks, first, last: start + i - 1 };
+    else [first, bookmarks] = [start + i, [bookmark]];
   }
-  return { bookmarks, last };
+  return { bookmarks, first, last: start + events.length - 1 };
 }
 
-function withNotes(bookmark: StopBookmark, { title, text, question }: StopBookmark): StopBookmark {
-  return { ...bookmark, text: joinNotes([bookmark.text, `${title}.`, text, ...questionNotes(question)]) };
+function withNotes(bookmark: StopBookmark, { title, text }: StopBookmark): StopBookmark {
+  return { ...bookmark, text: joinNotes([bookmark.text, `${title}.`, text]) };
 }
 
 const joinNotes = (notes: readonly string[]): string => firstSentences(notes.join('\n\n'), ANNOTATION_LIMITS.bookmarkText);
-
-const questionNotes = (question: BookmarkQuestion | undefined): string[] =>
-  question === undefined ? [] : [`Ask: ${question.ask} ${question.answers.find((a) => a.right)!.text}. ${question.why}`];
 
 function bookmarkAtStop(lesson: Lesson, stop: number, event: number): StopBookmark {
   const { title, prose, highlights, boardStep, question: stopQuestion } = lesson.stops[stop]!;

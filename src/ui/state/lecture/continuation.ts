@@ -1,0 +1,122 @@
+// Takes Next and Back from one run to another: between the parts of a lecture, and between the runs of a presented lesson. Loaded on demand.
+import { findRunStart } from '../../../core/history/lecture.ts';
+import type { BookmarkLocation } from '../../../core/history/run-annotations.ts';
+import { compareToPlayhead, positionOfStop, toStopPosition } from '../../../core/view/board/sequence.ts';
+import { showsPlainState } from '../../../core/history/step-position.ts';
+import { seekToEvent, switchBranch } from '../controls/actions.ts';
+import type { RunViewModel } from '../../../runtime/host/protocol.ts';
+import { engine } from '../engine/engine-client.ts';
+import { frameSource, latestSimFrame } from '../engine/frame-source.ts';
+import { useRunState } from '../engine/run-state.ts';
+import { reportDisplayError } from '../page/error-reports.ts';
+import { pausePlayback } from '../playback/playback.ts';
+import { finishMotion } from '../playback/step-motion.ts';
+import { moveInSequence } from '../playback/step-playback.ts';
+import { runTransition } from '../playback/transitions.ts';
+import { rememberRecordedEnd } from '../runs/detour.ts';
+import type { OpenRunResult } from '../runs/open-run.ts';
+import { markRunSaved } from '../runs/unsaved-changes.ts';
+import { useUiState } from '../ui-state.ts';
+import { assignedBookmark, currentBranchOf, isOnCurrentBranchPath, lectureOf } from './bookmark-queries.ts';
+import { revealAnswer } from './open-question.ts';
+
+/** The run that comes before or after the open one. */
+export interface Continuation {
+  /** Says what kind of run it is, such as `Part 3 of 6`. */
+  readonly label: string;
+  readonly title: string;
+  /** Opens the run at any position. */
+  readonly open: () => Promise<OpenRunResult>;
+}
+
+/** The run's first step, its last step, or the position at which it was left. */
+export type RunEntry = 'start' | 'end' | 'as left';
+
+/** Where the open run ended when the user entered it. A run with clients grows with every press of Next, so its end must be remembered. */
+interface PlannedEnd extends Pick<RunViewModel, 'session' | 'acts'> {
+  readonly location: BookmarkLocation;
+}
+
+let plannedEnd: PlannedEnd | null = null;
+let lastMove = Promise.resolve(true);
+
+const openRun = (): RunViewModel => useRunState.getState().run!;
+
+/** Serializes moves, so that each starts after the previous one has finished or failed. */
+export function enqueueMove(move: () => Promise<boolean>): Promise<boolean> {
+  lastMove = lastMove.then(move).catch((error: unknown) => (reportDisplayError(error), false));
+  return lastMove;
+}
+
+/** Opens another run. The picture stays until the run is at `entry`, because the steps on the way could answer a question. */
+export const continueIn = ({ open }: Pick<Continuation, 'open'>, entry: RunEntry): Promise<boolean> =>
+  runTransition(async () => {
+    await pausePlayback();
+    // A page without storage would ask the class whether to keep what the teacher has improvised.
+    if (useUiState.getState().lecture !== 'off') markRunSaved();
+    useRunState.setState(({ run, frame }) => ({ held: { run, frame } }));
+    try {
+      return await frameSource.holdDuring(async () => {
+        const { ok } = await open();
+        if (ok) await enterOpenRun(entry);
+        return ok;
+      });
+    } finally {
+      finishMotion();
+      useRunState.setState({ held: undefined });
+    }
+  });
+
+async function enterOpenRun(entry: RunEntry): Promise<void> {
+  const { location } = await planEnd();
+  const run = openRun();
+  rememberRecordedEnd();
+  if (entry === 'as left') return;
+  const target = entry === 'end' ? location : findStart(run);
+  const { branch } = lectureOf(run);
+  if (branch !== currentBranchOf(run)) await switchBranch(branch);
+  // This also clears the step at which the run was left, which a seek to the same event would keep.
+  await engine.request('zoom', { to: 'out' });
+  await (showsPlainState(target) ? seekToEvent(target.event) : moveInSequence(positionOfStop(target)));
+}
+
+const findStart = (run: RunViewModel): BookmarkLocation => assignedBookmark(run) ?? findRunStart({ ...run, current: currentBranchOf(run) });
+
+/** The last step is also the run's last slide. */
+async function planEnd(): Promise<PlannedEnd> {
+  const { branch, last } = await engine.request('shared-extent', { scope: 'lecture' });
+  const { session, acts } = openRun();
+  plannedEnd = { session, acts, location: { branch, ...toStopPosition(last) } };
+  return plannedEnd;
+}
+
+/** After an action of the user, Next shows its consequences instead of leaving the run. */
+async function isAtEnd(): Promise<boolean> {
+  const planned = plannedEnd?.session === openRun().session ? plannedEnd : await planEnd();
+  const run = openRun();
+  const { stops, end } = lectureOf(run);
+  const last = end === undefined ? planned.location : stops.at(-1)!;
+  const order = compareToPlayhead(positionOfStop(last), latestSimFrame()!);
+  if (!isOnCurrentBranchPath(run, last) || order > 0) return false;
+  return run.acts === planned.acts || (order === 0 && end !== undefined);
+}
+
+function isAtStart(): boolean {
+  const start = findStart(openRun());
+  const frame = latestSimFrame()!;
+  if (!showsPlainState(start) || frame.event !== start.event) return compareToPlayhead(positionOfStop(start), frame) >= 0;
+  // A scenario's opening caption comes before all steps of its event.
+  return frame.openingCaption !== undefined || frame.board?.earlier.at(-1)?.event !== start.event;
+}
+
+/** Moves to the next step, which after the last one is the start of `next`. Resolves to false if nothing has changed. */
+export async function moveForward(next: Continuation | null): Promise<boolean> {
+  if (next === null) return moveInSequence('next');
+  if (revealAnswer()) return true;
+  if (useRunState.getState().playing) await pausePlayback();
+  return (!(await isAtEnd()) && (await moveInSequence('next'))) || continueIn(next, 'start');
+}
+
+/** Moves to the previous step, which before the first one is the end of `previous`. */
+export const moveBackward = (previous: Continuation | null): Promise<boolean> =>
+  previous !== null && isAtStart() ? continueIn(previous, 'end') : moveInSequence('previous');
