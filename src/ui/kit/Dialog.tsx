@@ -2,7 +2,7 @@
 import { useLayoutEffect, useRef, type ReactNode } from 'react';
 import { X } from 'lucide-react';
 import { Dialog as Radix } from 'radix-ui';
-import { dismissNotice } from '../state/page/notices.ts';
+import { dismissNotice, keepOutOfDialogs } from '../state/page/notices.ts';
 import { useCloseOnBack } from '../state/page/open-dialogs.ts';
 import { useRunState } from '../state/engine/run-state.ts';
 import { ToolButton } from './Button.tsx';
@@ -27,6 +27,7 @@ export interface DialogProps {
 
 export function Dialog({ onClose = closeDialog, title, text, width = 'narrow', children, actions }: DialogProps) {
   const returnFocus = useRef<FocusChain>([]);
+  const notices = useRunState((s) => s.notices).filter(({ showsInDialog }) => showsInDialog);
   useCloseOnBack(onClose);
   // The tooltip of a control behind the dialog would consume the first Escape.
   useLayoutEffect(hideTooltip, []);
@@ -44,6 +45,7 @@ export function Dialog({ onClose = closeDialog, title, text, width = 'narrow', c
           onCloseAutoFocus={(event) => {
             event.preventDefault();
             restoreFocus(returnFocus.current);
+            keepOutOfDialogs(notices);
           }}
           {...(text === undefined ? { 'aria-describedby': undefined } : {})}
         >
@@ -60,17 +62,12 @@ export function Dialog({ onClose = closeDialog, title, text, width = 'narrow', c
             {text !== undefined && <Radix.Description>{text}</Radix.Description>}
             {children}
           </div>
-          <DialogNotices />
+          {notices.length > 0 && <NoticeList notices={notices} onDismiss={dismissNotice} />}
           {actions !== undefined && <footer className="kit-dialog-foot">{actions}</footer>}
         </Radix.Content>
       </Radix.Portal>
     </Radix.Root>
   );
-}
-
-function DialogNotices() {
-  const notices = useRunState((s) => s.notices).filter(({ showsInDialog }) => showsInDialog);
-  return notices.length === 0 ? null : <NoticeList notices={notices} onDismiss={dismissNotice} />;
 }
 
 /**

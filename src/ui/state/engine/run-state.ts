@@ -23,7 +23,7 @@ export interface PageNotice extends Omit<Notice, 'tone'> {
   readonly otherActions?: readonly NoticeAction[];
   /** Shows a progress bar, which is indeterminate while `total` is 0. The notice then neither expires nor ends with the run. */
   readonly progress?: { readonly done: number; readonly total: number };
-  /** Moves the notice into an open dialog, which would otherwise cover it. */
+  /** Moves the notice into an open dialog, which would otherwise cover it. See `keepOutOfDialogs` for later dialogs. */
   readonly showsInDialog?: boolean;
 }
 

@@ -27,6 +27,16 @@ export function dismissNotice(id: string): void {
   useRunState.setState((state) => (state.notices.some((n) => n.id === id) ? { notices: state.notices.filter((n) => n.id !== id) } : state));
 }
 
+/**
+ * For the notices of a dialog that has closed. In a later dialog, they would seem to be its result. Warnings of a loss and the progress
+ * of a job still show there.
+ */
+export function keepOutOfDialogs(shown: readonly PageNotice[]): void {
+  const leaves = (notice: PageNotice): boolean => shown.includes(notice) && !warnsOfLoss(notice) && notice.progress === undefined;
+  if (!shown.some(leaves)) return;
+  useRunState.setState(({ notices }) => ({ notices: notices.map((n) => (leaves(n) ? { ...n, showsInDialog: false } : n)) }));
+}
+
 const TONE_RANKS = { error: 1, warning: 2, info: 3 } as const;
 const rankOf = (notice: PageNotice): number => (warnsOfLoss(notice) ? 0 : TONE_RANKS[notice.tone ?? 'info']);
 
