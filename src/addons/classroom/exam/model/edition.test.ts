@@ -23,9 +23,9 @@ it('keeps the exam of a seed, for each kind of question', () => {
       "multi-paxos:easy 6D5583 dbabbb dccdbb",
       "multi-paxos:medium 4DD759 acdadb aabdac",
       "multi-paxos:hard 748BC1 aaaacb acadda",
-      "raft:easy A4E5DA bcddb acaca",
-      "raft:medium A02E7B cdbbc cbcac",
-      "raft:hard 640F80 cadcc adaba",
+      "raft:easy BCCE2B bcddb acaca",
+      "raft:medium 8747FC cdbbc cbcac",
+      "raft:hard 47D8C0 cadcc adaba",
     ]
   `);
 });
@@ -40,5 +40,5 @@ it('keeps the exam of a seed with a repeated, a redrawn and a targeted question'
 it('keeps the practice questions of a seed', () => {
   const questions = listQuestionKinds().flatMap((kind) => (kind.difficulty === 'easy' ? generatePracticeQuestion(kind, 7) : []));
   const content = questions.map(({ table, options }) => [table, options.map(({ text }) => text)]);
-  expect(`${jsonChecksum(content)} ${lettersOf(questions)}`).toMatchInlineSnapshot(`"1fe4c36d1d6b66 abddcabdcca"`);
+  expect(`${jsonChecksum(content)} ${lettersOf(questions)}`).toMatchInlineSnapshot(`"0023c12a42d34b abddcabdcca"`);
 });

@@ -132,7 +132,8 @@ function renderOverview(request: ExamRequest, variants: readonly ExamVariant[], 
       settings.table === undefined
         ? `Misconception: ${quote([question.misconception])}.${also}`
         : `Answer in every variant: ${correctOptionOf(question).text}`;
-    const text = `${termsOf(settings).title}, ${describeDifficulty(settings)}. ${details}`;
+    const { draw = 1 } = settings;
+    const text = `${termsOf(settings).title}, ${describeDifficulty(settings)}${draw > 1 ? `, draw ${draw}` : ''}. ${details}`;
     return labeled(`${topicTitleOf(settings)}${describePoints(request, [settings])}.`, text);
   };
   const shortAnswer = (question: ExamQuestion, index: number): string => {

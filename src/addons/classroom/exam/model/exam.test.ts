@@ -176,6 +176,14 @@ describe('Moodle export', () => {
   });
 });
 
+it('lists the draw of a redrawn question in the key, and separates the terms of a Raft log', { tags: ['slow'] }, () => {
+  const question = { protocol: 'raft', topic: 'possible', difficulty: 'hard' } as const;
+  const request: ExamRequest = { ...REQUEST, variants: 1, questions: [question, { ...question, draw: 3 }] };
+  const variants = [...generateVariants(request)];
+  expect(toLatex(buildAnswerKey(request, variants)).match(/Raft, hard[^.]*/g)).toEqual(['Raft, hard', 'Raft, hard, draw 3']);
+  for (const { text } of variants.flat().flatMap(({ options }) => options)) expect(text).not.toMatch(/\d \d/);
+});
+
 describe('the settings of a question', () => {
   const questions: readonly QuestionSettings[] = [
     { protocol: 'raft', topic: 'elected', difficulty: 'medium', target: 'lastTermOnly', points: 2.5 },

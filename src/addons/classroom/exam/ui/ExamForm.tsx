@@ -14,6 +14,7 @@ import {
   MAX_EXAM_QUESTIONS,
   MAX_EXAM_TITLE_LENGTH,
   MAX_EXAM_VARIANTS,
+  MAX_QUESTION_DRAW,
   type ExamFormat,
   type QuestionSettings,
 } from '../model/exam-request.ts';
@@ -174,7 +175,7 @@ const KEY_EDITION_OPTIONS: readonly ChoiceOption<KeyEdition>[] = [
 
 /** Asks for the edition before the seed, because the seed of another edition would silently give another exam. */
 function RepeatFields() {
-  const seed = useExamStore((state) => state.request.seed);
+  const { seed, questions } = useExamStore((state) => state.request);
   const [keyEdition, setKeyEdition] = useState<KeyEdition>('');
   return (
     <details className="exam-repeat">
@@ -192,8 +193,32 @@ function RepeatFields() {
             onCommit={(value) => changeExamRequest({ seed: value })}
           />
         )}
+        {keyEdition === 'current' && questions.some(isGenerated) && <DrawFields questions={questions} />}
       </div>
     </details>
+  );
+}
+
+function DrawFields({ questions }: { readonly questions: readonly QuestionSettings[] }) {
+  return (
+    <div className="kit-stack-tight">
+      <div className="exam-draws">
+        {questions.map(
+          (question, index) =>
+            isGenerated(question) && (
+              <NumberField
+                key={index}
+                label={`Draw of question ${index + 1}`}
+                value={question.draw ?? 1}
+                min={1}
+                max={MAX_QUESTION_DRAW}
+                onCommit={(draw) => changeExamQuestion(index, { draw })}
+              />
+            ),
+        )}
+      </div>
+      <p className="kit-sentence">The answer key lists the draw of each question that you have redrawn.</p>
+    </div>
   );
 }
 

@@ -84,7 +84,7 @@ function QuestionControls({ index, settings }: { readonly index: number; readonl
   return (
     <div className="kit-stack">
       <div className="kit-row-wrap exam-question-bar">
-        <h4>{`Question ${index + 1}`}</h4>
+        <h4>{`Question ${index + 1}${draw > 1 ? `, draw ${draw}` : ''}`}</h4>
         <PointsField inline label="Points" value={points} onChange={(value) => change({ points: value ?? 1 })} />
         {table !== undefined ? (
           <Button size="sm" icon={Pencil} data-first={wasEdited ? '' : undefined} onClick={() => editCustomTable(index)}>

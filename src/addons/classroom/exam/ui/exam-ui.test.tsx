@@ -180,8 +180,27 @@ describe('exam form', () => {
     expect(useExamStore.getState().request.seed).toBe(7);
   });
 
+  it('shows the draw of a redrawn question, and repeats a question from its draw', async () => {
+    await renderForm();
+    const readTable = async (): Promise<string> => {
+      await waitFor(() => expect(useExamStore.getState().isPreviewStale).toBe(false));
+      return screen.getByRole('table').textContent;
+    };
+    click('Redraw question 1');
+    click('Redraw question 1');
+    const third = await readTable();
+    expect(screen.getByRole('heading', { level: 4 }).textContent).toBe('Question 1, draw 3');
+    act(() => changeExamQuestion(0, { draw: 1 }));
+    expect(await readTable()).not.toBe(third);
+    fireEvent.click(screen.getByRole('radio', { name: '3' }));
+    fireEvent.change(screen.getByLabelText('Draw of question 1'), { target: { value: '3' } });
+    fireEvent.blur(screen.getByLabelText('Draw of question 1'));
+    expect(await readTable()).toBe(third);
+  });
+
   it.each([
     ['Seed', '15697936599999'],
+    ['Draw of question 1', '0'],
     ['Variants', '0'],
     ['Points', 'many'],
   ])('saves nothing while the field %s has the text %j', async (label, value) => {

@@ -94,7 +94,7 @@ export const RAFT_POSSIBLE = defineTemplate<MisconceptionId>({
     const first: Distractor =
       term > lastTerm ? toLeaderDistractor(trunk, logs, term) : { log: trunk, reason, misconception: 'noUniqueEntries' };
     const toItem = (option: OptionLog): DraftItem => ({
-      label: option.log.join(' '),
+      label: formatTerms(option.log),
       claim: { kind: 'possible' },
       table: toRaftTable([...servers, { term, log: option.log }]),
       explain: () => option.reason,
@@ -108,6 +108,9 @@ export const RAFT_POSSIBLE = defineTemplate<MisconceptionId>({
   },
 });
 
+/** With only spaces between them, the terms would look like one number. */
+const formatTerms = (log: TermLog): string => log.join(', ');
+
 const explainFollowerLog = (term: number): string =>
   `${nodeName(HIDDEN_NODE)} may have received this log from the leader of term ${term}, and nothing since.`;
 
@@ -116,7 +119,7 @@ function toLeaderDistractor(log: TermLog, logs: readonly TermLog[], term: number
   const voters = votersFor([...logs, log], log);
   return {
     log: [...log, term],
-    reason: `With the log ${log.join(' ')}, ${nodeName(HIDDEN_NODE)} may have won term ${term}: ${describeShare(voters, HIDDEN_NODE)} could vote for it.`,
+    reason: `With the log “${formatTerms(log)}”, ${nodeName(HIDDEN_NODE)} may have won term ${term}: ${describeShare(voters, HIDDEN_NODE)} could vote for it.`,
     misconception: 'bestLogOnly',
   };
 }

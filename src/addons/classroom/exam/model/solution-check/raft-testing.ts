@@ -121,7 +121,7 @@ const CHECKS: readonly SentenceCheck<RaftCase>[] = [
     isTrue: (c, node) => +node === c.logs.length + 1 && termAt(c.log, c.log.length) === 1 && isPossible(c),
   },
   {
-    pattern: /^With the log ([\d ]+), n(\d) may have won term (\d+): (.+) could vote for it\.$/,
+    pattern: /^With the log “([\d, ]+)”, n(\d) may have won term (\d+): (.+) could vote for it\.$/,
     isTrue(c, entries, node, term, share) {
       const before = toLog(numbersIn(entries));
       const all = [...c.logs, before];
