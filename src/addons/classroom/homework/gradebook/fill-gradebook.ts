@@ -254,10 +254,11 @@ export function fillGradebook(
       edits.push({ row, column: feedbackIndex, text: toFeedbackHtml(feedbackOf(score), isUtf8) });
   }
   for (const [row, text] of gradeCells) edits.push({ row, column: column.index, text });
-  const commented = indexBy(scores, ({ name, comment }) => (comment.trim() === '' ? [] : [`${name}\n${comment}`]));
+  const submitterOf = ({ gradebookStudent, name }: Score): string => (gradebookStudent === null ? name : labelOf(gradebookStudent));
+  const commented = indexBy(scores, (score) => (score.comment.trim() === '' ? [] : [`${submitterOf(score)}\n${score.comment}`]));
   const commentsNotWritten = [...commented.values()].flatMap(([score]) => {
     const why = findCommentProblem(gradebook, settings, score!, counted.get(score!.gradebookStudent));
-    return why === '' ? [] : [{ student: score!.name, why }];
+    return why === '' ? [] : [{ student: submitterOf(score!), why }];
   });
   const notInGradebook = [...new Set(scoresByStudent.get(null)?.map(({ name }) => name))];
   const suggested = new Set(scores.map(({ suggestedStudent }) => suggestedStudent));

@@ -40,6 +40,12 @@ describe('a Moodle grading worksheet', () => {
       withoutSubmission: ['Ben Müller', 'Cem Kaya', 'Ada Lovelace (Participant 14)'],
     }));
 
+  it('lists each namesake whose comment is not written', () => {
+    const namesakes = [ADA, submission('Ada Lovelace', '14', MARKED)];
+    const { commentsNotWritten } = fill(WORKSHEET.replace('Dana Öz', 'Ada Lovelace'), namesakes, { feedbackIndex: null });
+    expect(commentsNotWritten.map(({ student }) => student)).toEqual(['Ada Lovelace (Participant 11)', 'Ada Lovelace (Participant 14)']);
+  });
+
   it('changes only in the grade and feedback cells of matched students', () => {
     const result = fill(WORKSHEET, [ADA, submission('Ben Müller', '12'), submission('Cem Kaya', '13'), submission('Eve Stray', '99')]);
     expect(result.text).toBe(
