@@ -102,8 +102,6 @@ export interface ExerciseStep {
   readonly situation: PracticeDecisionPoint;
   readonly decision: Decision;
   readonly questions: readonly PracticeQuestion[];
-  /** Explains what the simulated node did in this exercise step, and why. */
-  readonly description: string;
   /** The misconceptions that give a wrong answer in this step. */
   readonly misconceptions: readonly MisconceptionName[];
   /** Descriptions of the events that the node handled since the previous exercise step. */
@@ -168,7 +166,7 @@ function recordEvent(histories: NodeHistory[], level: PracticeLevel, record: Eve
   if (actor !== undefined) {
     const { text, topics } = describeEvent(record, world);
     const situation = toSituation(actor.before, record);
-    const point = situation && toDecisionPoint(level, situation, text);
+    const point = situation && toDecisionPoint(level, situation);
     if (point !== null) actor.decisionPoints.push(point);
     if (!topics.includes('heartbeat')) actor.eventTexts.push({ event: record.number, text });
   }
@@ -188,13 +186,13 @@ function toSituation({ status, node, disk }: SimNode<MultiPaxos>, record: EventR
   return { event: record.number, at: record.at, node, unsynced: records.slice(disk.durable), syncedPromise: synced.promised, input };
 }
 
-function toDecisionPoint(level: PracticeLevel, situation: PracticeDecisionPoint, description: string): DecisionPoint | null {
+function toDecisionPoint(level: PracticeLevel, situation: PracticeDecisionPoint): DecisionPoint | null {
   for (const decision of level.decisions) {
     const questions = QUESTIONS_BY_DECISION[decision](situation)?.filter(({ id }) => !level.omittedQuestions.includes(id));
     if (questions === undefined) continue;
     const correct = computeCorrectAnswers(situation, questions);
     const misconceptions = findExposedMisconceptions(situation, decision, questions, correct);
-    const step = { situation, decision, questions, description, misconceptions };
+    const step = { situation, decision, questions, misconceptions };
     const firstAnswer = correct[questions[0]!.id]!.join();
     return { ...step, firstAnswer, kind: kindOf(decision, questions, correct) };
   }
@@ -217,9 +215,9 @@ function kindOf(decision: string, questions: readonly PracticeQuestion[], correc
 }
 
 function toExerciseSteps(decisionPoints: readonly DecisionPoint[], { eventTexts }: NodeHistory): readonly ExerciseStep[] {
-  return decisionPoints.map(({ situation, decision, questions, description, misconceptions }, i) => {
+  return decisionPoints.map(({ situation, decision, questions, misconceptions }, i) => {
     const from = decisionPoints[i - 1]?.situation.event ?? situation.event;
     const eventsSince = eventTexts.filter((t) => t.event > from && t.event < situation.event).map((t) => t.text);
-    return { situation, decision, questions, description, misconceptions, eventsSince };
+    return { situation, decision, questions, misconceptions, eventsSince };
   });
 }

@@ -24,7 +24,9 @@ import { isSynced, slotsBetween } from './acceptor.ts';
 import { reportedVotesIn, isPendingCommand } from './proposer.ts';
 import {
   quoteCommand,
+  applicableQuestions,
   computeCorrectAnswers,
+  sameChoices,
   NONE_OF_THESE_CHOICE,
   incomingMessage,
   incomingSender,
@@ -263,4 +265,15 @@ export function explainAnswer({ situation: s, decision, questions }: ExerciseSte
   const explain = EXPLAINERS[decision][questionId.replace(/-\d+$/, '')]!;
   const correct = computeCorrectAnswers(s, questions);
   return explain({ s, self: formatAddress(s.node.id), questionId, correct, chosen: answers[questionId] ?? [] });
+}
+
+/** For answers that the rules allow, returns a sentence for each question that the simulated node answers differently. */
+export function describeOtherAllowedAnswers({ situation, questions }: ExerciseStep, answers: PracticeAnswers): string[] {
+  const simulated = computeCorrectAnswers(situation, questions);
+  return applicableQuestions(questions, answers).flatMap(({ id, prompt, choices }) => {
+    const own = simulated[id];
+    if (own === undefined || sameChoices(own, answers[id] ?? [])) return [];
+    const texts = choices.filter((choice) => own.includes(choice.id)).map(({ text }) => `“${text}”`);
+    return `The rules also allow another answer to “${prompt}” The simulator chooses ${texts.join(', ')}.`;
+  });
 }

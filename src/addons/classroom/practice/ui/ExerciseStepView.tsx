@@ -4,7 +4,7 @@ import { Check, X, HardDrive } from 'lucide-react';
 import { useEffect, useRef, useMemo, type KeyboardEvent } from 'react';
 import { Fact, TableHead, TextList } from '../../../../ui/kit/Lists.tsx';
 import type { PracticeExercise, ExerciseStep } from '../model/exercise.ts';
-import { applicableQuestions, computeCorrectAnswers, sameChoices, type PracticeAnswers, type PracticeQuestion } from '../model/decision.ts';
+import { applicableQuestions, type PracticeQuestion } from '../model/decision.ts';
 import { queueAnnouncement } from '../../../../ui/state/page/announcements.ts';
 import { openDialog } from '../../../../ui/state/ui-state.ts';
 import { AnswerList } from '../../../../ui/kit/AnswerList.tsx';
@@ -18,7 +18,7 @@ import {
   selectExerciseChoice,
   usePracticeStore,
 } from '../state/practice-store.ts';
-import { explainAnswer } from '../model/explanations.ts';
+import { describeOtherAllowedAnswers, explainAnswer } from '../model/explanations.ts';
 import { describeMessageFields, describeNodeKnowledge, type NodeKnowledge, type NodeFacts } from '../model/node-knowledge.ts';
 import { RuleDetails } from './RuleDetails.tsx';
 import { Status } from '../../../../ui/kit/Status.tsx';
@@ -105,8 +105,7 @@ function MoveFeedback({ step }: { readonly step: ExerciseStep }) {
       )}
       {stage === 'right' && (
         <p>
-          <Check className="kit-icon" aria-hidden /> <b>Correct.</b>{' '}
-          {differsFromEngine(answers, step) && `The rules allow your answer, but the simulator does this instead: ${step.description}`}
+          <Check className="kit-icon" aria-hidden /> <b>Correct.</b> {describeOtherAllowedAnswers(step, answers).join(' ')}
         </p>
       )}
       {isStepFinished(stage) && (
@@ -119,9 +118,6 @@ function MoveFeedback({ step }: { readonly step: ExerciseStep }) {
     </Status>
   );
 }
-
-const differsFromEngine = (answers: PracticeAnswers, { situation, questions }: ExerciseStep): boolean =>
-  Object.entries(computeCorrectAnswers(situation, questions)).some(([question, chosen]) => !sameChoices(chosen, answers[question] ?? []));
 
 export function ExerciseStepView({ exercise, step }: { readonly exercise: PracticeExercise; readonly step: ExerciseStep }) {
   const { answers, at } = usePracticeStore();
