@@ -101,6 +101,7 @@ describe('the palette’s entries', () => {
     ['Gains and risks of epoch batching', 'batching'],
     ['diffrence between acepted and chosen', 'one-value'],
     ['leader elec', 'elections'],
+    ['cluster size', 'phase-one'],
   ])('for “%s” have the lesson %s among the first three', (query, id) => {
     expect(findFirst(3, query)).toContain(`Lesson ${id}`);
   });
@@ -110,6 +111,7 @@ describe('the palette’s entries', () => {
     ['what is an epoch', 'batching', 'epochs'],
     ['background sync', 'sync-bottleneck', 'background'],
     ['do more nodes make it faster', 'phase-one', 'larger'],
+    ['cluster size', 'phase-one', 'larger'],
   ])('for “%s” have the lesson %s at its step %s among the first five', (query, id, stopId) => {
     const step = LESSONS.find((lesson) => lesson.id === id)!.stops.findIndex((stop) => stop.id === stopId) + 1;
     const results = searchPalette(ENTRIES, query).results.slice(0, 5);

@@ -33,7 +33,7 @@ export const STEP_QUESTIONS: Readonly<Record<string, Readonly<Record<string, str
     one: 'How many round trips and messages does a command take?',
     'two-leaders': 'Can two nodes both think that they are the leader?',
     'steps-down': 'How does an old leader find out that it was replaced?',
-    larger: 'Do more nodes make a cluster faster or slower, and does it scale?',
+    larger: 'Does the cluster size matter: do more nodes make it faster or slower, and does it scale?',
   },
   'leader-dies': {
     crash: 'How do the followers detect that the leader has crashed?',

@@ -21,3 +21,7 @@ it.each([
   expect(toStudentLesson(text)).not.toContain('SECRET');
   expect(parseLesson(toStudentLesson(text)).lesson).toEqual(lesson);
 });
+
+it('leaves no empty front matter if all of it was private', () => {
+  expect(toStudentLesson(`---\nsolution: SECRET\n---\n\n${LESSON}`)).toBe(LESSON);
+});
