@@ -88,14 +88,16 @@ const SubmissionPickers = () => (
 function IgnoredFilesTable({ files }: { readonly files: readonly RosterEntry[] }) {
   return (
     <div className="kit-table-frame grades-table" tabIndex={0} role="group" aria-label="Ignored files, table">
-      <table className="kit-table">
+      <table className="kit-table" role="table">
         <caption className="unseen">Files that do not affect a grade</caption>
         <TableHead columns={['Student or file', 'Ignored file and reason']} />
-        <tbody>
+        <tbody role="rowgroup">
           {files.map(({ id, student, path, refusal }) => (
-            <tr key={id}>
-              <th scope="row">{student || fileNameOf(path)}</th>
-              <td className="grades-file">
+            <tr key={id} role="row">
+              <th scope="row" role="rowheader">
+                {student || fileNameOf(path)}
+              </th>
+              <td role="cell" className="grades-file">
                 {refusal}
                 <small>{path}</small>
               </td>

@@ -18,10 +18,11 @@ export function GradesTable({ rows }: { readonly rows: readonly GradeRow[] }) {
   const goalLabels = describeGradingGoals(assignment ?? { goals: [] }, rows);
   return (
     <div className="kit-table-frame grades-table" tabIndex={0} role="group" aria-label="Students and goals, table">
-      <table className="kit-table">
+      {/* ARIA roles preserve the table semantics on phones, where CSS displays the rows as cards. */}
+      <table className="kit-table" role="table">
         <caption className="unseen">Which student reached which goal, and at what simulated time</caption>
         <TableHead columns={['Student', ...goalLabels, goalLabels.length === 0 && 'Result', 'Points', 'Actions', 'Notes']} />
-        <tbody>
+        <tbody role="rowgroup">
           {rows.map((row) => (
             <TableRow key={row.id} row={row} goals={goalLabels} isOpen={row.id === open?.id} />
           ))}
@@ -50,19 +51,21 @@ function sameProps(a: RowProps, b: RowProps): boolean {
 
 const TableRow = memo(function TableRow({ row, goals, isOpen }: RowProps) {
   return (
-    <tr data-open={isOpen || undefined} data-verdict={row.graded?.grade.verdict}>
-      <th scope="row" title={row.path}>
+    <tr role="row" data-open={isOpen || undefined} data-verdict={row.graded?.grade.verdict}>
+      <th scope="row" role="rowheader" title={row.path}>
         {row.name}
         {row.author !== '' && <small>name in the file: {row.author}</small>}
         {row.graded?.variantId !== undefined && <small>student ID {row.graded.variantId}</small>}
       </th>
       <GoalCells row={row} goals={goals} />
-      <td className="grades-points">
+      <td role="cell" className="grades-points" data-column="Points">
         {typeof row.score?.points === 'number' && `${row.score.points} of ${row.score.maxPoints}`}
         {(row.score?.pendingPoints ?? 0) > 0 && <small>answer not marked</small>}
       </td>
-      <td>{row.graded === null ? '' : <ActionCount graded={row.graded} />}</td>
-      <td className="grades-note">
+      <td role="cell" data-column="Actions">
+        {row.graded === null ? '' : <ActionCount graded={row.graded} />}
+      </td>
+      <td role="cell" className="grades-note">
         <Notes row={row} />
       </td>
     </tr>
@@ -74,13 +77,13 @@ function GoalCells({ row, goals }: { readonly row: GradeRow; readonly goals: rea
   const error = gradingErrorOf(row);
   if (error !== '')
     return (
-      <td colSpan={Math.max(1, goals.length)} className="grades-refused">
+      <td role="cell" colSpan={Math.max(1, goals.length)} className="grades-refused">
         {error}
       </td>
     );
   if (graded?.grade.verdict === 'manual')
     return (
-      <td colSpan={Math.max(1, goals.length)} className="grades-manual">
+      <td role="cell" colSpan={Math.max(1, goals.length)} className="grades-manual">
         <div className="kit-row">
           <p>
             <span className="grades-warning">Mark by hand.</span> {graded.grade.why}
@@ -91,8 +94,12 @@ function GoalCells({ row, goals }: { readonly row: GradeRow; readonly goals: rea
         </div>
       </td>
     );
-  if (goals.length === 0) return <td>Not graded yet</td>;
-  return goals.map((goal, i) => <td key={i}>{graded === null ? '…' : <GoalCell row={row} goal={goal} index={i} />}</td>);
+  if (goals.length === 0) return <td role="cell">Not graded yet</td>;
+  return goals.map((goal, i) => (
+    <td key={i} role="cell" data-column={goal}>
+      {graded === null ? '…' : <GoalCell row={row} goal={goal} index={i} />}
+    </td>
+  ));
 }
 
 function GoalCell({ row, goal, index }: { readonly row: GradeRow; readonly goal: string; readonly index: number }) {
