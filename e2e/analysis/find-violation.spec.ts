@@ -19,7 +19,7 @@ test('by keyboard: a rule is disabled, and a violation is found, shrunk, played 
 
   await test.step('choose the rule from the list', async () => {
     for (const _ of ['last seed', 'first seed', 'rule']) await keyboard.press('Shift+Tab');
-    await expect(drawer.getByRole('combobox', { name: 'Rule turned off' })).toBeFocused();
+    await expect(drawer.getByRole('combobox', { name: 'Bug', exact: true })).toBeFocused();
     await keyboard.press('Enter');
     await expect(page.getByRole('option', { name: /^Promise before sync/ })).toBeFocused();
     await keyboard.press('Home');
@@ -67,7 +67,7 @@ test('the result can be saved as a scenario that reproduces the violation', { ta
   await lab.openWorld(HEALTHY_SCENARIO);
   await page.keyboard.press('v');
   const drawer = lab.drawer('Random testing');
-  await drawer.getByRole('combobox', { name: 'Rule turned off' }).click();
+  await drawer.getByRole('combobox', { name: 'Bug', exact: true }).click();
   await page.getByRole('option', { name: /^Reply early/ }).click();
   await drawer.getByRole('button', { name: 'Find a violation', exact: true }).click();
   await expect(resultRegion(lab)).toBeVisible();
@@ -87,7 +87,7 @@ test(
     const checks = await lab.openDrawer('Invariants');
     await checks.getByRole('radio', { name: 'Random testing' }).click();
     const drawer = lab.drawer('Random testing');
-    await drawer.getByRole('combobox', { name: 'Rule turned off' }).click();
+    await drawer.getByRole('combobox', { name: 'Bug', exact: true }).click();
     await page.getByRole('option', { name: /^None/ }).click();
     const begin = drawer.getByRole('button', {
       name: 'Find a violation',
@@ -113,7 +113,7 @@ test('in the guided view, the search starts from the rule that is off, and its r
   await page.getByRole('button', { name: 'Guided view' }).click();
   await lab.command('Random testing');
   const drawer = lab.drawer('Random testing');
-  await expect(drawer.getByRole('combobox', { name: 'Rule turned off' })).toContainText('Own value');
+  await expect(drawer.getByRole('combobox', { name: 'Bug', exact: true })).toContainText('Own value');
   await drawer.getByRole('button', { name: 'Find a violation', exact: true }).click();
   await lab.waitForPlayAfter(() => drawer.getByRole('button', { name: 'Play the run' }).click());
   await lab.selectFastestAutomaticSpeed();

@@ -49,7 +49,7 @@ const INPUT_TEXTS: { readonly [Kind in InputKind]: InputTexts<InputOf<Kind>> } =
         : `${nodeName(node)}’s fsync latency is now ${formatExactDuration(micros)}.`,
   },
   'break-rule': {
-    action: ({ name }) => `Break the rule “${name}”`,
+    action: ({ name }) => `Break a rule with the bug “${name}”`,
     effect: ({ name }) => `From here on, the nodes skip one line of their rules (the switch “${name}”).`,
   },
   crash: { action: ({ node }) => `Crash ${nodeName(node)}`, effect: null },

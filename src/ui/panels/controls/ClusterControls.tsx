@@ -56,7 +56,7 @@ function RuleSwitches() {
     <Section title="Break a rule" note={REQUIRES_NEW_RUN_HINT}>
       <p className="controls-warning">
         <Hammer className="kit-icon" aria-hidden />
-        Each switch turns off a rule of {family}. The new run is not {family}, and can violate an invariant or stall.
+        Each switch adds a bug that turns off a rule of {family}. The new run is not {family}, and can violate an invariant or stall.
       </p>
       {repliesBeforeSync(config) && (
         <p className="kit-sentence">The fsync policy under Disks already breaks a rule: {protocolHelpOf(config).earlyReplies}.</p>

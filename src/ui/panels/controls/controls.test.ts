@@ -121,10 +121,10 @@ describe('the draft of a new world', () => {
     expect(describeDraftChanges(running, { fields: { nodes: 7, election: 'lazy' }, switches: ['amnesia'] })).toEqual([
       'nodes 7',
       'election lazy',
-      'the rule “Amnesia” off',
+      'with the bug “Amnesia”',
     ]);
     expect(describeDraftChanges({ ...running, switches: ['amnesia'] }, { fields: {}, switches: [] })).toEqual([
-      'the rule “Amnesia” on again',
+      'without the bug “Amnesia”',
     ]);
   });
 

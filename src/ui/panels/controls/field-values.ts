@@ -152,3 +152,7 @@ export function nodeSyncLatencies(
 
 /** Formats the name of a switch that disables a safety rule: `skip-phase-1` becomes `Skip Phase 1`. */
 export const formatRuleName = (name: AnyRuleSwitch): string => capitalize(name.replaceAll('-', ' ').replace('phase', 'Phase'));
+
+/** A switch is named after the bug that it introduces, such as “Skip Phase 1”, so a sentence must not call that name a rule. */
+export const nameBugs = (switches: readonly AnyRuleSwitch[]): string =>
+  `the ${switches.length === 1 ? 'bug' : 'bugs'} “${switches.map(formatRuleName).join('”, “')}”`;

@@ -3,7 +3,7 @@ import { create } from 'zustand';
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/types.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/config/fields.ts';
 import { allRuleSwitches, ruleSwitchesOf } from '../../../core/sim/config/switches.ts';
-import { formatRuleName, formatFieldValue, type FieldValue } from './field-values.ts';
+import { nameBugs, formatFieldValue, type FieldValue } from './field-values.ts';
 import { protocolUsesSetting, modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import type { AnyRuleSwitch } from '../../../core/sim/protocol/protocol-registry.ts';
 import { pluralize } from '../../../base/index.ts';
@@ -47,15 +47,12 @@ export function describeDraftChanges(running: WorldConfig, draft: ConfigDraft): 
   for (const [name, value] of Object.entries(draft.fields) as [ConfigFieldName, FieldValue][])
     if (value !== running[name]) changes.push(`${CONFIG_FIELDS[name].label.toLowerCase()} ${formatFieldValue(name, value)}`);
   const drafted = applyDraftToConfig(running, draft).switches;
-  const off = drafted.filter((s) => !running.switches.includes(s));
-  const on = running.switches.filter((s) => !drafted.includes(s));
-  if (off.length > 0) changes.push(`${formatRules(off)} off`);
-  if (on.length > 0) changes.push(`${formatRules(on)} on again`);
+  const added = drafted.filter((s) => !running.switches.includes(s));
+  const removed = running.switches.filter((s) => !drafted.includes(s));
+  if (added.length > 0) changes.push(`with ${nameBugs(added)}`);
+  if (removed.length > 0) changes.push(`without ${nameBugs(removed)}`);
   return changes;
 }
-
-const formatRules = (names: readonly AnyRuleSwitch[]): string =>
-  `the rule${names.length === 1 ? '' : 's'} ${names.map((name) => `“${formatRuleName(name)}”`).join(', ')}`;
 
 export function formatRunTitleFromConfig(config: WorldConfig): string {
   const { terms, hasLeader } = modeOf(config);

@@ -19,7 +19,7 @@ async function search(t: PageDriver, rule: RegExp, to = ''): Promise<Locator> {
   await t.open();
   await t.key('v');
   const drawer = t.page.locator('#drawer');
-  await selectOption(t, drawer.getByRole('combobox', { name: 'Rule turned off' }), rule);
+  await selectOption(t, drawer.getByRole('combobox', { name: 'Bug', exact: true }), rule);
   if (to !== '') await drawer.getByRole('textbox', { name: 'Last seed' }).fill(to);
   await drawer.getByRole('button', { name: 'Find a violation', exact: true }).click();
   return drawer;

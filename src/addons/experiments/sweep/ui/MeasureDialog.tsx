@@ -1,7 +1,7 @@
 // Sweep dialog: simulates a cluster for each value of one setting and compares the results with the performance model.
 import { ChartSpline, Square } from 'lucide-react';
 import { useRef } from 'react';
-import { formatDuration } from '../../../../base/index.ts';
+import { formatDuration, sameJson } from '../../../../base/index.ts';
 import { SEED_RULE_TEXT } from '../../../../core/metrics/seed-statistics.ts';
 import { configFieldLabel } from '../../../../core/narration/describe-input.ts';
 import { CONFIG_FIELDS, type ConfigFieldName, type WorldConfig } from '../../../../core/sim/index.ts';
@@ -11,7 +11,7 @@ import { Dialog } from '../../../../ui/kit/Dialog.tsx';
 import { focusInvalidField } from '../../../../ui/kit/Field.tsx';
 import { EmptyState } from '../../../../ui/kit/EmptyState.tsx';
 import { Status } from '../../../../ui/kit/Status.tsx';
-import { describeSetting, formatFieldValue } from '../../../../ui/panels/controls/field-values.ts';
+import { describeSetting, formatFieldValue, formatRuleName, nameBugs } from '../../../../ui/panels/controls/field-values.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { SWEEP_PRESETS, type SweepPreset } from '../model/sweep-options.ts';
 import {
@@ -137,14 +137,15 @@ const describeSettings = (base: WorldConfig, varied: ConfigFieldName): string =>
   `${[...SUMMARY_FIELDS_IF_SET.filter((f) => (base[f] ?? CONFIG_FIELDS[f].initial) !== CONFIG_FIELDS[f].initial), ...SUMMARY_FIELDS]
     .filter((f) => f !== varied)
     .map((f) => `${CONFIG_FIELDS[f].label.replace(/, all nodes$/, '')} ${formatFieldValue(f, base[f])}`)
+    .concat(base.switches.map((name) => `Bug “${formatRuleName(name)}”`))
     .join(' · ')}.`;
 
 /** Lists the previous sweep's differing settings, as in `, with Delay 10 ms, Clients 2`. Returns '' if none differ. */
 function describeDifference(then: WorldConfig, now: WorldConfig, varied: ConfigFieldName): string {
   const other = (Object.keys(CONFIG_FIELDS) as ConfigFieldName[]).filter((f) => f !== varied && f !== 'alpha' && then[f] !== now[f]);
-  return other.length === 0
-    ? ''
-    : `, with ${other.map((f) => `${configFieldLabel(f, termsOf(now))} ${formatFieldValue(f, then[f])}`).join(', ')}`;
+  const differences = other.map((f) => `${configFieldLabel(f, termsOf(now))} ${formatFieldValue(f, then[f])}`);
+  if (!sameJson(then.switches, now.switches)) differences.push(then.switches.length === 0 ? 'every rule on' : nameBugs(then.switches));
+  return differences.length === 0 ? '' : `, with ${differences.join(', ')}`;
 }
 
 /** The progress bar updates continuously; screen readers get one announcement per value. */

@@ -11,11 +11,12 @@ import {
 } from '../model/sweep-options.ts';
 import { sweepBaseOf, sweepValuesTextOf, toMeasurableConfig, updateSweepRequest, useSweepStore } from '../state/sweep-store.ts';
 import { changedConfigFields } from '../../../../core/scenario/config-change.ts';
-import { describeSetting, formatFieldValue } from '../../../../ui/panels/controls/field-values.ts';
+import { describeSetting, formatFieldValue, formatRuleName } from '../../../../ui/panels/controls/field-values.ts';
 import { Select, Segmented } from '../../../../ui/kit/ChoiceControls.tsx';
 import { NumberField, TextField } from '../../../../ui/kit/Field.tsx';
 import { protocolUsesSetting, termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import { configFieldLabel } from '../../../../core/narration/describe-input.ts';
+import { BugWarning } from './BugWarning.tsx';
 import { parseSweepValues, sweepValuesHint, displayUnitOf } from './values.ts';
 import { DEFAULT_PROTOCOL } from '../../../../core/sim/protocol/protocol-registry.ts';
 
@@ -45,6 +46,7 @@ export function MeasureForm({ run, onPreset }: MeasureFormProps) {
   const fields = SWEEPABLE_FIELDS.filter((field) => field === request.field || protocolUsesSetting({ protocol }, field));
   return (
     <div className="kit-sections">
+      <BugWarning config={base} />
       <section aria-label="Presets">
         <ul className="measure-questions">
           {SWEEP_PRESETS.map((preset) => (
@@ -115,12 +117,12 @@ function ValuesField({ field, text, disabled }: { readonly field: ConfigFieldNam
 }
 
 function formatSetting(config: WorldConfig, name: Exclude<keyof WorldConfig, 'rules' | 'engine'>): string {
-  if (name === 'switches') return config.switches.join(', ') || 'none';
+  if (name === 'switches') return config.switches.map(formatRuleName).join(', ') || 'none';
   if (name === 'nodeSyncMicros') return String(config.nodeSyncMicros.filter((micros) => micros !== null).length);
   return formatFieldValue(name, config[name] ?? CONFIG_FIELDS[name].initial);
 }
 
-const OTHER_SETTING_LABELS = { switches: 'Rules off', nodeSyncMicros: 'Nodes with their own fsync latency' };
+const OTHER_SETTING_LABELS = { switches: 'Bugs', nodeSyncMicros: 'Nodes with their own fsync latency' };
 
 /** Lists settings that a preset question or link overrides, where they differ from the run. */
 function SettingOverrides({ run }: { readonly run: WorldConfig }) {

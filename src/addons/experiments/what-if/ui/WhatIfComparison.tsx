@@ -12,14 +12,13 @@ import { clusterSizeCategory, useLayoutMode } from '../../../../ui/kit/layout-mo
 import { TableHead, TextList } from '../../../../ui/kit/Lists.tsx';
 import { Status } from '../../../../ui/kit/Status.tsx';
 import { TrafficBoard } from '../../../../ui/panels/cluster/TrafficBoard.tsx';
-import { formatFieldValue, formatRuleName } from '../../../../ui/panels/controls/field-values.ts';
+import { formatFieldValue, formatRuleName, nameBugs } from '../../../../ui/panels/controls/field-values.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import type { WhatIfViewModel } from '../job/what-if.ts';
 import { dualFrameSources, useDualPlayback } from '../state/dual-playback.ts';
 import { useWhatIf } from '../state/what-if.ts';
 import { ComparisonTimeline } from './ComparisonTimeline.tsx';
 import { DEFAULT_PROTOCOL } from '../../../../core/sim/protocol/protocol-registry.ts';
-import { labelBrokenRules } from './rule-label.ts';
 import { describeRuleSwitch } from '../../../../core/sim/config/switches.ts';
 
 export function WhatIfComparison({ result, change }: { readonly result: WhatIfViewModel; readonly change: ConfigChange }) {
@@ -56,7 +55,7 @@ export function WhatIfComparison({ result, change }: { readonly result: WhatIfVi
 function describeChange(change: ConfigChange, t: Terms): string {
   return (Object.entries(change) as [keyof ConfigChange, unknown][])
     .map(([name, value]) => {
-      if (name === 'switches') return change.switches!.length === 0 ? 'every rule is on' : labelBrokenRules(change.switches!);
+      if (name === 'switches') return change.switches!.length === 0 ? 'every rule is on' : `with ${nameBugs(change.switches!)}`;
       if (name === 'protocol') return termsOf({ protocol: change.protocol }).title;
       if (name === 'nodeSyncMicros') return 'different fsync latencies';
       return `${configFieldLabel(name, t).toLowerCase()} ${formatFieldValue(name as ConfigFieldName, value as string)}`;

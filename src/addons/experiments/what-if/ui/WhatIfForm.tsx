@@ -19,6 +19,7 @@ import {
   configFieldsInGroup,
   formatFieldValue,
   formatRuleName,
+  nameBugs,
   type ConfigFieldGroup,
   type FieldValue,
 } from '../../../../ui/panels/controls/field-values.ts';
@@ -28,7 +29,6 @@ import { formatConditionText, parseCondition } from '../../../../core/scenario/c
 import type { WhatIfActionDescription } from '../job/what-if.ts';
 import { IconButton } from '../../../../ui/kit/Button.tsx';
 import type { AnyRuleSwitch } from '../../../../core/sim/protocol/protocol-registry.ts';
-import { labelBrokenRules } from './rule-label.ts';
 
 const COMMON_FIELDS: readonly ConfigFieldName[] = ['protocol', 'syncMicros', 'delayMicros', 'window', 'nodes'];
 const GROUP_TITLES: Record<ConfigFieldGroup, string> = { cluster: 'Cluster', network: 'Network', disks: 'Disks', clients: 'Clients' };
@@ -85,7 +85,7 @@ function RuleSelect({ change, run, busy }: { readonly change: ConfigChange; read
   const options = [
     {
       value: UNCHANGED,
-      label: broken ? `Unchanged: ${labelBrokenRules(run.switches)}` : 'None: every rule is on, as in this run',
+      label: broken ? `Unchanged: with ${nameBugs(run.switches)}` : 'None: every rule is on, as in this run',
     },
     ...(broken ? [{ value: ALL_RULES, label: 'None: every rule is on' }] : []),
     ...ruleSwitchesOf(protocol).map((name) => ({
@@ -101,9 +101,9 @@ function RuleSelect({ change, run, busy }: { readonly change: ConfigChange; read
   };
   const sentence =
     value === UNCHANGED || value === ALL_RULES
-      ? 'Disables one rule of the protocol.'
+      ? 'Each bug turns off one rule of the protocol.'
       : describeRuleSwitch(protocol, value as AnyRuleSwitch);
-  return <Select label="Rule turned off" value={value} options={options} sentence={sentence} disabled={busy} onChange={choose} />;
+  return <Select label="Bug" value={value} options={options} sentence={sentence} disabled={busy} onChange={choose} />;
 }
 
 function AllSettings({ control }: { readonly control: (name: ConfigFieldName) => React.ReactNode }) {
@@ -152,7 +152,7 @@ function StartTimeSelect({ change, run, busy }: { readonly change: ConfigChange;
 
 function labelOfBlockingField(name: keyof ConfigChange | undefined): string {
   if (name === undefined || name === 'nodeSyncMicros') return '';
-  return name === 'switches' ? 'A rule' : `“${CONFIG_FIELDS[name].label}”`;
+  return name === 'switches' ? 'A bug' : `“${CONFIG_FIELDS[name].label}”`;
 }
 
 const SMALL_BUTTON = { variant: 'quiet', size: 'sm' } as const;

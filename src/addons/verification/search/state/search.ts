@@ -182,7 +182,7 @@ export function downloadCounterexample(): void {
 
 export async function copyCounterexample(): Promise<void> {
   const scenario = useRandomSearch.getState().result?.play?.scenario ?? '';
-  const hint = 'Paste it into a file, and run it with npm run synod -- run FILE.';
+  const hint = 'Paste it into a file, and run it with “synod run FILE”.';
   if (await copyWithNotice(scenario, 'copied', 'The scenario is copied', hint)) return;
   const text = 'The browser blocked access to the clipboard. Save the scenario as a file instead.';
   showNotice({ id: 'copied', tone: 'error', title: 'The scenario was not copied', text });

@@ -184,10 +184,8 @@ function SearchForm({ search }: { readonly search: RandomSearchState }) {
       <p className="kit-sentence">
         Each seed runs random clusters with random faults{modeOf(request).hasLog && !testsCode && ', and continues from rare states'}. The
         first run that violates an invariant is minimized so that you can play it. The same seeds always give the same result.
-        {hasRuleCode && !testsCode && (
-          <b> These clusters use the built-in rules. To test your code, select Paxos with no rule turned off.</b>
-        )}
-        {hasSeveralRulesOff && <b> This run has several rules turned off, but these clusters turn off only the rule below.</b>}
+        {hasRuleCode && !testsCode && <b> These clusters use the built-in rules. To test your code, select Paxos and no bug.</b>}
+        {hasSeveralRulesOff && <b> This run has several bugs, but these clusters have only the one below.</b>}
       </p>
       <Segmented
         label="Protocol"
@@ -197,7 +195,7 @@ function SearchForm({ search }: { readonly search: RandomSearchState }) {
         onChange={(value) => updateRandomSearchRequest(modes[Number(value)]!.config)}
       />
       <Select
-        label="Rule turned off"
+        label="Bug"
         value={request.switchName ?? NONE}
         options={ruleOptionsOf(request, canTestCode)}
         disabled={busy}

@@ -133,7 +133,8 @@ export function NoViolationCard({ result, query }: { readonly result: RandomSear
       )}
       {query.rules === undefined && (
         <p className="kit-sentence">
-          To run this test from the command line: <code>{commandWords.flatMap((word, i) => [' ', <span key={i}>{word}</span>])}</code>
+          To run this test in a checkout of Synod’s source:{' '}
+          <code>{commandWords.flatMap((word, i) => [' ', <span key={i}>{word}</span>])}</code>
         </p>
       )}
     </section>
