@@ -1,17 +1,14 @@
 // @vitest-environment happy-dom
 // @module-tag slow
-// Reopens runs and assignments by every route. A restart keeps only the browser's storage: the modules, the engine and the tab are new.
+// Reopens runs and assignments by every route.
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { makeRandomStream, parseFragment, pickRandom, randomBelow, shuffled } from '../base/index.ts';
+import { makeRandomStream, pickRandom, randomBelow, shuffled } from '../base/index.ts';
 import { seedRangesByTier } from '../base/tier-testing.ts';
 import type { CourseItem } from '../addons/classroom/learn/model/course.ts';
-import type { UpdateChoice } from '../addons/classroom/learn/state/update-prompt.ts';
-import { makeHost } from '../runtime/host/host.ts';
 import type { RunViewModel } from '../runtime/host/protocol.ts';
 import { HostTestPage } from '../runtime/host/testing.ts';
-import { openBrowserRunLibrary } from '../runtime/storage/browser.ts';
-import type { WorkerLike } from '../ui/state/engine/engine-client.ts';
-import { openNewTab, resetBrowserProfile } from '../ui/state/persistence/storage-testing.ts';
+import { resetBrowserProfile } from '../ui/state/persistence/storage-testing.ts';
+import { quitBrowser, restartBrowser, type Browser } from './browser-testing.ts';
 
 const START = 'cluster 5 exact election=lazy\ntimeout n1\nrun until leader n1\ncommand x=1\nrun until applied 1 everywhere\n';
 const TASK = `title Elect n5\nquestion Who leads?\ngoal leader n5\nfrom below\n${START}`;
@@ -27,92 +24,8 @@ async function publish(text: string, ...captions: string[]): Promise<string> {
   return (await page.request('save')).text;
 }
 
-function makeWorker(): WorkerLike {
-  let isAlive = true;
-  const host = makeHost({
-    openLibrary: openBrowserRunLibrary,
-    post: (data) => worker.onmessage?.({ data } as MessageEvent),
-    now: () => 0,
-    sleep: () => new Promise((resolve) => setImmediate(resolve)),
-    failed: (error) => expect.unreachable(String(error)),
-  });
-  const worker: WorkerLike = {
-    postMessage: (message) => void setImmediate(() => isAlive && host.receive(message)),
-    terminate: () => void (isAlive = false),
-    onmessage: null,
-    onerror: null,
-  };
-  return worker;
-}
-
-let quit: () => Promise<void> = () => Promise.resolve();
-
-async function restartBrowser() {
-  await quit();
-  openNewTab();
-  vi.resetModules();
-  await import('../protocols/register/all.ts');
-  const jobs = await import('./jobs.ts');
-  (await import('../runtime/jobs/testing.ts')).serveJobsInProcess({ ...jobs.WORKER_JOB_LOADERS, ...jobs.STORAGE_JOB_LOADERS });
-  const modules = {
-    ...(await import('./router.ts')),
-    ...(await import('./url-sync.ts')),
-    ...(await import('../addons/classroom/learn/state/update-prompt.ts')),
-    ...(await import('../addons/classroom/lessons/state/run-origins.ts')),
-    ...(await import('../features/runs/state/stored-runs.ts')),
-    ...(await import('../ui/state/content/content.ts')),
-    ...(await import('../ui/state/engine/connect.ts')),
-    ...(await import('../ui/state/engine/engine-client.ts')),
-    ...(await import('../ui/state/engine/run-state.ts')),
-    ...(await import('../ui/state/lecture/open-question.ts')),
-    ...(await import('../ui/state/runs/open-file.ts')),
-    ...(await import('../ui/state/runs/open-run.ts')),
-    ...(await import('../ui/state/runs/tab-state.ts')),
-    ...(await import('../ui/state/sharing/share-link.ts')),
-    ...(await import('../ui/state/ui-state.ts')),
-  };
-  const { engine, useRunState, contentStore } = modules;
-  await (await import('./features.ts')).startFeatures();
-  await modules.connectEngine(makeWorker, { title: 'First visit', scenario: 'cluster 3' });
-  await engine.request('digest');
-  const run = (): RunViewModel => useRunState.getState().run!;
-  quit = async () => {
-    quit = () => Promise.resolve();
-    await engine.request('digest');
-    modules.rememberLeftRun(run(), true);
-    engine.end();
-    await contentStore.sync();
-  };
-  return {
-    ...modules,
-    run,
-    notice: () => useRunState.getState().notices.at(-1),
-    titles: async () => (await engine.request('runs')).map(({ title }) => title).filter((title) => title !== 'First visit'),
-    follow: (address: string) => modules.navigate(parseFragment(address)),
-    /** Fails unless the page asks for exactly this choice. */
-    async openFile(text: string, choice?: UpdateChoice): Promise<void> {
-      let wasAsked = false;
-      const stop = modules.useUpdatePrompt.subscribe(({ question }) => {
-        wasAsked ||= question !== null;
-        question?.answer(choice ?? 'cancel');
-      });
-      const { ok } = await modules.openTraceFile(new File([text], 'file'));
-      stop();
-      expect({ wasAsked, ok }).toEqual({ wasAsked: choice !== undefined, ok: choice !== 'cancel' });
-    },
-    write: (notes: string, title = run().title) => engine.request('about', { title, author: 'Ada', notes }),
-    async workAndPlace() {
-      const { digest, event } = await engine.request('digest');
-      const { id, notes, acts, branches } = run();
-      const step = useRunState.getState().frame!.board?.step;
-      return { id, notes, acts, branch: branches.find(({ current }) => current)!.id, event, step: [step?.event, step?.index], digest };
-    },
-  };
-}
-type Browser = Awaited<ReturnType<typeof restartBrowser>>;
-
 beforeEach(resetBrowserProfile);
-afterEach(() => quit());
+afterEach(() => quitBrowser());
 
 const MOVES = {
   next: ({ engine }: Browser) => engine.request('show-step', { to: 'next' }),
@@ -166,7 +79,7 @@ async function expectSameWorkByEveryRoute(seed: number): Promise<void> {
     expect(await browser.workAndPlace(), `seed ${seed}, ${route}`).toEqual(left);
     expect(await browser.titles(), `seed ${seed}, ${route}`).toHaveLength(count);
   }
-  await quit();
+  await quitBrowser();
 }
 
 for (const { seeds, label, tags } of seedRangesByTier({ slow: 1, soak: 12 }))

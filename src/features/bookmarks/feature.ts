@@ -4,10 +4,11 @@ import type { Feature } from '../../ui/state/feature-registry.ts';
 import { BookmarkSlot } from '../../ui/panels/guided/Explanation.tsx';
 import { isRunEditable, opensDrawer } from '../../ui/state/controls/commands.ts';
 import { lazyComponent } from '../../ui/state/page/lazy-component.ts';
+import { findFormatTag } from '../../core/syntax/detect-format.ts';
 
 export const bookmarksManifest: Feature<{
   drawers: 'notes';
-  commands: 'notes' | 'bookmark' | 'bookmarkNext' | 'bookmarkBack';
+  commands: 'notes' | 'addToLecture' | 'bookmark' | 'bookmarkNext' | 'bookmarkBack';
 }> = {
   drawers: {
     notes: {
@@ -21,6 +22,11 @@ export const bookmarksManifest: Feature<{
       tooltip: 'Select steps, and add captions, questions and private notes.',
       menu: { name: 'Teach', order: 10 },
       ...opensDrawer('notes'),
+    },
+    addToLecture: {
+      label: 'Add this run to a lecture',
+      keywords: 'parts several runs class',
+      run: async () => (await import('./state/add-to-lecture.ts')).addToOpenLecture(),
     },
     bookmark: {
       label: 'Add this step to the lecture',
@@ -44,6 +50,8 @@ export const bookmarksManifest: Feature<{
       run: async () => (await import('./state/bookmarks.ts')).goToAdjacentBookmark(-1),
     },
   },
+  importText: async (name, text) =>
+    findFormatTag(text) === 'lecture' ? (await import('../../ui/state/lecture/open-lecture-file.ts')).openLectureText(name, text) : null,
   CaptionEditor: lazyComponent(async () => (await import('./ui/CaptionEditor.tsx')).CaptionEditor),
   BoardHint: BookmarkSlot,
 };

@@ -4,6 +4,8 @@ import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { Section } from '../../../ui/kit/Panel.tsx';
 import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
 import { useStorageStatus, type StorageStatus } from '../../../ui/state/persistence/storage-status.ts';
+import { useOpenPart } from '../../../ui/state/lecture/open-lecture.ts';
+import { LectureParts } from './LectureParts.tsx';
 import { StepSelection } from './StepSelection.tsx';
 import { useRunMetadataForm, type RunMetadataFields } from './use-run-metadata-form.ts';
 import './notes.css';
@@ -18,13 +20,21 @@ const STORAGE_NOTES: Readonly<Record<StorageStatus, string | undefined>> = {
 
 export function NotesDrawer() {
   const run = useRunState((s) => s.run);
-  // The key resets the form when another run opens, so that unsaved text never ends up in the wrong run.
-  return run && <LectureForm key={run.session} run={run} />;
+  return (
+    run && (
+      <div className="notes">
+        <LectureParts />
+        {/* The key resets the form when another run opens, so that unsaved text never ends up in the wrong run. */}
+        <LectureForm key={run.session} run={run} />
+      </div>
+    )
+  );
 }
 
 function LectureForm({ run }: { readonly run: RunViewModel }) {
   const { values, change, commit } = useRunMetadataForm(run);
   const storageStatus = useStorageStatus();
+  const part = useOpenPart();
   const { readOnly } = run;
   const field = (name: keyof RunMetadataFields) => ({
     value: values[name],
@@ -33,8 +43,8 @@ function LectureForm({ run }: { readonly run: RunViewModel }) {
     onChange: (e: { readonly currentTarget: { readonly value: string } }) => change({ [name]: e.currentTarget.value }),
   });
   return (
-    <div className="notes">
-      <TextField label="Title" maxLength={200} {...field('title')} />
+    <>
+      <TextField label={part === null ? 'Title' : `Title of part ${part.index + 1}`} maxLength={200} {...field('title')} />
       <StepSelection run={run} />
       <Section title="About this run" note={readOnly ? 'read-only in this tab' : STORAGE_NOTES[storageStatus]}>
         <TextField label="Author" maxLength={200} placeholder="Your name" {...field('author')} />
@@ -47,6 +57,6 @@ function LectureForm({ run }: { readonly run: RunViewModel }) {
         />
         {values.privateNotes !== undefined && <TextArea label="Private notes" rows={3} maxLength={20_000} {...field('privateNotes')} />}
       </Section>
-    </div>
+    </>
   );
 }

@@ -1,4 +1,4 @@
-// "Back up everything" and restore: all runs, lessons, answers and preferences in one file.
+// "Back up everything" and restore: all runs, lectures, lessons, answers and preferences in one file.
 import { create } from 'zustand';
 import { sameJson, formatWordList, pluralize } from '../../../base/index.ts';
 import { dismissNotice, showNotice } from '../../../ui/state/page/notices.ts';
@@ -6,6 +6,7 @@ import { MAX_BACKUP_BYTES, readBackup, writeBackup, type BackupFileContents } fr
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import {
   contentIdFromKey,
+  contentItemsOfKind,
   isValidContentItem,
   uniqueLessonKey,
   contentKindFromKey,
@@ -20,6 +21,8 @@ import { listDrafts, restoreDrafts } from '../../../ui/state/persistence/form-dr
 import type { JobResult } from '../../../runtime/jobs/job.ts';
 import { exportStoredRuns, importStoredRuns } from './run-storage.ts';
 import { useRunState } from '../../../ui/state/engine/run-state.ts';
+import { currentSite } from '../../../ui/state/runs/tab-state.ts';
+import { listLecturesToRestore } from './restore-lectures.ts';
 
 export const useBackupStatus = create<{ readonly busy: boolean }>()(() => ({ busy: false }));
 
@@ -36,13 +39,17 @@ async function whileBusy<T>(title: string, task: () => Promise<T>): Promise<T> {
   }
 }
 
+/** A backup has the runs of only this site. */
+const isLectureOfOtherSite = (key: string, value: unknown): boolean =>
+  contentKindFromKey(key) === 'lecture' && (value as ContentItem<'lecture'>).site !== currentSite();
+
 export const backUpEverything = (): Promise<void> =>
   whileBusy('Backing up', async () => {
     // Flush pending storage writes: the engine replies only after it has stored the results of all earlier requests.
     await engine.request('digest').catch(() => null);
     const [exported, synced] = await Promise.all([exportStoredRuns(null), contentStore.load()]);
     const runs = exported.records;
-    const items = [...contentStore.items].filter(([key, value]) => isValidContentItem(key, value));
+    const items = [...contentStore.items].filter(([key, value]) => isValidContentItem(key, value) && !isLectureOfOtherSite(key, value));
     const drafts = listDrafts();
     const file = writeBackup({ runs, items, drafts, preferences: pickCrossTabPreferences(useUiState.getState()) });
     if (file.size > MAX_BACKUP_BYTES) {
@@ -71,12 +78,15 @@ export const restoreBackup = (file: Blob, name: string): Promise<string | null> 
     const problems = damaged === 0 ? [] : [`Skipped ${pluralize(damaged, 'damaged item')}.`];
     await contentStore.sync();
     const before = contentStore.items;
-    if (!(await contentStore.import(remapLessonIds(items))))
+    if (!(await contentStore.import(remapLessonIds(items.filter(([key]) => contentKindFromKey(key) !== 'lecture')))))
       problems.push('The lessons and answers could not be stored. Keep the backup file.');
     const changed = [...contentStore.items].filter(([key, value]) => isValidContentItem(key, value) && !sameJson(before.get(key), value));
     useUiState.setState({ ...preferences, ...pickCrossTabPreferences(readPreferences()) });
     const imported = runs.length === 0 ? null : await restoreRuns(runs);
     problems.push(...(imported?.problems ?? []));
+    const lectures = listNewLectures(items, imported);
+    if (lectures.length > 0 && !(await contentStore.import(lectures)))
+      problems.push('The lectures could not be stored. Keep the backup file.');
     if (imported !== null && imported.sourceSite !== null) {
       const backup = { site: imported.sourceSite, storedIds: imported.storedIds, items: new Map(items) };
       for (const onBackupRestored of listFeatureHooks('onBackupRestored')) await onBackupRestored(backup);
@@ -84,7 +94,7 @@ export const restoreBackup = (file: Blob, name: string): Promise<string | null> 
     const restoredDrafts = restoreDrafts(drafts);
     if (restoredDrafts.skipped > 0)
       problems.push('A form has another draft in this browser, or the storage is full. Keep the backup file for its draft.');
-    const added = describe(imported?.added ?? 0, changed, restoredDrafts.added);
+    const added = describe(imported?.added ?? 0, [...changed, ...lectures], restoredDrafts.added);
     const changes = [
       added !== '' && `Added ${added}.`,
       imported !== null && imported.extended > 0 && `Added the later events of ${pluralize(imported.extended, 'run')}.`,
@@ -112,6 +122,12 @@ async function restoreRuns(records: readonly unknown[]): Promise<JobResult<'impo
   return { ...imported, problems: [...imported.problems, ...inUse] };
 }
 
+function listNewLectures(items: BackupFileContents['items'], imported: JobResult<'importRuns'> | null): BackupFileContents['items'] {
+  const storedIds = imported?.storedIds ?? new Map<string, string>();
+  const target = { site: currentSite(), storedIds, existing: contentItemsOfKind(contentStore.items, 'lecture') };
+  return listLecturesToRestore(contentItemsOfKind(new Map(items), 'lecture'), target).map(([id, lecture]) => [`lecture/${id}`, lecture]);
+}
+
 /** If a restored lesson gets a new ID because a different lesson has its ID, moves its saved answers to the new ID. */
 function remapLessonIds(items: BackupFileContents['items']): BackupFileContents['items'] {
   const ids = new Map<string, string>();
@@ -126,14 +142,16 @@ function remapLessonIds(items: BackupFileContents['items']): BackupFileContents[
 
 function describe(runs: number, items: BackupFileContents['items'], formDrafts: number): string {
   const lessons = items.filter(([key]) => contentKindFromKey(key) === 'lesson').length;
+  const lectures = items.filter(([key]) => contentKindFromKey(key) === 'lecture').length;
   const drafts = items.filter(([key]) => contentKindFromKey(key) === 'code').length;
   const marks = items.filter(([key]) => ['mark', 'gradebook'].includes(contentKindFromKey(key))).length;
   const parts = [
     runs > 0 && pluralize(runs, 'run'),
+    lectures > 0 && pluralize(lectures, 'lecture'),
     lessons > 0 && pluralize(lessons, 'lesson'),
     marks > 0 && 'your marks of submissions',
     drafts > 0 && 'your code',
-    items.length > lessons + marks + drafts && 'your progress',
+    items.length > lectures + lessons + marks + drafts && 'your progress',
     formDrafts > 0 && pluralize(formDrafts, 'draft'),
   ];
   return parts.some(Boolean) ? formatWordList(parts.filter((part) => part !== false)) : '';

@@ -10,22 +10,41 @@ import { openStoredRun } from '../../../ui/state/runs/open-run.ts';
 import { announceRunChange, queryOtherTabs } from '../../../ui/state/runs/other-tabs.ts';
 import { exportStoredRuns, importStoredRuns } from './run-storage.ts';
 import { formatRunTitle } from '../../../core/history/run-annotations.ts';
+import { takeOutPart } from '../../../ui/state/lecture/edit-lecture.ts';
+import { setPartTitles } from '../../../ui/state/lecture/follow-stored-lecture.ts';
+import { listLecturesWithRun } from '../../../ui/state/lecture/stored-lectures.ts';
+import { findRunSource } from '../../../ui/state/runs/run-sources.ts';
 
 interface StoredRunsState {
   /** Null until the list of stored runs has been loaded for the first time. */
   readonly runs: readonly StoredRunSummary[] | null;
+  /** The IDs of the runs that still equal the file or link from which they came. */
+  readonly unchanged: ReadonlySet<string>;
   /** Time of the last fetch, in ms since the Unix epoch. */
   readonly fetchedAt: number;
   /** ID of the run with an operation in progress. */
   readonly busy: string | null;
 }
 
-export const useStoredRuns = create<StoredRunsState>()(() => ({ runs: null, fetchedAt: 0, busy: null }));
+export const useStoredRuns = create<StoredRunsState>()(() => ({ runs: null, unchanged: new Set(), fetchedAt: 0, busy: null }));
 
 export async function refreshStoredRuns(): Promise<void> {
   queryOtherTabs();
   const runs = await requestOrShowError('The list of runs cannot be read', () => engine.request('runs'));
-  if (runs !== null) useStoredRuns.setState({ runs, fetchedAt: Date.now() });
+  if (runs === null) return;
+  setPartTitles(runs);
+  useStoredRuns.setState({ runs, unchanged: await findUnchangedCopies(runs), fetchedAt: Date.now() });
+}
+
+async function findUnchangedCopies(runs: readonly StoredRunSummary[]): Promise<ReadonlySet<string>> {
+  const unchanged = new Set<string>();
+  for (const { id, touched, attempt } of runs) {
+    // An assignment without work has the checksum '', wherever it came from.
+    const original = findRunSource(id)?.file?.work ?? (attempt && '');
+    if (touched && original !== undefined && original === (await engine.request('identify-work', { run: id }).catch(() => null)))
+      unchanged.add(id);
+  }
+  return unchanged;
 }
 
 async function withRunBusy<T>({ id }: StoredRunSummary, operation: () => Promise<T>): Promise<T> {
@@ -66,19 +85,24 @@ async function deleteRun(run: StoredRunSummary, records: readonly unknown[]): Pr
   const removed = await requestOrShowError('The run was not deleted', () => engine.request('remove-run', { run: run.id }).then(() => true));
   if (removed === null) return;
   announceRunChange();
+  const restoreParts = listLecturesWithRun(run.id).map(({ id }) => takeOutPart(id, run.id));
+  const undo = (): void => void undoRemoval(run, records, restoreParts);
   showNotice({
     id: `deleted:${run.id}`,
     title: 'The run was deleted',
     text: `“${formatRunTitle(run.title)}”.`,
-    action: records.length === 0 ? undefined : { label: 'Undo', run: () => void undoRemoval(run, records) },
+    action: records.length === 0 ? undefined : { label: 'Undo', run: undo },
   });
 }
 
-async function undoRemoval(run: StoredRunSummary, records: readonly unknown[]): Promise<void> {
+async function undoRemoval(run: StoredRunSummary, records: readonly unknown[], restoreParts: readonly (() => void)[]): Promise<void> {
   const [problem] = (await importStoredRuns(records)).problems;
   announceRunChange();
-  if (problem === undefined) return refreshStoredRuns();
-  const action = { label: 'Try again', run: () => void undoRemoval(run, records) };
+  if (problem === undefined) {
+    for (const restorePart of restoreParts) restorePart();
+    return refreshStoredRuns();
+  }
+  const action = { label: 'Try again', run: () => void undoRemoval(run, records, restoreParts) };
   showNotice({ id: `deleted:${run.id}`, tone: 'error', title: 'The run was not restored', text: problem, action });
 }
 

@@ -23,12 +23,18 @@ import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
 import { RenameField } from '../../../ui/panels/timeline/RenameField.tsx';
-import { formatDuration, pluralize } from '../../../base/index.ts';
+import { capitalize } from '../../../base/index.ts';
 import { formatRunTitle } from '../../../core/history/run-annotations.ts';
-import { formatBytes } from '../../../ui/kit/format.ts';
+import { useContentItems } from '../../../ui/state/content/content.ts';
+import { formatLectureTitle, listLecturesWithRun, listStoredLectures } from '../../../ui/state/lecture/stored-lectures.ts';
+import { describeAmongNamesakes, describeParts, describeRunDates, describeRunRetention, describeRunSize } from './describe-stored-run.ts';
+import { LectureList } from './LectureList.tsx';
 import './runs.css';
 
+const usePartsText = (run: string): string => describeParts(run, listLecturesWithRun(run, useContentItems().items));
+
 function DeleteRunDialog({ run, onDone }: { readonly run: StoredRunSummary; readonly onDone: () => void }) {
+  const parts = usePartsText(run.id);
   const remove = (): void => {
     onDone();
     void deleteRunWithUndo(run);
@@ -41,7 +47,7 @@ function DeleteRunDialog({ run, onDone }: { readonly run: StoredRunSummary; read
     <Dialog
       onClose={onDone}
       title={`Delete “${formatRunTitle(run.title)}”?`}
-      text={`${run.touched ? 'Your changes are deleted with the run. ' : ''}You can undo this right after deleting. To open the run again later, save it as a file.`}
+      text={`${parts && `This run is ${parts}. Deleting it removes that part. `}${run.touched ? 'Your changes are deleted with the run. ' : ''}You can undo this right after deleting. To open the run again later, save it as a file.`}
       actions={
         <>
           <Button onClick={onDone}>Cancel</Button>
@@ -71,10 +77,11 @@ export function RunsDrawer() {
   const [deleting, setDeleting] = useState<StoredRunSummary | null>(null);
   useEffect(() => {
     if (ready && !busy) void refreshStoredRuns();
-  }, [ready, busy, open?.id, open?.title]);
+  }, [ready, busy, open?.id, open?.title, open?.acts]);
   // For the open run, use the live title and length, which are newer than the stored values.
   const runs = (storedRuns ?? []).map((r) => (r.id === open?.id ? { ...r, title: open.title, events: open.tipEvent, at: open.tipAt } : r));
-  const found = filterRunsByTitle(runs, search);
+  const found = runs.filter(({ title }) => matchesSearch(formatRunTitle(title), search));
+  const lectures = listStoredLectures(useContentItems().items).filter((lecture) => matchesSearch(formatLectureTitle(lecture), search));
   return (
     <div className="kit-stack-loose">
       <p className="runs-intro">
@@ -89,7 +96,7 @@ export function RunsDrawer() {
         <Button
           icon={Archive}
           aria-disabled={busy || undefined}
-          tooltip="Save all runs, lessons and answers as one file"
+          tooltip="Save all runs, lectures, lessons and answers as one file"
           onClick={() => void (busy || backUpEverything())}
         >
           Back up everything
@@ -110,7 +117,7 @@ export function RunsDrawer() {
       {storedRuns?.length === 0 && (
         <EmptyState icon={FolderClock} title="No runs yet" text="Open a scenario or a lesson, and its run will appear here." />
       )}
-      {runs.length > 0 && found.length === 0 && (
+      {runs.length > 0 && found.length + lectures.length === 0 && (
         <EmptyState
           title="No matching runs"
           action={
@@ -120,14 +127,15 @@ export function RunsDrawer() {
           }
         />
       )}
+      {lectures.length > 0 && <LectureList lectures={lectures} />}
       <ul className="kit-stack" aria-label="My runs">
         {found.map((run) => (
-          <RunCard key={run.id} run={run} open={run.id === open?.id} onDelete={() => setDeleting(run)} />
+          <RunCard key={run.id} run={run} runs={runs} open={run.id === open?.id} onDelete={() => setDeleting(run)} />
         ))}
       </ul>
       {runs.length > 0 && (
         <p className="runs-intro">
-          Synod removes older, unmodified runs of built-in scenarios.{' '}
+          Synod removes older, unmodified runs of built-in scenarios, unless they are parts of a lecture.{' '}
           {storageStatus === 'stored' && describeStoragePersistence(persistence)}
         </p>
       )}
@@ -138,19 +146,23 @@ export function RunsDrawer() {
 
 interface RunCardProps {
   readonly run: StoredRunSummary;
+  readonly runs: readonly StoredRunSummary[];
   /** Whether this run is open in this tab. */
   readonly open: boolean;
   readonly onDelete: () => void;
 }
 
 /** An entry in the list of runs. Clicking opens the run, and its title can be edited in place. */
-function RunCard({ run, open, onDelete }: RunCardProps) {
+function RunCard({ run, runs, open, onDelete }: RunCardProps) {
   const openInOtherTab = useOtherTabs((o) => o.openRuns.some(({ id }) => id === run.id));
   const isOwnedByOtherTab = useOtherTabs((o) => o.openRuns.some(({ id, readOnly }) => id === run.id && !readOnly));
   const isReadOnly = useRunState((s) => open && s.run?.readOnly === true);
   const busy = useStoredRuns((r) => r.busy === run.id);
   const now = useStoredRuns((r) => r.fetchedAt);
   const isStored = useStorageStatus() === 'stored';
+  const isUnchanged = useStoredRuns((r) => r.unchanged.has(run.id));
+  const parts = usePartsText(run.id);
+  const identity = describeAmongNamesakes(run, runs, now);
   const [renaming, setRenaming] = useState(false);
   const title = formatRunTitle(run.title);
   const handleOpen = async (): Promise<void> => {
@@ -178,9 +190,12 @@ function RunCard({ run, open, onDelete }: RunCardProps) {
           <span className="run-name">{title}</span>
           {(open || openInOtherTab) && <span className="kit-current-badge">{open ? 'open' : 'in another tab'}</span>}
         </span>
+        {identity !== '' && <span className="kit-list-card-time run-when">{identity}</span>}
         <span className="kit-list-card-time run-when">{describeRunDates(run, open || openInOtherTab, now)}</span>
         <span className="kit-list-card-time run-when">{describeRunSize(run)}</span>
-        <span className="kit-list-card-time run-when">{busy ? 'Working…' : describeRunRetention(run, isStored)}</span>
+        <span className="kit-list-card-time run-when">
+          {busy ? 'Working…' : capitalize(parts) || describeRunRetention(run, isStored, isUnchanged)}
+        </span>
       </button>
       {renaming && <RenameField name={run.title} subject="run" onDone={rename} />}
       <span className="run-acts">
@@ -211,41 +226,7 @@ function RunCard({ run, open, onDelete }: RunCardProps) {
   );
 }
 
-const DAY = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'long' });
-const DAY_AND_YEAR = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'long', year: 'numeric' });
-const CLOCK = new Intl.DateTimeFormat('en-GB', { hour: '2-digit', minute: '2-digit' });
-
-/** Formats a date relative to `now`: `today, 14:05`, `yesterday, 9:30`, `3 December` or `3 December 2025`. */
-function formatRelativeDay(millis: number, now: number): string {
-  const [then, today] = [new Date(millis), new Date(now)];
-  const yesterday = new Date(now);
-  yesterday.setDate(today.getDate() - 1);
-  if (then.toDateString() === today.toDateString()) return `today, ${CLOCK.format(then)}`;
-  if (then.toDateString() === yesterday.toDateString()) return `yesterday, ${CLOCK.format(then)}`;
-  return (then.getFullYear() === today.getFullYear() ? DAY : DAY_AND_YEAR).format(then);
-}
-
-/** Describes when a run was last open and when it was created. `open` means that it is open at present. */
-function describeRunDates({ begun, used }: StoredRunSummary, open: boolean, now: number): string {
-  if (begun === 0) return 'Open the run to see its details.';
-  const last = open ? 'Open now' : `Last opened ${formatRelativeDay(used, now)}`;
-  const sameDay = new Date(begun).toDateString() === new Date(used).toDateString();
-  return sameDay ? last : `${last} · created ${formatRelativeDay(begun, now).replace(/,.*/, '')}`;
-}
-
-function describeRunSize({ begun, events, at, bytes }: StoredRunSummary): string {
-  if (begun === 0) return '';
-  return `${pluralize(events, 'event')}, ${formatDuration(at)} · ${formatBytes(bytes)}`;
-}
-
-function describeRunRetention({ touched, custom }: StoredRunSummary, isStored: boolean): string {
-  if (touched) return isStored ? 'Modified, kept until you delete it' : 'Modified';
-  if (custom !== true) return 'Unmodified built-in scenario';
-  return isStored ? 'Kept until you delete it' : 'Unmodified';
-}
-
-/** Filters runs to those whose title contains every search word. */
-function filterRunsByTitle(runs: readonly StoredRunSummary[], search: string): readonly StoredRunSummary[] {
+function matchesSearch(title: string, search: string): boolean {
   const words = search.toLowerCase().split(/\s+/).filter(Boolean);
-  return runs.filter((run) => words.every((word) => formatRunTitle(run.title).toLowerCase().includes(word)));
+  return words.every((word) => title.toLowerCase().includes(word));
 }

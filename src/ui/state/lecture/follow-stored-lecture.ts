@@ -9,7 +9,9 @@ import { readLocalJson, STORAGE_AREAS, writeLocalJson } from '../persistence/loc
 import { openStoredRun } from '../runs/open-run.ts';
 import { useUiState } from '../ui-state.ts';
 import { getOpenPart, useOpenLecture, type OpenLecture } from './open-lecture.ts';
-import { findStoredLecture, listLecturesWithRun, listStoredLectures, type StoredLecture } from './stored-lectures.ts';
+import { findStoredLecture, formatLectureTitle, listLecturesWithRun, listStoredLectures, type StoredLecture } from './stored-lectures.ts';
+import { requestOrShowError } from '../controls/actions.ts';
+import type { StoredRunSummary } from '../../../runtime/host/protocol.ts';
 
 /** Each tab resumes its own lecture, and a new tab the latest. */
 const SELECTED_KEY = 'synod.lecture';
@@ -34,7 +36,7 @@ function toOpenLecture({ id, title, parts: runs }: StoredLecture): OpenLecture {
   const parts = runs.map((run) => ({ run, title: titles[run] === null ? 'Missing run' : formatRunTitle(titles[run] ?? '…') }));
   return {
     storedId: id,
-    title: title.trim() || 'Untitled lecture',
+    title: formatLectureTitle({ title }),
     parts,
     openRun: (index) => openStoredRun(runs[index]!, parts[index]!.title),
     readTrace: async (index, isForLink) => (await engine.request('shared-run', { run: runs[index]!, isForLink })).text,
@@ -44,10 +46,18 @@ function toOpenLecture({ id, title, parts: runs }: StoredLecture): OpenLecture {
 /** Another tab may have renamed, deleted or restored a run. */
 export async function refreshPartTitles(): Promise<void> {
   if (useRunState.getState().run === null) return;
-  const parts = listStoredLectures().flatMap((lecture) => lecture.parts);
   const runs = await engine.request('runs').catch(() => null);
-  if (runs !== null)
-    usePartTitles.setState(Object.fromEntries(parts.map((run) => [run, runs.find(({ id }) => id === run)?.title ?? null])));
+  if (runs !== null) setPartTitles(runs);
+}
+
+export function setPartTitles(runs: readonly StoredRunSummary[]): void {
+  const parts = listStoredLectures().flatMap((lecture) => lecture.parts);
+  usePartTitles.setState(Object.fromEntries(parts.map((run) => [run, runs.find(({ id }) => id === run)?.title ?? null])));
+}
+
+export async function renamePart(run: string, title: string): Promise<void> {
+  await requestOrShowError('The part was not renamed', () => engine.request('rename-run', { run, title }));
+  await refreshPartTitles();
 }
 
 let isFollowing = false;

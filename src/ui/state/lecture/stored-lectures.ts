@@ -5,6 +5,8 @@ import { currentSite } from '../runs/tab-state.ts';
 
 export type StoredLecture = ContentItem<'lecture'> & { readonly id: string };
 
+export const formatLectureTitle = ({ title }: Pick<StoredLecture, 'title'>): string => title.trim() || 'Untitled lecture';
+
 /** Lists this site's lectures, the newest first. */
 export const listStoredLectures = (items: ContentItemMap = contentStore.items): StoredLecture[] =>
   contentItemsOfKind(items, 'lecture')

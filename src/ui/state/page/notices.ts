@@ -6,7 +6,7 @@ const MAX_NOTICES = 6;
 
 /** IDs, up to any colon, of notices that report unsaved, lost or outdated data, or whose Undo action holds the only copy of something. */
 const DATA_NOTICE_IDS =
-  /^(deleted|replaced|answers|lesson-conflict|content-storage|course-(copy|work)|backup-(busy|reminder)|storage-(memory|no-second|both-gone|later-gone|out-of-reach|unreadable|not-rebuilt))(:|$)/;
+  /^(deleted|replaced|answers|lesson-conflict|lecture-copy|content-storage|course-(copy|work)|backup-(busy|reminder)|storage-(memory|no-second|both-gone|later-gone|out-of-reach|unreadable|not-rebuilt))(:|$)/;
 
 /** Such a notice stays when another run opens. */
 export const isAboutUserData = ({ id, tone }: PageNotice): boolean =>

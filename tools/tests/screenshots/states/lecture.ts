@@ -1,5 +1,6 @@
 // Screenshot states for preparing a lecture, presenting it in one or two windows, and exporting it.
 import { expect, type Locator, type Page } from '@playwright/test';
+import { buildClassLecture, CLASS_PARTS } from '../../../../e2e/support/class-lecture.ts';
 import { buildFailoverLecture, prepareSampleLecture } from '../../../../e2e/support/sample-lecture.ts';
 import type { ScreenshotSetups, PageDriver } from '../page-driver.ts';
 
@@ -36,10 +37,23 @@ async function openLectureExport(t: PageDriver, format: 'Slides' | 'Video'): Pro
   await expect(t.page.locator('.export-figure').getByRole('img')).toBeVisible();
 }
 
+async function buildLectureOfSixParts(t: PageDriver): Promise<void> {
+  await t.open('', { view: 'guided' });
+  await buildClassLecture(
+    t.lab,
+    CLASS_PARTS.map(({ scenario }) => ({ scenario })),
+  );
+}
+
 export const LECTURE_SCREENSHOTS: ScreenshotSetups = {
   'lecture-editor': async (t) => {
     await t.open('', { view: 'guided' });
     await buildFailoverLecture(t.lab);
+  },
+  'lecture-parts': buildLectureOfSixParts,
+  'lecture-parts-my-runs': async (t) => {
+    await buildLectureOfSixParts(t);
+    await t.lab.openDrawer('My runs');
   },
   'lecture-desk': async (t) => void (await presentInTwoWindows(t)),
   'lecture-no-bookmarks': async (t) => {

@@ -1,0 +1,36 @@
+// The stored lectures in My runs.
+import type { ReactNode } from 'react';
+import { pluralize } from '../../../base/index.ts';
+import { openDrawerAndFocus } from '../../../ui/kit/focus.ts';
+import { ListCard } from '../../../ui/kit/Lists.tsx';
+import { selectStoredLecture } from '../../../ui/state/lecture/follow-stored-lecture.ts';
+import { useOpenPart } from '../../../ui/state/lecture/open-lecture.ts';
+import { showPart } from '../../../ui/state/lecture/show-part.ts';
+import { formatLectureTitle, type StoredLecture } from '../../../ui/state/lecture/stored-lectures.ts';
+import { formatRelativeDay } from './describe-stored-run.ts';
+import { useStoredRuns } from '../state/stored-runs.ts';
+
+async function openLecture({ id, parts }: StoredLecture): Promise<void> {
+  selectStoredLecture(id);
+  if (parts.length > 0) await showPart(0);
+  openDrawerAndFocus('notes');
+}
+
+export function LectureList({ lectures }: { readonly lectures: readonly StoredLecture[] }): ReactNode {
+  const openId = useOpenPart()?.lecture.storedId;
+  const now = useStoredRuns(({ fetchedAt }) => fetchedAt);
+  return (
+    <ul className="kit-stack" aria-label="My lectures">
+      {lectures.map((lecture) => (
+        <ListCard
+          key={lecture.id}
+          title={formatLectureTitle(lecture)}
+          description={`Lecture with ${pluralize(lecture.parts.length, 'part')} · ${lecture.file === undefined ? 'created' : 'received'} ${formatRelativeDay(lecture.created, now)}`}
+          status={lecture.id === openId && <span className="kit-current-badge">open</span>}
+          isCurrent={lecture.id === openId}
+          onOpen={() => void openLecture(lecture)}
+        />
+      ))}
+    </ul>
+  );
+}
