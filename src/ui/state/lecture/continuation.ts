@@ -1,6 +1,6 @@
 // Takes Next and Back from one run to another: between the parts of a lecture, and between the runs of a presented lesson. Loaded on demand.
 import { findRunStart } from '../../../core/history/lecture.ts';
-import type { BookmarkLocation } from '../../../core/history/run-annotations.ts';
+import { compareBookmarkPositions, type BookmarkLocation } from '../../../core/history/run-annotations.ts';
 import { compareToPlayhead, positionOfStop, toStopPosition } from '../../../core/view/board/sequence.ts';
 import { showsPlainState } from '../../../core/history/step-position.ts';
 import { seekToEvent, switchBranch } from '../controls/actions.ts';
@@ -85,8 +85,10 @@ const findStart = (run: RunViewModel): BookmarkLocation => assignedBookmark(run)
 /** The last step is also the run's last slide. */
 async function planEnd(): Promise<PlannedEnd> {
   const { branch, last } = await engine.request('shared-extent', { scope: 'lecture' });
-  const { session, acts } = openRun();
-  plannedEnd = { session, acts, location: { branch, ...toStopPosition(last) } };
+  const run = openRun();
+  const [start, lastStep] = [findStart(run), { branch, ...toStopPosition(last) }];
+  // A scenario with clients may open after its last step.
+  plannedEnd = { session: run.session, acts: run.acts, location: compareBookmarkPositions(lastStep, start) < 0 ? start : lastStep };
   return plannedEnd;
 }
 
