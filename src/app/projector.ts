@@ -13,7 +13,7 @@ import {
 } from '../addons/classroom/lecture/state/projector.ts';
 import { getProjectedPlace, goToProjectedPlace } from '../addons/classroom/lecture/state/projected-place.ts';
 import { runTransition } from '../ui/state/playback/transitions.ts';
-import { toggleFullScreen, type ProjectorHandshake } from '../addons/classroom/lecture/state/projector-window.ts';
+import { postToWindow, toggleFullScreen, type ProjectorHandshake } from '../addons/classroom/lecture/state/projector-window.ts';
 import { useRunState } from '../ui/state/engine/run-state.ts';
 import { AUDIENCE_PAGE_TITLE, formatPageHash } from './url-sync.ts';
 
@@ -42,8 +42,7 @@ export function runProjectorWindow(start: (trace: string | null) => Promise<void
   const connection: PresenterConnection = { lastMessageAt: performance.now(), connected: false, trace: null };
   preferenceAutosave.on = false;
   document.title = AUDIENCE_PAGE_TITLE;
-  const post = (message: FromProjectorMessage | ProjectorHandshake): void =>
-    presenter.postMessage(message, location.origin === 'null' ? '*' : location.origin);
+  const post = (message: FromProjectorMessage | ProjectorHandshake): void => postToWindow(presenter, message);
   const postHandshake = (): void => post({ type: 'synod projector', place: getProjectedPlace() });
   startRenderLoop(() => post({ painted: true }));
   const onMessage = ({ data, source }: MessageEvent<ToProjectorMessage>): void => {

@@ -11,10 +11,17 @@ export interface ProjectorHandshake {
   readonly place: ProjectedPlace | null;
 }
 
+/** A file has no origin that a message could name, although `location.origin` is `file://` in some browsers. */
+const hasOpaqueOrigin = (): boolean => location.protocol === 'file:' || window.origin === 'null';
+
+/** Sends a message between the presenter's window and the projector window. */
+export const postToWindow = (to: Window, message: unknown): void => to.postMessage(message, hasOpaqueOrigin() ? '*' : location.origin);
+
 /** Listens for a projector window, either newly opened or left open across a reload of this page. */
 export function listenForProjector(): void {
   window.addEventListener('message', ({ data, source, origin }: MessageEvent<Partial<ProjectorHandshake> | null>) => {
-    if (data?.type === 'synod projector' && origin === location.origin)
+    if (data?.type !== 'synod projector') return;
+    if (hasOpaqueOrigin() ? (source as Window | null)?.opener === window : origin === location.origin)
       void import('./lecture.ts').then(({ attachProjectorWindow }) => attachProjectorWindow(source as Window, data.place ?? null));
   });
 }

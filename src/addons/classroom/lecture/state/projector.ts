@@ -12,6 +12,7 @@ import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { useBookmarkResponses, type BookmarkResponse } from '../../../../ui/state/lecture/open-question.ts';
 import { getOpenPart, useOpenLecture } from '../../../../ui/state/lecture/open-lecture.ts';
 import { makeThrottle } from '../../../../ui/state/page/throttle.ts';
+import { postToWindow } from './projector-window.ts';
 import { usePseudocodeVisibility } from '../../../../ui/state/playback/step-playback.ts';
 
 export interface ProjectorView {
@@ -49,8 +50,7 @@ export function markProjectorOpening(opened: Window | null): void {
   else if (opened !== connection.window) useProjector.setState({ state: 'opening' });
 }
 
-const postTo = (to: Window, outgoing: ToProjectorMessage): void =>
-  to.postMessage(outgoing, location.origin === 'null' ? '*' : location.origin);
+const postTo = (to: Window, outgoing: ToProjectorMessage): void => postToWindow(to, outgoing);
 
 const withoutMotion = ({ motion: _motion, ...message }: ViewUpdateMessage): ViewUpdateMessage => message;
 
