@@ -119,3 +119,24 @@ for (const source of ['link', 'web page']) {
     expect(errors).toEqual([]);
   });
 }
+
+test('a second visit by the link continues where the student left, in the same runs', async ({ lab, page }) => {
+  const caption = page.getByRole('region', { name: 'Explanation' });
+  const countDatabases = (): Promise<number> => page.evaluate(async () => (await indexedDB.databases()).length);
+  await openSource('link', lab);
+  await lab.button('Part 1 of 3').click();
+  await page.getByRole('menu').getByText('3. n3 crashes').click();
+  await expect(caption).toContainText('Step 3.1');
+  await lab.button('Next').click();
+  await expect(caption).toContainText('Step 3.2');
+  const [{ id }, databases] = [await lab.run(), await countDatabases()];
+  await lab.choose('Scenarios', 'New run');
+  await expect(lab.button('Part 3 of 3')).toHaveCount(0);
+  await page.goto('about:blank');
+  await openSource('link', lab);
+  await expect(caption).toContainText('Step 3.2');
+  expect((await lab.run()).id).toBe(id);
+  await lab.pressInNotice('You have opened this lecture before', 'Go to the start');
+  await expect(caption).toContainText('Step 1.1');
+  expect(await countDatabases(), 'only the new run has added its events and keyframes').toBeLessThanOrEqual(databases + 2);
+});

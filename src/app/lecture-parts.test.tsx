@@ -79,16 +79,16 @@ afterEach(() => void act(endLecture));
 afterAll(closePage);
 
 describe('a linked lecture', () => {
-  it('opens at its first step, and later where it was left, without further runs', async () => {
+  it('opens at its first step', async () => {
     await openLink();
     expect(place()).toBe('1 A');
-    await press('next', 4);
-    expect(place()).toBe('2 D');
-    await openScenario('cluster 3', 'guided');
-    const runs = (await engine.request('runs')).length;
-    await openLink();
-    expect(place()).toBe('2 D');
-    expect(await engine.request('runs')).toHaveLength(runs);
+  });
+
+  it('is refused if the link is cut short, and the open run stays', async () => {
+    const { id } = run();
+    await act(async () => navigate(parseFragment((await buildLectureLink(lecture)).fragment.slice(0, 408))));
+    expect(useRunState.getState().notices.at(-1)).toMatchObject({ title: 'The linked lecture was not opened', text: expect.stringContaining('incomplete') });
+    expect(run().id).toBe(id);
   });
 
   it('names the open part, and jumps to another', async () => {

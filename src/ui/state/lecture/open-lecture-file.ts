@@ -16,7 +16,7 @@ import { findRunSource, listRunsAndPruneSources, setRunSource } from '../runs/ru
 import { useUiState } from '../ui-state.ts';
 import { refreshPartTitles, selectStoredLecture } from './follow-stored-lecture.ts';
 import { useOpenLecture } from './open-lecture.ts';
-import { showPart } from './show-part.ts';
+import { resumeLecture, showPart } from './show-part.ts';
 import { formatLectureTitle, listStoredLectures, storeLecture, type StoredLecture } from './stored-lectures.ts';
 
 interface ReceivedLecture extends LectureFile {
@@ -26,11 +26,11 @@ interface ReceivedLecture extends LectureFile {
   readonly checksum: string;
 }
 
-/** Opens the text of a lecture file at the start of its first part. */
+/** Opens the text of a lecture file at its start, or where an earlier visit has left it. */
 export async function openLectureText(name: string, text: string): Promise<OpenRunResult> {
   const file = readLectureFile(text, name);
   const loaded = file.ok ? await loadLectureFile(file.value, name) : refuse(name, file.error);
-  return !loaded.ok || (await showPart(0)) ? loaded : { ok: false, error: 'The first part was not opened.' };
+  return !loaded.ok || (await resumeLecture()) ? loaded : { ok: false, error: 'The part was not opened.' };
 }
 
 /** Files load one at a time, so that the second of two equal files finds the lecture of the first. */

@@ -1,4 +1,5 @@
 // Keeps the run at a lecture's open question. The question belongs to the playhead, so any action would end it and show its answer.
+import { useRunState } from '../engine/run-state.ts';
 import { dismissNotice, showNotice } from '../page/notices.ts';
 import { useUiState } from '../ui-state.ts';
 import { editorShowsAnswers } from './lecture-mode.ts';
@@ -10,6 +11,8 @@ useBookmarkResponses.subscribe(() => dismissNotice(NOTICE_ID));
 
 /** Shows a notice and returns true if a question is open. The author may act while editing, but not in front of a class. */
 export function refuseDuringQuestion(): boolean {
+  // The displayed step belongs to a run that is being replaced. An action would change the next run at a step that nobody has seen.
+  if (useRunState.getState().held !== undefined) return true;
   if (getCurrentBookmark()?.isOpen !== true || (useUiState.getState().lecture === 'off' && editorShowsAnswers())) return false;
   showNotice({
     id: NOTICE_ID,
