@@ -135,7 +135,7 @@ it('starts a link at the displayed step, but not at the end, and uses the typed 
   expect((await copyFromDialog()).get('event')).toBe(String(last.event));
 
   await openShare();
-  expect((await screen.findByRole('combobox', { name: 'Starting point' })).textContent).toBe('Where the run first opened');
+  expect((await screen.findByRole('combobox', { name: 'Starting point' })).textContent).toBe('Where it first opened');
   fireEvent.change(screen.getByLabelText('Title'), { target: { value: 'Week 3 ' } });
   const link = await copyFromDialog();
   expect(useRunState.getState().notices.at(-1)!.text).not.toContain('“');

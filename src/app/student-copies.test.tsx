@@ -16,6 +16,10 @@ import { findMarkers, LESSON_MARKERS, MARKED_LESSON, makeMarkedLecture, RUN_MARK
 import { runCommand } from '../ui/state/controls/commands.ts';
 import { engine } from '../ui/state/engine/engine-client.ts';
 import { useRunState } from '../ui/state/engine/run-state.ts';
+import { readLectureFile } from '../core/trace/lecture-file.ts';
+import { openPart } from '../ui/state/lecture/lecture-parts.ts';
+import { loadLectureFile } from '../ui/state/lecture/open-lecture-file.ts';
+import { useOpenLecture } from '../ui/state/lecture/open-lecture.ts';
 import { saveRunAsFile } from '../ui/state/runs/save-run.ts';
 import { saveAsWebPage } from '../ui/state/sharing/share-actions.ts';
 import { closeShareDialog, copyShareLink } from '../ui/state/sharing/share.ts';
@@ -257,6 +261,51 @@ it('a student copy replays to the same state on one branch, and is shared again 
   expect(useRunState.getState().run!.branches).toHaveLength(1);
   act(() => runCommand('save'));
   expect((await takeOutput()).name).toBe('lecture.synod.json');
+});
+
+describe('a lecture with several parts', () => {
+  const parts = [LECTURE, LECTURE.replace('"title":"Lecture"', '"title":"Sequel"')];
+
+  beforeAll(async () => {
+    await act(() => loadLectureFile({ title: 'Week 3', parts }, 'week-3'));
+    await act(() => openPart(0));
+    await settle();
+  });
+  afterAll(() => act(() => useOpenLecture.setState({ lecture: null })));
+
+  it.each(['Copy a link', 'Save as a web page', 'Save as a file'])('“%s” has the markers only in the teacher copy', async (button) => {
+    for (const copy of ['Student copy', 'Teacher copy']) {
+      act(() => runCommand('share'));
+      await screen.findByRole('dialog', { name: 'Share this lecture' });
+      await screen.findByText('2 parts. Includes the answers to 2 questions.', { selector: 'dd' });
+      await click(copy, 'radio');
+      await click(button);
+      expect(await markersOf(await takeOutput())).toEqual(copy === 'Student copy' ? [] : RUN_MARKERS);
+    }
+  });
+
+  it('uses the typed title for its file and its deck, and can share one part', async () => {
+    act(() => runCommand('share'));
+    fireEvent.change(await screen.findByLabelText('Title'), { target: { value: 'Week 4' } });
+    await click('Save as a file');
+    const file = await takeOutput();
+    expect(file.name).toBe('week-4-student-copy.synod-lecture.json');
+    expect(readLectureFile(await file.text(), '')).toMatchObject({ value: { title: 'Week 4', parts: { length: 2 } } });
+
+    act(() => runCommand('share'));
+    await click('Slides');
+    await click('With answers', 'radio');
+    await click('Export');
+    const deck = await takeOutput();
+    expect([deck.name, await markersOf(deck)]).toEqual(['week-4-lecture.zip', []]);
+    expect(useExportState.getState().status).toMatchObject({ note: expect.stringContaining('from 2 parts') as string });
+
+    await click('This part', 'radio');
+    await click('Link or web page');
+    await screen.findByRole('dialog', { name: 'Share this part' });
+    await click('Save as a file');
+    expect((await takeOutput()).name).toBe('lecture-student-copy.synod.json');
+  });
 });
 
 describe('the work on an assignment', () => {

@@ -126,7 +126,7 @@ function useRunSubject(): ShareSubject {
 const START_LABELS: Readonly<Record<StartingPoint['kind'], string>> = {
   lecture: 'The lecture’s first step',
   displayed: 'The displayed step',
-  opening: 'Where the run first opened',
+  opening: 'Where it first opened',
   first: 'The first step',
 };
 

@@ -55,9 +55,9 @@ const hasLink = (item: SharedItem): item is LinkedItem => item.build !== undefin
 
 const ACTION_LABELS: Readonly<Record<ShareAction, string>> = { link: 'Copy a link', page: 'Save as a web page', file: 'Save as a file' };
 
-/** The first action is the recommended one. It is the web page if others cannot open the link. */
-function listActions(item: SharedItem, isLinkUsable: boolean): readonly ShareAction[] {
-  const linked = !hasLink(item) ? [] : isLinkUsable ? (['link', 'page'] as const) : (['page', 'link'] as const);
+/** The web page comes first if others cannot open the link. */
+function listActions(item: SharedItem, isLinkPublic: boolean): readonly ShareAction[] {
+  const linked = !hasLink(item) ? [] : isLinkPublic ? (['link', 'page'] as const) : (['page', 'link'] as const);
   return item.saveFile === undefined ? linked : [...linked, 'file'];
 }
 
@@ -80,7 +80,8 @@ export function ShareForm({ request, subject, children }: ShareFormProps) {
   const isCopyDenied = useShareDialog((state) => state.isCopyDenied);
   const isTooLong = url.length > MAX_LINK_LENGTH;
   const reach = hasLink(item) ? describeLimitedReach(url) : null;
-  const actions = listActions(item, reach === null && !isTooLong);
+  const actions = listActions(item, reach === null);
+  const recommended = request.action === 'file' ? 'file' : isTooLong ? 'page' : actions[0];
   const perform = async (action: ShareAction): Promise<void> => {
     if (hasLink(item) && action === 'link')
       return copyLink(
@@ -92,7 +93,7 @@ export function ShareForm({ request, subject, children }: ShareFormProps) {
     closeShareDialog();
   };
   const start = (action: ShareAction): void => {
-    if (isSaving) return;
+    if (isSaving || (action === 'link' && isTooLong)) return;
     setSaving(true);
     void perform(action)
       .catch((thrown: unknown) => notifyFailure(`The ${item.subject} was not saved`, thrown))
@@ -106,9 +107,9 @@ export function ShareForm({ request, subject, children }: ShareFormProps) {
         <Button
           key={action}
           className="share-action"
-          variant={action === (request.action === 'file' ? 'file' : actions[0]) ? 'primary' : 'plain'}
+          variant={action === recommended ? 'primary' : 'plain'}
           data-first={action === request.action || undefined}
-          disabled={action === 'link' && isTooLong}
+          aria-disabled={(action === 'link' && isTooLong) || undefined}
           onClick={() => start(action)}
         >
           {ACTION_LABELS[action]}

@@ -173,7 +173,7 @@ const setStatus = (status: ExportJobStatus): void => useExportState.setState({ s
 const PROGRESS_NOTICE = {
   id: 'exporting',
   title: 'Exporting',
-  text: 'The file will be in your downloads.',
+  text: '',
   action: { label: 'Cancel', run: cancelExport },
 } as const;
 

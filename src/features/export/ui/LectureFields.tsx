@@ -117,9 +117,9 @@ export function SlideFields({ settings, children }: { readonly settings: ExportS
   const copy = toSharedCopy(settings);
   return (
     <>
-      {children}
       <SlideFormatField />
       {copy.privateContent.includes('notes') && <AudienceField copy={copy} onChange={updateExportOptions} />}
+      {children}
       <MoreOptions startsOpen={settings.options.boardOnly || settings.slots !== null}>
         <BoardFields settings={settings} />
       </MoreOptions>

@@ -100,7 +100,6 @@ export const DIALOG_SCREENSHOTS: ScreenshotSetups = {
   'dialog-share-branches': async (t) => {
     await t.world('leader-dies');
     await addBookmark(t.page, SAMPLE_STOPS[0]);
-    await t.lab.button('Done').click();
     await t.seek((await t.event()) - 20);
     await t.act({ kind: 'crash', node: 4 });
     await expect((await t.lab.openShare()).getByRole('radio', { name: 'Student copy' })).toBeChecked();
