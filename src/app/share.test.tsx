@@ -16,7 +16,7 @@ import { engine } from '../ui/state/engine/engine-client.ts';
 import { markRunSaved } from '../ui/state/runs/unsaved-changes.ts';
 import { showStep } from '../ui/state/playback/step-playback.ts';
 import { displayedPositionOf } from '../core/view/board/sequence.ts';
-import { closePage, currentFrame, openScenario, renderPage, settle } from './page-testing.tsx';
+import { closePage, currentFrame, renderPage, settle } from './page-testing.tsx';
 
 /** Changes only the page's URL, without a request. */
 const setPageUrl = (url: string): void => (window as unknown as { happyDOM: { setURL(url: string): void } }).happyDOM.setURL(url);
@@ -119,7 +119,9 @@ it('offers no embed code for an assignment', async () => {
 
 it('starts a link at the displayed step, but not at the end, and uses the typed title', async () => {
   setPageUrl('https://example.edu/');
-  await openScenario('cluster 3 exact\ntimeout n1\nrun until leader n1\nopen here\ncrash n2\nrun 100ms', 'guided');
+  const scenario = 'cluster 3 exact\ntimeout n1\nrun until leader n1\nopen here\ncrash n2\nrun 100ms';
+  await act(() => engine.request('open-scenario', { title: 'A crash', scenario, hasIntroduction: true }));
+  await settle();
   const opening = currentFrame().event;
   await act(() => showStep('next'));
   await settle();

@@ -1,5 +1,5 @@
 // Finds what the user shares, and names it: the given item, or else the lesson, lecture, assignment or run on screen.
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import { pluralize } from '../../base/index.ts';
 import { describeLectureCounts, type SharedExtent } from '../../core/view/board/shared-steps.ts';
 import { EXPORT_ENTRIES } from '../../features/export/ui/export-formats.ts';
@@ -13,11 +13,10 @@ import { engine } from '../../ui/state/engine/engine-client.ts';
 import { useRunState } from '../../ui/state/engine/run-state.ts';
 import { useLatestReply } from '../../ui/state/engine/use-reply.ts';
 import { assignedBookmark } from '../../ui/state/lecture/bookmark-queries.ts';
-import { collectLecture } from '../../ui/state/lecture/lecture-parts.ts';
 import { useOpenPart, type OpenPart } from '../../ui/state/lecture/open-lecture.ts';
 import { pausePlayback } from '../../ui/state/playback/playback.ts';
 import { closeShareDialog, useShareChoices, type ShareRequest } from '../../ui/state/sharing/share.ts';
-import { describeLecture, SHARED_LECTURE } from '../../ui/state/sharing/shared-lecture.ts';
+import { makeSharedLecture } from '../../ui/state/sharing/shared-lecture.ts';
 import { findStartingPoint, listStartingPoints, shareScopeOf, toSharedRun, type StartingPoint } from '../../ui/state/sharing/shared-run.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
 import { useSettledText } from './use-settled-text.ts';
@@ -79,19 +78,17 @@ function useLessonSubject(): ShareSubject | 'loading' | null {
 
 function useLectureSubject(part: OpenPart | null): ShareSubject {
   const title = part?.lecture.title ?? '';
-  const { reply: content } = useLatestReply(
-    String(part !== null),
-    async () => part && describeLecture(await collectLecture('teacher', { isForLink: true })),
-  );
+  const [item] = useState(makeSharedLecture);
+  const { reply: content } = useLatestReply(String(part !== null), async () => part && item.describeContent());
   const fields = (
     <>
       <LectureTitleField title={title} />
       <ShareFact label="Starting point">The first step of part 1</ShareFact>
-      <ShareFact label="Content">{content}</ShareFact>
+      <ShareFact label="Content">{content ?? 'Reading the parts.'}</ShareFact>
     </>
   );
   const exports = EXPORT_ENTRIES.filter(({ formats }) => formats[0]!.id === 'slides');
-  return { key: `lecture ${useSettledText(title)}`, item: SHARED_LECTURE, fields, exports };
+  return { key: `lecture ${useSettledText(title)}`, item, fields, exports };
 }
 
 function useRunSubject(): ShareSubject {

@@ -66,15 +66,19 @@ export function ShareForm({ request, subject, children }: ShareFormProps) {
   const [choice, setChoice] = useState<CopyChoice>({ audience: 'students' });
   const [embed, setEmbed] = useState(false);
   const [isSaving, setSaving] = useState(false);
-  // An action reads the item again, so it does not have to wait for the dialog's own reading.
+  const { reply: read, error: readError } = useLatestReply(key, async () => ({
+    key,
+    privateContent: (await item.listPrivateContent?.()) ?? [],
+  }));
+  // A button does not wait until the dialog has read the item.
   const readCopy = async (): Promise<SharedCopy> => {
-    const privateContent = (await item.listPrivateContent?.()) ?? [];
+    const privateContent = read?.key === key ? read.privateContent : ((await item.listPrivateContent?.()) ?? []);
     return privateContent.length === 0 ? { audience: 'students', privateContent } : { ...choice, privateContent };
   };
-  const { reply: read } = useLatestReply(key, readCopy);
-  const { reply: link, error } = useLatestReply(`${key} ${JSON.stringify(choice)}`, async () =>
-    hasLink(item) ? buildLink(item, await readCopy()) : null,
+  const { reply: link, error: linkError } = useLatestReply(JSON.stringify([read?.key, choice]), async () =>
+    hasLink(item) && read !== null ? buildLink(item, await readCopy()) : null,
   );
+  const error = readError || linkError;
   const copy = { ...choice, privateContent: read?.privateContent ?? [], includesCode: link?.includesCode === true };
   const url = useUiState(({ courseAddress }) => urlOf(link ?? { fragment: '' }, courseAddress));
   const isCopyDenied = useShareDialog((state) => state.isCopyDenied);

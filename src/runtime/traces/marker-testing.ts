@@ -88,7 +88,9 @@ export const MARKED_CHALLENGE = '# SECRETcomment\ntitle Elect n3\nquestion Make 
 function decode(bytes: Uint8Array): string {
   const text = strFromU8(bytes, true);
   if (text.startsWith('PK')) return Object.values(unzipSync(bytes)).map(decode).join('\n');
-  return text.replaceAll(/\b(?:trace|lesson-text)=([\w-]{40,})/g, (_, payload: string) => decode(inflateSync(fromBase64url(payload)!)));
+  return text.replaceAll(/\b(?:trace|lesson-text|lecture)=([\w-]{40,})/g, (_, payload: string) =>
+    decode(inflateSync(fromBase64url(payload)!)),
+  );
 }
 
 /** Returns the sorted names of the markers in a file, including its ZIP entries and the payloads of its links. */

@@ -44,7 +44,7 @@ export async function collectLecture(
   return lectureForAudience(audience, { title: lecture.title, parts });
 }
 
-export const lectureForAudience = async (audience: Audience, { title, parts }: LectureFile): Promise<LectureFile> => ({
+const lectureForAudience = async (audience: Audience, { title, parts }: LectureFile): Promise<LectureFile> => ({
   title,
   parts: await Promise.all(parts.map((trace) => traceForAudience({ audience }, trace))),
 });

@@ -87,7 +87,7 @@ function describePrivateContent(copy: SharedCopy): string {
 
 /** A student copy has a name of its own, so that it never overwrites the teacher's file. */
 export const fileNameOfCopy = (name: string, copy: SharedCopy): string =>
-  omitsContent(copy) ? name.replace(/(-student-copy)?((?:\.synod)?\.\w+)$/, '-student-copy$2') : name;
+  omitsContent(copy) ? name.replace(/(-student-copy)?((?:\.synod(?:-lecture)?)?\.\w+)$/, '-student-copy$2') : name;
 
 /** Downloads `text`, which is already the chosen copy. If the copies differ, a notice says which one the file holds. */
 export function downloadCopy(completeName: string, text: string, copy: SharedCopy, type?: string): void {
