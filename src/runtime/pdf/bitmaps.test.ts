@@ -88,3 +88,19 @@ test.each([
 ] as const)('the pixel %j is expanded to %j', (pixel, rgba) =>
   expect([...expandPng(encode({ width: 1, height: 1, ...pixel })).data]).toEqual(rgba),
 );
+
+test('text that no font has is embedded once in its colors, and a sequence of emoji stays whole', async () => {
+  const drawn: string[] = [];
+  const rasterizeText: PdfFonts['rasterizeText'] = (text, _, color) => {
+    drawn.push(`${text} ${color}`);
+    return { rgba: Uint8ClampedArray.of(255, 200, 0, 255, 10, 20, 30, 128), pixelWidth: 2, pixelHeight: 1, width: 2, ascent: 1 };
+  };
+  const file = new PdfFile('', { ...FONTS, rasterizeText, measureText: () => 2 });
+  file.addPage(200, 100);
+  // The font has the female sign and the pointing finger, but not the rest of their sequences.
+  for (const y of [20, 40]) file.text.draw([{ text: 'a 🎉 b 🤷‍♀️ c ☝🏽 d 共识' }], 0, y, 10, '#123456');
+  expect(drawn).toEqual(['🎉', '🤷‍♀️', '☝🏽', '共识'].map((text) => `${text} #123456`));
+  const pdf = Buffer.from(await (await file.finish()).arrayBuffer()).toString('latin1');
+  const images = [...pdf.matchAll(/\/ColorSpace \/DeviceRGB\n[^>]*>>\nstream\n(.*?)\nendstream/gs)];
+  expect(images.map(([, data]) => [...inflateSync(Buffer.from(data!, 'latin1'))])).toEqual(Array(4).fill([255, 200, 0, 10, 20, 30]));
+});

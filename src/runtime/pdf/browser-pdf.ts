@@ -38,9 +38,10 @@ function makeTextContext(width: number, bold: boolean): OffscreenCanvasRendering
 
 const measureText = (text: string, bold: boolean): number => makeTextContext(1, bold).measureText(text).width / BITMAP_FONT_PIXELS;
 
-function rasterizeText(text: string, bold: boolean): TextBitmap {
+function rasterizeText(text: string, bold: boolean, color = '#000000'): TextBitmap {
   const width = Math.max(1, Math.ceil(measureText(text, bold) * BITMAP_FONT_PIXELS));
   const context = makeTextContext(width, bold);
+  context.fillStyle = color;
   context.fillText(text, 0, BITMAP_FONT_PIXELS * ASCENT);
   const { data, height } = context.getImageData(0, 0, width, context.canvas.height);
   return { rgba: data, pixelWidth: width, pixelHeight: height, width: width / BITMAP_FONT_PIXELS, ascent: ASCENT };

@@ -8,22 +8,18 @@ import { expandPng } from './expand-png.ts';
 import { ANSWERS_KEYWORD, PDF_CREATOR } from './pdf-info.ts';
 import { PdfTypesetter, SearchableDocument, type PdfFonts } from './pdf-text.ts';
 
-interface OpenedImage {
-  readonly width: number;
-  readonly height: number;
-  /** The EXIF orientation of a JPEG. From 5 on, the stored rows are displayed as columns. */
-  readonly orientation?: number;
-  /** The header of a PNG that is not embedded yet. */
-  readonly image?: { readonly bits: number; readonly interlaceMethod: number; readonly transparency: object } | null;
-}
-
 /** A small file can hold a huge image. */
 const MAX_EXPANDED_PIXELS = 25_000_000;
 
 /** Writes one page for each image, of exactly the image's size. */
-export function writeImagesPdf(title: string, images: Iterable<VectorImage>, fonts: PdfFonts, showsAnswers = false): Promise<Blob> {
+export async function writeImagesPdf(
+  title: string,
+  images: Iterable<VectorImage> | AsyncIterable<VectorImage>,
+  fonts: PdfFonts,
+  showsAnswers = false,
+): Promise<Blob> {
   const file = new PdfFile(title, fonts, showsAnswers ? ANSWERS_KEYWORD : null);
-  for (const image of images) {
+  for await (const image of images) {
     file.addPage(image.width, image.height);
     file.drawImage(image, 0, 0, 1);
   }
@@ -68,8 +64,7 @@ export class PdfFile {
 
   /** Returns null unless the data URL holds a PNG or JPEG image that can be embedded. Its size is in pixels. */
   openBitmap(dataUrl: string): PdfBitmap | null {
-    // The type definitions lack this documented method.
-    const pdf = this.#pdf as SearchableDocument & { openImage(source: string): OpenedImage };
+    const pdf = this.#pdf;
     if (!dataUrl.startsWith('data:')) return null;
     try {
       const { orientation = 1, image: png, ...stored } = pdf.openImage(dataUrl);
@@ -98,16 +93,12 @@ export class PdfFile {
   #drawText(shape: TextShape, opacity: number): void {
     const { text, x, y, size, weight = 400, anchor = 'start', halo } = shape;
     const bold = weight >= 600;
-    const width = this.text.measure([{ text, bold }], size);
+    const width = anchor === 'start' && halo === undefined ? 0 : this.text.measure([{ text, bold }], size);
     let left = x - width * ANCHOR_SHARES[anchor];
     if (opacity < 1) this.#pdf.fillOpacity(opacity);
     // The halo is a rectangle, because outlined text would appear twice in searches.
     if (halo !== undefined) this.#pdf.rect(left - size * 0.1, y - size * 0.8, width + size * 0.2, size).fill(halo);
-    for (const part of splitByColor(shape)) {
-      const spans = [{ text: part.text, bold }];
-      this.text.draw(spans, left, y, size, part.fill);
-      left += this.text.measure(spans, size);
-    }
+    for (const part of splitByColor(shape)) left = this.text.draw([{ text: part.text, bold }], left, y, size, part.fill);
   }
 
   #drawPath(shape: PathShape | RectShape, opacity: number): void {

@@ -1,6 +1,7 @@
 // Measures and draws single lines of text in a PDF, with font fallback and right-to-left scripts. DejaVu covers Latin, Greek, Cyrillic,
 // Arabic and Hebrew. Other scripts come from the user's system.
 import createBidi from 'bidi-js';
+import { encode } from 'fast-png';
 import { create as openFont, type Font } from 'fontkit';
 import PDFDocument from 'pdfkit';
 import { codePointRowsOf } from '../../core/print/code-point.ts';
@@ -26,8 +27,8 @@ export interface TextBitmap {
 export interface PdfFonts extends Readonly<Record<PdfFontStyle, Uint8Array>> {
   /** Finds a font for a character that DejaVu lacks. Only the CLI can read font files. */
   readonly findSystemFont?: (codePoint: number) => SystemFont | null;
-  /** Draws text that no font covers. Only browsers have a canvas. */
-  readonly rasterizeText?: (text: string, bold: boolean) => TextBitmap;
+  /** Draws text that no font covers. An emoji keeps its own colors. Only browsers have a canvas. */
+  readonly rasterizeText?: (text: string, bold: boolean, color: string) => TextBitmap;
   /** Whether `rasterizeText` has a glyph for the character. By default, it has one for all. */
   readonly canRasterize?: (character: string) => boolean;
   /** Measures the text that `rasterizeText` draws, in multiples of the font size. */
@@ -38,7 +39,9 @@ const bidi = createBidi();
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/;
 const CONTROL_CHARACTERS = /[\p{Cc}\p{Cs}]/gu;
 /** These characters are part of the preceding character, so they use its font. */
-const ATTACHED = /[\p{Variation_Selector}\p{Join_Control}]/u;
+const ATTACHED = /^[\p{Variation_Selector}\p{Join_Control}]/u;
+/** One character, or an emoji with its skin tone and the emoji that are joined to it. */
+const CLUSTERS = /\p{Extended_Pictographic}(?:\p{Emoji_Modifier}|\ufe0f|\u200d\p{Extended_Pictographic})+|./gsu;
 
 /** Text in one font and direction. The font is null if no font has the characters. */
 interface TextRun {
@@ -49,11 +52,17 @@ interface TextRun {
   readonly level: number;
 }
 
+interface EmbeddedBitmap extends Omit<TextBitmap, 'rgba'> {
+  readonly image: OpenedImage;
+}
+
 export class PdfTypesetter {
   readonly #pdf: SearchableDocument;
   readonly #sources: PdfFonts;
   readonly #fonts = new Map<string, Font>();
   readonly #missing = new Set<number>();
+  /** The embedded bitmaps by color, weight and text, because a footer repeats on every page. */
+  readonly #bitmaps = new Map<string, EmbeddedBitmap>();
 
   constructor(pdf: SearchableDocument, fonts: PdfFonts) {
     this.#pdf = pdf;
@@ -65,8 +74,8 @@ export class PdfTypesetter {
     return this.#splitRuns(spans).reduce((sum, run) => sum + this.#runWidth(run, size), 0);
   }
 
-  /** Draws a line that starts at `x`, with its baseline at `y`. */
-  draw(spans: readonly PrintSpan[], x: number, y: number, size: number, color: string): void {
+  /** Draws a line that starts at `x`, with its baseline at `y`. Returns where it ends. */
+  draw(spans: readonly PrintSpan[], x: number, y: number, size: number, color: string): number {
     let left = x;
     for (const run of inVisualOrder(this.#splitRuns(spans))) {
       const width = this.#runWidth(run, size);
@@ -78,6 +87,7 @@ export class PdfTypesetter {
       }
       left += width;
     }
+    return left;
   }
 
   #register(name: string, bytes: Uint8Array, postscriptName?: string): void {
@@ -98,6 +108,14 @@ export class PdfTypesetter {
     return name;
   }
 
+  /** A sequence of emoji is one picture, so a font that lacks one of them draws none. */
+  #findClusterFont(cluster: string, span: PrintSpan): string | null {
+    const font = this.#findFont(cluster.codePointAt(0)!, span);
+    if (font === null || cluster.length === 1) return font;
+    const isDrawn = (character: string): boolean => ATTACHED.test(character) || this.#findFont(character.codePointAt(0)!, span) === font;
+    return [...cluster].every(isDrawn) ? font : null;
+  }
+
   #splitRuns(spans: readonly PrintSpan[]): TextRun[] {
     const texts = spans.map(({ text }) => text.replaceAll(CONTROL_CHARACTERS, ' '));
     const line = texts.join('');
@@ -105,13 +123,13 @@ export class PdfTypesetter {
     const runs: TextRun[] = [];
     let offset = 0;
     for (const [i, span] of spans.entries())
-      for (const character of texts[i]!) {
+      for (const cluster of texts[i]!.match(CLUSTERS) ?? []) {
         const last = runs.at(-1);
         const level = levels?.[offset] ?? 0;
-        const font = last !== undefined && ATTACHED.test(character) ? last.font : this.#findFont(character.codePointAt(0)!, span);
-        if (last?.span === span && last.font === font && last.level === level) last.text += character;
-        else runs.push({ text: character, span, font, level });
-        offset += character.length;
+        const font = last !== undefined && ATTACHED.test(cluster) ? last.font : this.#findClusterFont(cluster, span);
+        if (last?.span === span && last.font === font && last.level === level) last.text += cluster;
+        else runs.push({ text: cluster, span, font, level });
+        offset += cluster.length;
       }
     return runs;
   }
@@ -134,17 +152,24 @@ export class PdfTypesetter {
     const pdf = this.#pdf;
     pdf.save().fillColor(color);
     if (this.#canRasterize(text)) {
-      const bitmap = this.#sources.rasterizeText!(text, span.bold === true);
-      const pixel = (bitmap.width * size) / bitmap.pixelWidth;
-      pdf.save().transform(pixel, 0, 0, pixel, x, y - bitmap.ascent * size);
-      paintMask(pdf, bitmap);
-      pdf.restore();
+      const { image, width, ascent } = this.#embedBitmap(text, span.bold === true, color);
+      pdf.image(image as unknown as Buffer, x, y - ascent * size, { width: width * size });
     } else for (const [i, character] of [...text].entries()) this.#drawCodePoint(character, x + i * size, y, size, color);
     // Rendering mode 3 makes text invisible.
     pdf.addContent('3 Tr');
     const stretch = { horizontalScaling: Math.round((100 * this.#runWidth(run, size)) / pdf.widthOfString(text)) };
     pdf.withActualText(text, () => pdf.text(text, x, y, { lineBreak: false, baseline: 'alphabetic', ...stretch }));
     pdf.restore();
+  }
+
+  #embedBitmap(text: string, bold: boolean, color: string): EmbeddedBitmap {
+    const key = `${color} ${bold} ${text}`;
+    if (!this.#bitmaps.has(key)) {
+      const { rgba, ...size } = this.#sources.rasterizeText!(text, bold, color);
+      const png = encode({ width: size.pixelWidth, height: size.pixelHeight, data: rgba });
+      this.#bitmaps.set(key, { ...size, image: this.#pdf.openImage(png.slice().buffer) });
+    }
+    return this.#bitmaps.get(key)!;
   }
 
   /** Draws a character that no font has as its code point in a box. The digits are paths, so text search does not find them. */
@@ -164,17 +189,6 @@ export class PdfTypesetter {
       }
     pdf.restore();
   }
-}
-
-/** Paints the bitmap's opaque pixels in the fill color, as an inline image mask. One unit is one pixel. */
-function paintMask(pdf: SearchableDocument, { rgba, pixelWidth, pixelHeight }: TextBitmap): void {
-  const rows = Array.from({ length: pixelHeight }, (_, y) => {
-    const isBlank = (x: number): number => Number(x >= pixelWidth || rgba[(y * pixelWidth + x) * 4 + 3]! < 128);
-    const digit = (x: number): string => (isBlank(x) * 8 + isBlank(x + 1) * 4 + isBlank(x + 2) * 2 + isBlank(x + 3)).toString(16);
-    return Array.from({ length: 2 * Math.ceil(pixelWidth / 8) }, (_, i) => digit(4 * i)).join('');
-  });
-  pdf.transform(pixelWidth, 0, 0, -pixelHeight, 0, pixelHeight);
-  pdf.addContent(`BI /W ${pixelWidth} /H ${pixelHeight} /IM true /F /AHx ID\n${rows.join('\n')}>\nEI`);
 }
 
 /** Fontkit reverses text in a right-to-left script, but it neither mirrors brackets nor reverses a run of only punctuation. */
@@ -199,9 +213,20 @@ function inVisualOrder(runs: readonly TextRun[]): readonly TextRun[] {
   return ordered;
 }
 
+interface OpenedImage {
+  readonly width: number;
+  readonly height: number;
+  /** The EXIF orientation of a JPEG. From 5 on, the stored rows are displayed as columns. */
+  readonly orientation?: number;
+  /** The header of a PNG that is not embedded yet. */
+  readonly image?: { readonly bits: number; readonly interlaceMethod: number; readonly transparency: object } | null;
+}
+
 /** A PDFKit document that can attach the actual text to glyphs that do not identify their characters. */
 export class SearchableDocument extends PDFDocument {
   #actualText: string | null = null;
+  /** The type definitions lack this documented method. `image` accepts its result. */
+  declare openImage: (source: string | ArrayBuffer) => OpenedImage;
 
   /** Readers search and copy `text` in place of the glyphs that `draw` writes. */
   withActualText(text: string, draw: () => void): void {
