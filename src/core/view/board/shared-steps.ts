@@ -34,6 +34,8 @@ export interface SharedExtent extends LectureCounts {
   readonly branch: number;
   readonly first: CaptionedStep;
   readonly last: CaptionedStep;
+  /** The event from which the run is presented. It lies after the first step if a scenario opens later. */
+  readonly startEvent: EventNumber;
   /** Lies after the last step if the run has been played further. */
   readonly endEvent: EventNumber;
   /** Whether the teacher's selection sets the first and the last step. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findDefaultRange, listRangeBounds, type RangeKind, type RangeSource } from './step-range.ts';
+import { findDefaultRange, listRangeBounds, startAtOpening, type RangeKind, type RangeSource } from './step-range.ts';
 
 /** A run with a step at every tenth event, played five events further. */
 function makeSource(count: number, shownEvent: number | null): RangeSource {
@@ -18,6 +18,7 @@ function makeSource(count: number, shownEvent: number | null): RangeSource {
     branch: 1,
     first: steps[0]!,
     last: steps.at(-1)!,
+    startEvent: 0,
     endEvent: 10 * count - 5,
     isSelection: false,
     stepCount: count,
@@ -48,5 +49,16 @@ it.each([
   const source = makeSource(3, 3000);
   const steps = source.steps.map((step) => ({ ...step, kind }));
   const { first, last } = findDefaultRange({ ...source, steps, extent: { ...source.extent, endEvent: 3000 } }, 'events');
+  expect([first.event, last.event]).toEqual(events);
+});
+
+it.each<[string, number, number, number[]]>([
+  ['at a step', 30, 100, [100, 290]],
+  ['between two steps', 30, 105, [100, 290]],
+  ['at its end', 30, 290, [0, 290]],
+  ['after more steps than an export can have', 400, 2500, [2500, 3990]],
+])('the slides of a scenario that opens %s', (_, count, startEvent, events) => {
+  const source = makeSource(count, startEvent);
+  const { first, last } = findDefaultRange(startAtOpening({ ...source, extent: { ...source.extent, startEvent } }), 'steps');
   expect([first.event, last.event]).toEqual(events);
 });

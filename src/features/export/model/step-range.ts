@@ -3,7 +3,7 @@ import type { EventNumber } from '../../../base/index.ts';
 import { findFirstQuestion } from '../../../core/history/lecture.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import { listLectureSteps, positionOfStop } from '../../../core/view/board/sequence.ts';
-import { compareStepPositions, type StepPosition } from '../../../core/view/board/step.ts';
+import { compareStepPositions, positionOf, type StepPosition } from '../../../core/view/board/step.ts';
 import {
   sharedCaptionOf,
   type CaptionedStep,
@@ -11,6 +11,7 @@ import {
   type SharedSteps,
   type StepRange,
 } from '../../../core/view/board/shared-steps.ts';
+import { findOpeningItem } from './lecture-slides.ts';
 import { MAX_EXPORTED_STEPS } from './video-timing.ts';
 
 /** `steps`: a slide for each step. `events`: output for each event or message. `history`: a format that needs all earlier events. */
@@ -68,6 +69,15 @@ export function listRangeBounds(source: RangeSource, kind: RangeKind): RangeBoun
     add(first, last.event === shownEvent ? 'Shortly before the current moment' : 'Shortly before the end');
   }
   return bounds.sort(compareStepPositions);
+}
+
+/** Leaves out the steps that lead up to a scenario's opening. Slides, video and lessons take their default range from the rest. */
+export function startAtOpening(source: RangeSource): RangeSource {
+  const { extent, steps, stops } = source;
+  const opening = findOpeningItem(listLectureSteps(steps, stops, extent.last), extent.startEvent);
+  if (opening === undefined || opening.event > extent.startEvent || compareStepPositions(opening, extent.first) <= 0) return source;
+  const first = { ...positionOf(opening), caption: sharedCaptionOf(opening.step, opening.stop) };
+  return { ...source, extent: { ...extent, first }, steps: steps.filter((step) => compareStepPositions(step, first) >= 0) };
 }
 
 /** Returns the whole extent, or a part around the playhead if the whole is too long for the format. */

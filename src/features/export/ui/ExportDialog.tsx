@@ -50,7 +50,7 @@ import { findFirstQuestion } from '../../../core/history/lecture.ts';
 import { compareToPlayhead, displayedPositionOf, positionOfStop } from '../../../core/view/board/sequence.ts';
 import { positionOf, type StepPosition } from '../../../core/view/board/step.ts';
 import type { StepRange } from '../../../core/view/board/shared-steps.ts';
-import { endRangeAt, findDefaultRange, findRangeWithoutAnswers, type RangeKind } from '../model/step-range.ts';
+import { endRangeAt, findDefaultRange, findRangeWithoutAnswers, startAtOpening, type RangeKind } from '../model/step-range.ts';
 import { DeckFields } from './DeckFields.tsx';
 import { useDeck } from './use-deck.ts';
 import { useOpenPart } from '../../../ui/state/lecture/open-lecture.ts';
@@ -96,11 +96,14 @@ function findPassedQuestion({ stops, extent }: ExportedRun, frame: Frame): Figur
   return position && compareToPlayhead(position, frame) < 0 ? { ...position, branch: extent.branch } : undefined;
 }
 
+const FORMATS_FROM_OPENING: readonly ExportFormatId[] = ['slides', 'video', 'lesson'];
+
 /** A diagram without answers ends at the figure's moment. */
 function findInitialRange(content: ContentSettings, exported: ExportedRun, figureMoment: StepPosition): StepRange {
   const kind = rangeKindOf(content);
   if (hidesFigureAnswers(content)) return endRangeAt(findDefaultRange({ ...exported, shownEvent: figureMoment.event }, kind), figureMoment);
-  return (hidesAnswers(content) ? findRangeWithoutAnswers : findDefaultRange)(exported, kind);
+  const source = FORMATS_FROM_OPENING.includes(content.options.format) ? startAtOpening(exported) : exported;
+  return (hidesAnswers(content) ? findRangeWithoutAnswers : findDefaultRange)(source, kind);
 }
 
 function ExportForm({ frame }: { readonly frame: Frame }) {

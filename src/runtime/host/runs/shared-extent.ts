@@ -1,7 +1,7 @@
 // Decides which branch and steps of the open run are shared. Events that the user has not played yet are executed on a copy.
 import type { EventNumber } from '../../../base/index.ts';
 import { pendingInputs, uninheritedInputs, type Branch, storedEndOf } from '../../../core/history/branch.ts';
-import { findLecture, listPathBookmarks } from '../../../core/history/lecture.ts';
+import { findLecture, findRunStart, listPathBookmarks } from '../../../core/history/lecture.ts';
 import type { Bookmark, BranchPoint } from '../../../core/history/run-annotations.ts';
 import type { Timeline } from '../../../core/history/timeline.ts';
 import { parseAssignment } from '../../../core/scenario/assignment.ts';
@@ -108,6 +108,7 @@ export function findSharedExtent(run: LiveRun, scope: ShareScope): SharedExtent 
   return {
     ...range,
     branch: branch.id,
+    startEvent: findRunStart({ ...run.timeline.run(), current: branch.id }).event,
     endEvent: lectureEnd?.event ?? tip,
     isSelection,
     stepCount: skipsSteps ? stops.length : countLectureSteps(index, range, stops),
