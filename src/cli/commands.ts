@@ -63,7 +63,8 @@ export const CLI_EXPORT_FORMATS = [
   { id: 'svg', sentence: 'A slide of the cluster and its log at one event, or with --figure, a black-and-white figure.' },
   { id: 'pdf', sentence: 'A black-and-white figure of one event, with searchable text.' },
   { id: 'tikz', sentence: 'A black-and-white figure of one event, as LaTeX source.' },
-  { id: 'html', sentence: 'A web page that opens the run offline. Also accepts an assignment or a lesson.' },
+  { id: 'slides', sentence: 'A PDF with one slide for each step of the lecture. Also accepts a lecture file.' },
+  { id: 'html', sentence: 'A web page that opens the run offline. Also accepts a lecture file, an assignment or a lesson.' },
   { id: 'lesson', sentence: 'A lesson with one step for each step of the run’s lecture (docs/reference/lessons.md).' },
 ] as const;
 export const CLI_EXPORT_FORMAT_IDS = CLI_EXPORT_FORMATS.map(({ id }) => id);
@@ -72,13 +73,13 @@ export const CLI_EXPORT_FORMAT_IDS = CLI_EXPORT_FORMATS.map(({ id }) => id);
 const branch = textOption('B', 'name', 'the branch, by name or number (default: the current branch)');
 const paper = withDefault('a4', choiceOption('P', ['a4', 'letter'], 'the paper size of pdf and latex: a4 or letter'));
 const out = textOption('FILE', 'file', 'write the output to FILE (default, or -: standard output)');
-const force = flagOption('replace an exam, an answer key, a backup, or a run with lecture steps or notes');
+const force = flagOption('replace an exam, an answer key, a backup, a lecture file, or a run with lecture steps or notes');
 const notation = option('LINE', parseNotationOption, 'the course’s notation, such as "names=S1 ballots=2.5" (docs/reference/notation.md)');
 const progress = flagOption('report progress on standard error even if it is not a terminal');
 
 export const FIGURE_OPTIONS = {
-  figure: withDefault('log', choiceOption('VIEW', BOARD_VIEWS, `the content of a figure: ${BOARD_VIEWS.join(', ')}`)),
-  question: flagOption('leave the answers out of a figure: the global view and the marks on chosen entries'),
+  figure: withDefault('log', choiceOption('VIEW', BOARD_VIEWS, `the content of a figure or of slides: ${BOARD_VIEWS.join(', ')}`)),
+  question: flagOption('leave the answers out of a figure or of slides, which then stop at the first question'),
   title: flagOption('print the run’s title above a figure'),
   caption: flagOption('print an explanation below a figure'),
   logSlots: option('R', parseSlotRange, 'the slots of a figure’s log, such as 5..12'),
@@ -174,7 +175,7 @@ export const COMMANDS = {
   },
   export: {
     usage: 'RUN --format FORMAT',
-    description: 'convert a run to a figure, a web page or data for other tools',
+    description: 'convert a run to slides, a figure, a web page or data for other tools',
     examples: ['run.synod --format pdf --out log.pdf', 'world:leader-dies --format mermaid'],
     options: {
       format: choiceOption('FORMAT', CLI_EXPORT_FORMAT_IDS, 'one of the formats above'),
@@ -265,7 +266,7 @@ export const COMMANDS = {
   },
   verify: {
     usage: 'TRACE…',
-    description: 'replay traces and compare their digests',
+    description: 'replay traces or lecture files and compare their digests',
     examples: ['run.synod'],
     fileCount: [1, Infinity],
     options: { progress },

@@ -12,7 +12,7 @@ import { UsageError } from './arguments.ts';
 import { CLI_EXPORT_FORMAT_IDS, EXIT_CODES, type ExitCode, type CommandOptions, FIGURE_OPTIONS } from './commands.ts';
 import { readTraceSource, prepareRunSource, displayNameOf, readInputLines } from './files.ts';
 import { printStderr, writeOutput, streamEngineTask } from './output.ts';
-import { listOmittedContent } from './student-copy.ts';
+import { rejectAssignmentWork } from './student-copy.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { drawRunFigure, drawRunFigurePages, type RunFigureOptions } from '../core/print/run-figure.ts';
 import { toTikz } from '../core/print/to-tikz.ts';
@@ -50,12 +50,13 @@ export async function exportCommand(options: CommandOptions<'export'>): Promise<
     throw new UsageError('--branch cannot be used with html, because the page opens the run as it was saved.');
   if (format === 'lesson' && branch !== null)
     throw new UsageError('--branch cannot be used with lesson, which uses the bookmarks of the current branch.');
+  if (options.studentCopy && options.teacherCopy) throw new UsageError('--student-copy cannot be used with --teacher-copy.');
+  if (format === 'slides') return (await import('./export-slides.ts')).exportSlides(options);
   if (hasFigureOptions(options) && !FIGURE_FORMATS.includes(format))
     throw new UsageError(`The figure options cannot be used with ${format}; expected one of ${FIGURE_FORMATS.join(', ')}.`);
   if ((options.stepIndex ?? options.substep) !== null && !FIGURE_FORMATS.includes(format))
     throw new UsageError(`--step-index and --substep cannot be used with ${format}; expected one of ${FIGURE_FORMATS.join(', ')}.`);
   if (question && caption) throw new UsageError('--caption cannot be used with --question, because a caption gives the answer.');
-  if (options.studentCopy && options.teacherCopy) throw new UsageError('--student-copy cannot be used with --teacher-copy.');
   await withProgress('export', progress, async (reporter) => {
     const writeLog = (text: string): Promise<void> => writeOutput(out, [toSvg(drawLogFile(files[0]!, text, options))], reporter);
     if ((options.regex ?? options.delimiter ?? options.execution) !== null) {
@@ -69,8 +70,7 @@ export async function exportCommand(options: CommandOptions<'export'>): Promise<
     const input = readTraceSource(files[0]!, branch, format === 'svg' ? ['trace', 'scenario', 'log'] : undefined);
     if (looksLikeVectorClockLog(input.text)) return writeLog(input.text);
     const source = await prepareRunSource(input);
-    if (!options.teacherCopy && isTraceText(source.text) && listOmittedContent(source.text).includes('work'))
-      throw new UserFacingError(`${source.name} has work on an assignment, which ${format} would show. To export it, add --teacher-copy.`);
+    if (!options.teacherCopy) rejectAssignmentWork(source, format);
     applyRunNotation(source.text);
     if (FIGURE_FORMATS.includes(format)) {
       const lecture = branch === null ? readStoredLecture(source) : undefined;

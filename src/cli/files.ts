@@ -16,6 +16,8 @@ import { looksLikeJsonObject } from '../core/scenario/engine-line.ts';
 import { recordInput, type FormatTest } from './input-protection.ts';
 import { loadCodeForText, loadOldRuns } from '../runtime/engines/load-old-runs.ts';
 import { isOldEngine } from '../core/sim/engines.ts';
+import { findFormatTag } from '../core/syntax/detect-format.ts';
+import { readLectureFile } from '../core/trace/lecture-file.ts';
 import { writeTrace } from '../core/trace/trace-writer.ts';
 import { readTraceOrThrow } from '../runtime/traces/open-source.ts';
 
@@ -134,6 +136,21 @@ export const readTraceSource = (name: string, branch: string | null = null, acce
   text: readScenarioText(name, accepted),
   branch,
 });
+
+export interface LectureInput {
+  readonly title: string;
+  readonly parts: readonly TraceOperationInput[];
+}
+
+/** Returns null unless the input is a lecture file. Checks that each part is a trace, so that a command fails before its output starts. */
+export function readLectureInput({ name, text, branch = null }: TraceOperationInput): LectureInput | null {
+  if (findFormatTag(text) !== 'lecture') return null;
+  if (branch !== null) throw new UserFacingError(`${name} is a lecture with parts and has no branches; expected a trace for --branch.`);
+  const { title, parts: traces } = unwrapOrReject(readLectureFile(text, displayNameOf(name)));
+  const parts = traces.map((trace, i) => ({ name: `${name}, part ${i + 1}`, text: trace }));
+  parts.forEach(readTraceOrThrow);
+  return { title, parts };
+}
 
 /** Prints a scenario's warnings on standard error. Built-in scenarios get none, because the user cannot edit them. */
 export const warningPrinterFor =

@@ -57,6 +57,7 @@ const READ_PARTS: Record<(typeof CLI_EXPORT_FORMAT_IDS)[number], ((file: string)
   tikz: (file) => file,
   lesson: (file) => file.replace(/```scenario.*?```/gs, ''),
   pdf: 'the same shapes or page',
+  slides: 'the same shapes or page',
   html: 'the same shapes or page',
   history: 'data',
   edn: 'data',

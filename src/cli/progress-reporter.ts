@@ -16,7 +16,7 @@ const REDRAW_INTERVAL_MS = 200; // Progress redraw interval when stderr is a ter
 const UNITS_PER_LINE = 50_000; // Progress line interval when stderr is not a terminal.
 
 interface ProgressOptions {
-  readonly unit?: 'events' | 'states' | 'lines' | 'variants' | 'submissions';
+  readonly unit?: 'events' | 'states' | 'lines' | 'variants' | 'submissions' | 'slides';
   /** Set to false for a task that may block the event loop, because a signal handler would then be unable to run. */
   readonly handleSignals?: boolean;
 }

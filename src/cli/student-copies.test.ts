@@ -37,6 +37,7 @@ const EXPORTS: Readonly<Record<(typeof CLI_EXPORT_FORMAT_IDS)[number], ExpectedE
   // The text of a PDF is encoded as glyphs. It is drawn from the same shapes as TikZ.
   pdf: {},
   tikz: {},
+  slides: {},
   html: { inTeacherCopy: RUN_MARKERS },
   lesson: { inTeacherCopy: ['note'], opensIn: 'synod lesson' },
 };

@@ -1,7 +1,10 @@
 // Decides how much of a run the CLI gives to students. The page asks the user, but a command has only the file.
 import { makeStudentCopy } from '../addons/classroom/homework/job/student-copy.ts';
 import { listPrivateContent, type CopyExtent, type PrivateContent } from '../core/scenario/student-copy.ts';
+import { isTraceText } from '../runtime/engines/trace-engine.ts';
+import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { readTraceOrThrow } from '../runtime/traces/open-source.ts';
+import type { TraceOperationInput } from '../runtime/traces/trace-operations.ts';
 
 /** From this trace version on, a teacher's file stores the end of its selected steps, and a student copy does not. */
 const LECTURE_END_VERSION = 8;
@@ -18,3 +21,9 @@ export const copyForStudents = (trace: string): Promise<string> => makeStudentCo
 
 /** Lists what `copyForStudents` leaves out. */
 export const listOmittedContent = (trace: string): readonly PrivateContent[] => listPrivateContent(trace, extentOf(trace));
+
+/** For a format that shows all events of the run, and therefore has no student copy. */
+export function rejectAssignmentWork({ name, text }: TraceOperationInput, format: string): void {
+  if (isTraceText(text) && listOmittedContent(text).includes('work'))
+    throw new UserFacingError(`${name} has work on an assignment, which ${format} would show. To export it, add --teacher-copy.`);
+}

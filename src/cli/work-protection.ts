@@ -50,6 +50,7 @@ function describeWork(path: string): string | null {
   if (isPdf(content)) return identifyTeacherFile(readExistingFile(defaultKeyFile(path))) === 'key' ? TEACHER_FILE_LABELS.exam : null;
   const format = jsonFormatOf(content);
   if (format === 'backup') return 'a backup';
+  if (format === 'lecture') return 'a lecture with parts';
   if (format === 'answers') return 'a file of lesson answers';
   return format === 'trace' && ANNOTATION_FIELD.test(decodeText(content) ?? content.toString('latin1'))
     ? 'a saved run with lecture steps, notes or an assignment'

@@ -26,7 +26,7 @@ import { readTraceOrThrow } from '../../runtime/traces/open-source.ts';
 import { classifyText, describeFileKind, mayBeRun } from '../../runtime/files/file-kinds.ts';
 import { resolveDistFile } from '../built-page.ts';
 import type { CommandOptions } from '../commands.ts';
-import { readScenarioText, runScenarioFile } from '../files.ts';
+import { readLectureInput, readScenarioText, runScenarioFile } from '../files.ts';
 import { findLessonMistakes, printLessonWarnings } from '../lesson-command.ts';
 import { printStderr } from '../output.ts';
 import { runEngineTask, type ProgressReporter } from '../progress-reporter.ts';
@@ -165,7 +165,7 @@ async function prepareTrace(name: string, complete: string, reporter: ProgressRe
   };
 }
 
-/** `synod export --format html`: a run, an assignment or a lesson as a standalone page. */
+/** `synod export --format html`: a run, a lecture with parts, an assignment or a lesson as a standalone page. */
 export async function renderStandalonePage(options: CommandOptions<'export'>, reporter: ProgressReporter): Promise<string> {
   const content = await readContent(options, reporter);
   const template = resolveDistFile(standaloneTemplateNameOf(content));
@@ -176,8 +176,15 @@ export async function renderStandalonePage(options: CommandOptions<'export'>, re
 
 async function readContent({ files, event, teacherCopy }: CommandOptions<'export'>, reporter: ProgressReporter): Promise<EmbeddedRun> {
   const name = files[0]!;
-  const text = readScenarioText(name, ['trace', 'scenario', 'challenge', 'lesson']);
+  const text = readScenarioText(name, ['trace', 'scenario', 'challenge', 'lesson', 'lecture']);
   const kind = classifyText(text);
+  const lecture = readLectureInput({ name, text });
+  if (lecture !== null) {
+    if (event !== null)
+      throw new UserFacingError(`${name} is a lecture with parts, whose page opens at its first step. Leave out --event.`);
+    const traces = lecture.parts.map((part) => part.text);
+    return { title: lecture.title, trace: writeLectureFile({ title: lecture.title, parts: await copyForPage(traces, teacherCopy) }) };
+  }
   if (kind === 'lesson') {
     const { item: lesson, engine } = await prepareLesson(name, text);
     const reason = teacherCopy ? null : describeVisibleNote(text);
@@ -193,13 +200,19 @@ async function readContent({ files, event, teacherCopy }: CommandOptions<'export
     kind === 'challenge'
       ? await challengeToTrace(name, await loadChallenge(name, text), reporter)
       : (await toTrace(name, text, reporter)).trace;
-  const copy = withOptionNotation(teacherCopy ? trace : await copyForStudents(trace));
+  const copy = (await copyForPage([trace], teacherCopy))[0]!;
   const { title, branches, current } = readTraceOrThrow({ name, text: copy }).run;
   const { tip } = branches.find(({ id }) => id === current)!;
   if (event !== null && event > tip) throw new UserFacingError(`--event is ${event}; expected at most ${tip}, where the page’s run ends.`);
-  if (!teacherCopy && listOmittedContent(trace).length > 0)
+  return { title, trace: copy, event };
+}
+
+/** Warns once if the copies omit anything. */
+async function copyForPage(traces: readonly string[], isTeacherCopy: boolean): Promise<string[]> {
+  if (isTeacherCopy) return traces.map(withOptionNotation);
+  if (traces.some((trace) => listOmittedContent(trace).length > 0))
     printStderr(
       'The page omits private notes, deselected steps, actions outside its lecture and work on an assignment. Use --teacher-copy to include them.',
     );
-  return { title, trace: copy, event };
+  return (await Promise.all(traces.map(copyForStudents))).map(withOptionNotation);
 }

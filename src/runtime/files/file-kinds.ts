@@ -15,7 +15,11 @@ import { OPENED_FILES_MESSAGE } from './opened-files.ts';
 
 const FILE_KINDS = {
   trace: { label: 'a saved run', advice: 'Open it in the page, or use “synod show”. For “synod check”, export it with “--format events”.' },
-  lecture: { label: 'a lecture with parts', advice: 'Open it in the page, or use “synod export”.' },
+  lecture: {
+    label: 'a lecture with parts',
+    advice:
+      'Open it in the page, where Share also saves a single part. Or use “synod show”, or “synod export” with the format slides or html.',
+  },
   scenario: {
     label: 'a scenario',
     advice: 'Open it in the page, or use “synod run”. For “synod check”, export it with “--format events”.',

@@ -69,6 +69,8 @@ export const CLI_CALLS: readonly CliCall[] = [
   cliCall('export-pdf-space-time', 'export run.synod --format pdf --figure space-time'),
   cliCall('export-pdf-chart', 'export load.synod --format pdf --figure chart'),
   cliCall('export-svg-log', 'export shiviz.log --format svg'),
+  cliCall('export-slides', 'export bookmarks.synod --format slides'),
+  cliCall('export-slides-parts', 'export lecture.json --format slides'),
   cliCall('export-lesson', 'export bookmarks.synod --format lesson'),
   cliCall('table', 'table logs.csv'),
   cliCall('table-diagram', 'table diagram.txt'),

@@ -5,6 +5,7 @@ import { LEVELS, NAIVE_SOURCE } from '../../../src/addons/build-paxos/model/ladd
 import { makeRandomStream, pickRandom, randomBetween, type RandomStream } from '../../../src/base/prng.ts';
 import { REFERENCE_SOURCE } from '../../../src/core/rule-code/reference.ts';
 import { RULE_CASES } from '../../../src/core/rule-code/testdata/cases.ts';
+import { writeLectureFile } from '../../../src/core/trace/lecture-file.ts';
 import { measureSynod } from './measure-process.ts';
 import type { CallContext } from './timed-call.ts';
 
@@ -87,6 +88,13 @@ const INPUTS: Readonly<Record<string, (context: InputContext) => InputContent | 
   'bookmarks.synod': async (context) => {
     const bookmarks = times(10 * context.scale, (n) => ({ type: 'bookmark', branch: 0, event: 150 * n, title: `Step ${n}`, text: '' }));
     return extendTrace(await readOutput('run run.txt', context), { lecture: 'bookmarks' }, bookmarks);
+  },
+  'lecture.json': async (context) => {
+    const parts: string[] = [];
+    const bookmarks = times(8, (n) => ({ type: 'bookmark', branch: 0, event: 50 * n, title: `Step ${n}`, text: '' }));
+    for (const scenario of times(6, () => drawCrashes(context.random, 1)))
+      parts.push(extendTrace(await recordScenario(scenario, context), { lecture: 'bookmarks' }, bookmarks));
+    return writeLectureFile({ title: 'Consensus', parts: times(context.scale, () => parts).flat() });
   },
   'endless.txt': ({ random }) => toLines(drawCluster(random, 'clients=8 think=1ms'), 'run 3000s'),
   'events.jsonl': (context) => readOutput('export run.synod --format events', context),

@@ -13,7 +13,7 @@ import { describeQuestions, STOPS_AT_QUESTION } from '../model/export-plan.ts';
 import { findOpeningItem } from '../model/lecture-slides.ts';
 import type { DeckJob } from './export-types.ts';
 import { listPauses } from './lecture-pauses.ts';
-import { countDeckSlides, type Deck, type DeckPart } from './slide-deck.ts';
+import { countDeckSlides, toRunDeck, type Deck, type DeckPart } from './slide-deck.ts';
 
 export interface DeckOptions extends Pick<DeckJob, 'audience' | 'view'> {
   /** Takes precedence over the notation of each run. */
@@ -21,13 +21,14 @@ export interface DeckOptions extends Pick<DeckJob, 'audience' | 'view'> {
 }
 
 export function planLectureDeck(
-  { title, parts: traces }: DeckJob['lecture'],
+  title: string,
+  traces: readonly TraceOperationInput[],
   options: DeckOptions & { readonly hasTitleSlides: boolean },
   report: ProgressCallback,
 ): Deck {
-  const parts = traces.map((text, i): DeckPart => {
+  const parts = traces.map((trace, i): DeckPart => {
     report('Reading the parts', i, traces.length);
-    const part = planRunSlides({ name: `Part ${i + 1}`, text }, options);
+    const part = planRunSlides(trace, options);
     const titleSlides = [
       ...(i === 0 ? [{ title, subtitle: traces.length === 1 ? part.title : pluralize(traces.length, 'part') }] : []),
       ...(traces.length > 1 ? [{ title: part.title, subtitle: `Part ${i + 1} of ${traces.length}` }] : []),
@@ -45,7 +46,12 @@ export function planLectureDeck(
 
 const PARTS_STOP_AT_QUESTION = 'Each part stops at its first question, because the later steps can show the answer.';
 
-export function planRunSlides(trace: TraceOperationInput, options: DeckOptions): DeckPart {
+/** A single run has no title slide. */
+export function planRunDeck(trace: TraceOperationInput, options: DeckOptions): Deck {
+  return toRunDeck(planRunSlides(trace, options), options.audience);
+}
+
+function planRunSlides(trace: TraceOperationInput, options: DeckOptions): DeckPart {
   const { run } = readTraceOrThrow(trace);
   // An action after the lecture could change its last step, so the slides of both copies replay the student copy.
   const replayed = { ...trace, text: findAssignmentBookmark(trace.text) === undefined ? toStudentTrace(trace.text) : trace.text };

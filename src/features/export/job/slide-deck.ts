@@ -1,12 +1,13 @@
 // A deck of slides, independent of its file format. The slides are produced one at a time, because each needs a replay of its run.
 import { currentNotation, setCurrentNotation, type Notation } from '../../../base/index.ts';
-import { hasPrivateNote } from '../../../core/scenario/student-copy.ts';
+import { hasPrivateNote, type Audience } from '../../../core/scenario/student-copy.ts';
 import { drawLectureSlide, type LectureSlideContent, type LectureSlideOptions } from '../../../core/view/board/draw-slide.ts';
 import { drawTitleSlide, type TitleSlideContent } from '../../../core/view/board/draw-title-slide.ts';
 import type { SlideFooter } from '../../../core/view/board/slide-text.ts';
 import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { ProgressCallback, RunCursor } from '../../../runtime/traces/trace-operations.ts';
+import { describeSlides } from '../model/export-plan.ts';
 import type { SlidesOptions } from './export-types.ts';
 import { seekToPause, type PauseOnBoard } from './lecture-pauses.ts';
 
@@ -43,6 +44,12 @@ interface StepSlide extends Pick<LectureSlideOptions, 'view' | 'progress'> {
 }
 
 export type Slide = TitleSlide | StepSlide;
+
+export const toRunDeck = (part: DeckPart, audience: Audience): Deck => ({
+  title: part.title,
+  parts: [part],
+  description: `${describeSlides({ items: part.pauses, isComplete: true }, audience)} ${part.endNote}`.trimEnd(),
+});
 
 export const countDeckSlides = (parts: readonly DeckPart[]): number =>
   parts.flatMap(({ titleSlides, pauses }) => [...titleSlides, ...pauses.flatMap(({ stills }) => stills)]).length;

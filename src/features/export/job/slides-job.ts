@@ -2,12 +2,11 @@
 import { currentNotation } from '../../../base/index.ts';
 import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
 import type { ProgressCallback, RunCursor } from '../../../runtime/traces/trace-operations.ts';
-import { describeSlides } from '../model/export-plan.ts';
 import type { DeckJob, ExportedFile, LectureSlidesJob, SlidesOptions } from './export-types.ts';
 import { encodeImage, encodePdf, ImageZipWriter } from './image-job.ts';
 import { listPauses } from './lecture-pauses.ts';
 import { planLectureDeck } from './plan-deck.ts';
-import { countDeckSlides, drawDeck, showsAnswers, type Deck } from './slide-deck.ts';
+import { countDeckSlides, drawDeck, showsAnswers, toRunDeck, type Deck } from './slide-deck.ts';
 
 /** Scale factor for rasterized slides, high enough for projectors and print. */
 const RASTER_SCALE = 2;
@@ -20,14 +19,13 @@ export function exportLectureSlides(
 ): Promise<ExportedFile> {
   const { source, audience, endNote = '' } = job;
   const pauses = listPauses(source, cursor, audience);
-  const description = `${describeSlides({ items: pauses, isComplete: true }, audience)} ${endNote}`.trimEnd();
-  const part = { title, cursor, notation: currentNotation(), pauses, endNote, titleSlides: [] };
-  return writeDeck({ title, parts: [part], description }, job, report);
+  return writeDeck(toRunDeck({ title, cursor, notation: currentNotation(), pauses, endNote, titleSlides: [] }, audience), job, report);
 }
 
 export function exportDeck(job: DeckJob, report: ProgressCallback): Promise<ExportedFile> {
   const hasTitleSlides = job.isBoardOnly !== true || job.as === 'pptx';
-  return writeDeck(planLectureDeck(job.lecture, { ...job, hasTitleSlides }, report), job, report);
+  const parts = job.lecture.parts.map((text, i) => ({ name: `Part ${i + 1}`, text }));
+  return writeDeck(planLectureDeck(job.lecture.title, parts, { ...job, hasTitleSlides }, report), job, report);
 }
 
 async function writeDeck(deck: Deck, options: SlidesOptions, report: ProgressCallback): Promise<ExportedFile> {

@@ -28,6 +28,11 @@ import { returnToPosition } from './position.ts';
 import { makeIntroduction } from './introduction.ts';
 import { withoutStory } from '../../../core/sim/story-id.ts';
 
+/** Building a timeline needs only time slices, which the CLI has too. */
+interface SliceSource {
+  readonly queue: Pick<HandlerContext['queue'], 'slice'>;
+}
+
 /** A newly created timeline, positioned at the first state to display. */
 export interface TimelineToOpen extends TimelineWithObserver {
   /** Initial playback position in virtual time. */
@@ -46,7 +51,7 @@ export interface ScenarioOpeningOptions {
  * an error naming the invalid line.
  */
 export async function timelineFromScenario(
-  context: HandlerContext,
+  context: SliceSource,
   title: string,
   text: string,
   { ignoresStory = false, hasIntroduction = false, warn }: ScenarioOpeningOptions = {},
@@ -69,7 +74,7 @@ export async function timelineFromScenario(
 }
 
 export async function timelineFromHeader(
-  context: HandlerContext,
+  context: SliceSource,
   annotations: RunAnnotations,
   header: RunHeader,
   script: readonly InputJournalEntry[],

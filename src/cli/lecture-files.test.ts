@@ -1,0 +1,82 @@
+// @module-tag slow
+import { readFileSync, writeFileSync } from 'node:fs';
+import { beforeAll, expect, it, vi } from 'vitest';
+import { readLectureFile, writeLectureFile } from '../core/trace/lecture-file.ts';
+import { findEmbeddedTrace } from '../core/trace/standalone-page.ts';
+import { makeLecture, PRIVATE_NOTE } from '../features/export/job/deck-testing.ts';
+import { unwrapOrReject } from '../runtime/host/rejected-error.ts';
+import { identifyTeacherFile } from './teacher-files.ts';
+import { runCli, useTempFolder } from './testing.ts';
+
+vi.mock('./built-page.ts', async (importOriginal) => ({
+  ...(await importOriginal<object>()),
+  resolveDistFile: () => 'tools/build/standalone/template.html',
+}));
+
+const { at } = useTempFolder();
+const LECTURE = at('week.synod-lecture.json');
+const countPages = (pdf: Buffer): number => pdf.toString('latin1').match(/\/Type \/Page\b/g)!.length;
+
+beforeAll(() => writeFileSync(LECTURE, writeLectureFile(makeLecture())));
+
+it.each([
+  [[], 9, 'answer-slides', 'Includes the answer'],
+  [['--question'], 7, null, 'Leaves out the answer'],
+])('export %j writes all parts as one PDF of %i slides', async (flags, count, kind, message) => {
+  const { code, err } = await runCli(['export', LECTURE, '--format', 'slides', '--out', at('week.pdf'), ...flags]);
+  expect([code, err]).toEqual([0, expect.stringContaining(`${count} slides from 2 parts. ${message}`)]);
+  const pdf = readFileSync(at('week.pdf'));
+  expect([countPages(pdf), identifyTeacherFile(pdf)]).toEqual([count, kind]);
+});
+
+it.each([
+  [[], false],
+  [['--teacher-copy'], true],
+])('export %j writes a web page with all parts', async (flags, hasNotes) => {
+  const { out, err } = await runCli(['export', LECTURE, '--format', 'html', ...flags]);
+  const { title, parts } = unwrapOrReject(readLectureFile(findEmbeddedTrace(out), 'The page'));
+  expect([title, parts.length, parts[0]!.includes(PRIVATE_NOTE)]).toEqual(['Consensus, week 3', 2, hasNotes]);
+  expect(err.includes('Use --teacher-copy')).toBe(!hasNotes);
+});
+
+it('show prints each part in its own notation', async () => {
+  const { code, out } = await runCli(['show', LECTURE, '--steps']);
+  const [heading, first, second] = out.split(/\nPart \d: /);
+  expect([code, heading]).toEqual([0, 'Consensus, week 3\n2 parts\n']);
+  expect(first).toMatch(/^A failover\n.*The leader n1 crashes/s);
+  expect(second).toMatch(/^Other names\n.*The leader S1 crashes/s);
+});
+
+it('verify checks each part', async () => {
+  const { out: trace } = await runCli(['run', 'world:leader-dies']);
+  const changed = trace.replace(/"seed":\d+/, '"seed":1');
+  writeFileSync(at('changed.json'), writeLectureFile({ title: 'Changed', parts: [trace, changed] }));
+  const { code, out } = await runCli(['verify', at('changed.json')]);
+  expect(code).not.toBe(0);
+  expect(out).toMatch(/changed.json, part 1: equal.*\n.*changed.json, part 2: (?!equal)/);
+});
+
+it.each([
+  ['export --format csv', 3, 'with the format slides or html'],
+  ['export --format pdf', 3, 'with the format slides or html'],
+  ['export --format html --event 3', 3, 'Leave out --event'],
+  ['export --format slides --event 3', 2, '--event cannot be used with slides'],
+  ['show --steps --json', 3, 'saves a single part'],
+  ['show --branch main', 3, 'has no branches'],
+])('%s refuses a lecture file, and says what to do', async (command, code, message) =>
+  expect(await runCli([...command.split(' '), LECTURE])).toEqual({ code, out: '', err: expect.stringContaining(message) }),
+);
+
+it('names a damaged part before it writes anything', async () => {
+  const { title, parts } = makeLecture();
+  writeFileSync(at('damaged.json'), writeLectureFile({ title, parts: [parts[0]!, 'cluster 3'] }));
+  for (const command of ['show', 'export --format slides', 'export --format html'])
+    expect(await runCli([...command.split(' '), at('damaged.json')])).toEqual({
+      code: 3,
+      out: '',
+      err: expect.stringContaining('part 2: '),
+    });
+});
+
+it('does not replace a lecture file without --force', async () =>
+  expect(await runCli(['run', 'world:calm', '--out', LECTURE])).toMatchObject({ code: 3, err: expect.stringContaining('--force') }));
