@@ -1,4 +1,4 @@
-// Checks printed output with pdfLaTeX and Poppler. Only specs named print*.spec.ts may use them.
+// Checks printed output with pdfLaTeX and Poppler. Only the specs that other-programs.mjs installs them for may use them.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

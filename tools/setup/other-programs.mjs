@@ -1,6 +1,7 @@
 // External programs that some end-to-end tests need besides Chromium: other browsers, and readers of Synod's exports. Each is installed if
 // possible. A missing program is reported, never skipped silently.
-import { existsSync } from 'node:fs';
+import { existsSync, realpathSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { aptInstall, findOnPath } from './browser.mjs';
 import { ROOT, run } from './setup.mjs';
 
@@ -34,6 +35,18 @@ export const EXTERNAL_PROGRAMS = {
     specs: 'spreadsheet.spec.ts',
     find: () => findOnPath(['soffice']),
     ...debianPackages('libreoffice-calc-nogui'),
+  },
+  // Calc and Impress share one command, so only its configuration shows that Impress is installed. Liberation Sans has the metrics of Arial.
+  impress: {
+    title: 'LibreOffice Impress',
+    specs: 'powerpoint.spec.ts',
+    find: () => {
+      const soffice = findOnPath(['soffice']);
+      return soffice && findOnPath(['pdftotext']) && existsSync(`${dirname(realpathSync(soffice))}/../share/registry/impress.xcd`)
+        ? soffice
+        : null;
+    },
+    ...debianPackages('libreoffice-impress-nogui', 'fonts-liberation', 'poppler-utils'),
   },
   print: {
     title: 'pdfLaTeX and Poppler',
