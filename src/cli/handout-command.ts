@@ -4,9 +4,10 @@ import { toLatex } from '../core/print/to-latex.ts';
 import { findWorksheetWarning } from '../addons/classroom/handouts/model/worksheet.ts';
 import { HANDOUT_FORMATS } from '../addons/classroom/handouts/model/handouts.ts';
 import { buildWorksheetDocument } from '../addons/classroom/handouts/model/worksheet-document.ts';
-import { LESSONS, type Lesson } from '../addons/classroom/lessons/model/index.ts';
+import type { Lesson } from '../addons/classroom/lessons/model/lesson.ts';
 import { parseLesson } from '../addons/classroom/lessons/model/parse-lesson.ts';
 import { describeVisibleNote } from '../addons/classroom/lessons/model/student-lesson.ts';
+import { LESSON_TEXTS } from '../addons/classroom/lessons/model/texts.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { UsageError } from './arguments.ts';
 import { EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';
@@ -27,7 +28,7 @@ export async function handoutCommand({ files, format, paper, onePerPage, out, pr
     const warning = handout.id === 'worksheet' ? findWorksheetWarning(loaded.at(-1)!) : null;
     if (warning !== null) printStderr(`${name}: warning: ${warning}`);
   }
-  const lessons = lessonNames.length === 0 ? LESSONS : loaded;
+  const lessons = lessonNames.length === 0 ? await loadCourse() : loaded;
   await withProgress('handout', progress, async (reporter) => {
     if (format !== 'pdf' && format !== 'latex') return writeOutput(out, handout.make(lessons, { onePerPage }), reporter);
     const document = { ...(await runTask(buildWorksheetDocument(lessons, { onePerPage }), reporter)), paper };
@@ -37,11 +38,15 @@ export async function handoutCommand({ files, format, paper, onePerPage, out, pr
   return EXIT_CODES.success;
 }
 
+/** Importing the course parses all of its lessons. */
+const loadCourse = async (): Promise<readonly Lesson[]> => (await import('../addons/classroom/lessons/model/index.ts')).LESSONS;
+
 async function loadLessonByName(name: string, isForStudents: boolean): Promise<Lesson> {
-  const known = LESSONS.find((l) => l.id === name);
-  if (known !== undefined) return known;
+  if (LESSON_TEXTS.has(name)) return (await loadCourse()).find((l) => l.id === name)!;
   if (name !== '-' && !existsSync(name))
-    throw new UserFacingError(`${name} is not a lesson; expected a lesson file, or one of ${LESSONS.map((l) => l.id).join(', ')}.`);
+    throw new UserFacingError(
+      `${name} is not a lesson; expected a lesson file, or one of ${(await loadCourse()).map((l) => l.id).join(', ')}.`,
+    );
   const text = readInputText(name);
   const read = parseLesson(text);
   if (read.lesson === null) rejectWrongKind(name, text, ['lesson']);

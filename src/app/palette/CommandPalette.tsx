@@ -14,7 +14,7 @@ import { KeyHint } from '../../ui/kit/KeyHint.tsx';
 import { Status } from '../../ui/kit/Status.tsx';
 import { closeDialog } from '../../ui/state/ui-state.ts';
 import { listPaletteEntries, type PaletteEntry } from './palette-entries.ts';
-import { searchPalette, type PaletteResult, type PaletteResults } from './search-palette.ts';
+import { searchPalette, startIndexing, type PaletteResult, type PaletteResults } from './search-palette.ts';
 import { hideTooltip } from '../../ui/kit/Tooltip.tsx';
 import { notateForOtherRun } from '../../ui/state/page/other-run-notation.ts';
 import '../../ui/kit/dialog.css';
@@ -56,6 +56,7 @@ function PaletteSearch({ onChoose }: { readonly onChoose: (result: PaletteResult
   const course = useCourse((state) => state.course);
   useEffect(() => void (announcedCourse !== null && course === null && loadCourse()), [course]);
   const entries = useMemo(() => listPaletteEntries(course), [course]);
+  useEffect(() => startIndexing(entries), [entries]);
   const [{ query, activeIndex }, setSearch] = useState({ query: '', activeIndex: 0 });
   const matches = useMemo(() => searchPalette(entries, query), [entries, query]);
   const { results } = matches;

@@ -87,6 +87,16 @@ function toResult(entry: PaletteEntry, { passageIndex, stemScores }: SearchHit):
   return { entry, location: passage?.label ?? entry.location, snippet, stemScores, run: passage?.run ?? entry.run };
 }
 
+/** Indexes the entries in short tasks, so that the first key press does not have to. Returns a function that stops. */
+export function startIndexing(entries: readonly PaletteEntry[]): () => void {
+  const index = getIndex(entries);
+  const indexMore = (): void => {
+    if (index.indexMore()) timer = setTimeout(indexMore);
+  };
+  let timer = setTimeout(indexMore);
+  return () => clearTimeout(timer);
+}
+
 let cached: { readonly key: string; readonly index: SearchIndex } | undefined;
 
 /** The entries are listed each time the palette opens, but only an authored entry changes its details. Being enabled is not indexed. */

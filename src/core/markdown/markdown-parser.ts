@@ -74,6 +74,13 @@ parser.inline.State = class extends parser.inline.State {
 export const parseBlockTokens = (text: string, references: LinkDefinitions = {}): MarkdownTokenNode[] =>
   nest(parser.parse(text, { references }));
 
+/** Like `parseBlockTokens`, but leaves the inline content unparsed. The text must have only LF line endings. */
+export function parseBlockStructure(text: string, references: LinkDefinitions): MarkdownTokenNode[] {
+  const tokens: Token[] = [];
+  parser.block.parse(text, parser, { references }, tokens);
+  return nest(tokens);
+}
+
 export const parseInlineTokens = (text: string, references: LinkDefinitions): MarkdownTokenNode[] =>
   nest(parser.parseInline(text, { references }));
 

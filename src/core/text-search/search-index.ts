@@ -56,11 +56,13 @@ const SAME_WORDS_BOOST = 2;
 const DOCUMENT_WEIGHTS = [1, 0.15, 0.1];
 /** Hits below this share of the best score are left out. */
 const MIN_RELATIVE_SCORE = 0.12;
+const DOCUMENTS_PER_BATCH = 100;
 
 export class SearchIndex {
   /** Indexed by document ID. */
   private readonly documents: readonly (SearchDocument & DocumentLocation)[];
-  private readonly vocabulary: IndexedWords;
+  /** Null until all documents are indexed. */
+  private vocabulary: IndexedWords | null = null;
   private readonly index = new MiniSearch({
     fields: Object.keys(FIELD_BOOSTS),
     tokenize: (text) => {
@@ -75,18 +77,25 @@ export class SearchIndex {
       { ...item, itemIndex, passageIndex: null },
       ...passages.map((passage, passageIndex) => ({ ...passage, itemIndex, passageIndex })),
     ]);
-    const fields = this.documents.map(({ title, name = title, keywords = '', description = '', details = '' }, id) => ({
-      id,
-      title: name,
-      text: [title, keywords, description, details].join(' '),
-    }));
-    this.index.addAll(fields);
-    this.vocabulary = new IndexedWords([...fields.map(({ text }) => text), ...SYNONYM_GROUPS.flatMap(({ terms }) => terms), ...STOP_WORDS]);
+  }
+
+  /** Does a small part of the indexing, and returns whether any is left. `search` does the rest, so a caller need not finish. */
+  indexMore(): boolean {
+    const { documents, index } = this;
+    const start = index.documentCount;
+    if (start < documents.length) {
+      const batch = documents.slice(start, start + DOCUMENTS_PER_BATCH);
+      index.addAll(batch.map((document, i) => ({ id: start + i, title: document.name ?? document.title, text: fullTextOf(document) })));
+      return true;
+    }
+    this.vocabulary ??= new IndexedWords([...documents.map(fullTextOf), ...SYNONYM_GROUPS.flatMap(({ terms }) => terms), ...STOP_WORDS]);
+    return false;
   }
 
   /** An item need not contain every word. But if most words are unknown, the query is about something else, and nothing matches. */
   search(text: string): SearchResults {
-    const query = parseQuery(text, this.vocabulary);
+    while (this.indexMore());
+    const query = parseQuery(text, this.vocabulary!);
     const { unknownWords, stems } = query;
     if (unknownWords.length > stems.length / 2) return { hits: [], unknownWords };
     const documentHits = stems.length === 0 ? this.findTitlesWith(text) : this.scoreDocuments(query, text);
@@ -134,6 +143,9 @@ export class SearchIndex {
       .map(({ itemIndex, passageIndex }) => ({ itemIndex, passageIndex, score: 1, stemScores: new Map() }));
   }
 }
+
+const fullTextOf = ({ title, keywords = '', description = '', details = '' }: SearchDocument): string =>
+  [title, keywords, description, details].join(' ');
 
 const containsPhrase = (text: string, words: readonly string[]): boolean =>
   ` ${splitWords(text).join(' ')}`.includes(` ${words.join(' ')}`);

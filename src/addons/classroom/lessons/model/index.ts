@@ -1,7 +1,7 @@
 // The built-in course: its lessons in order of increasing difficulty, grouped into parts. The lesson texts are in course/.
 import { assert } from '../../../../base/index.ts';
 import type { Lesson } from './lesson.ts';
-import { parseLesson } from './parse-lesson.ts';
+import { parseBuiltInLesson } from './parse-lesson.ts';
 import { LESSON_TEXTS } from './texts.ts';
 
 export type { Lesson, LessonStop, LessonQuestion } from './lesson.ts';
@@ -17,7 +17,7 @@ export interface CourseUnit {
 }
 
 function loadLesson(id: string): Lesson {
-  const { lesson } = parseLesson(LESSON_TEXTS.get(id) ?? '');
+  const lesson = parseBuiltInLesson(LESSON_TEXTS.get(id) ?? '');
   assert(lesson?.id === id, 'the lesson’s ID matches its file name', { id });
   return lesson;
 }

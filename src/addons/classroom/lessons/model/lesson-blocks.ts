@@ -18,6 +18,7 @@ import {
   MarkdownLimitError,
   parseBlockTokens,
   appendLinkDefinitions,
+  parseBlockStructure,
   visitMarkdownTokens,
   type LinkDefinitions,
   type MarkdownTokenNode,
@@ -45,13 +46,13 @@ export const splitLessonLines = (text: string): readonly string[] =>
     .replace(NON_LF_LINE_ENDINGS, '\n')
     .split('\n');
 
-/** Returns no blocks if the text exceeds a limit of the Markdown parser. */
-export function readLessonBlocks(text: string, diagnostics: DiagnosticCollector): readonly LessonBlock[] {
+/** Returns no blocks if the text exceeds a limit of the Markdown parser. Only the warnings about markup need the inline content parsed. */
+export function readLessonBlocks(text: string, diagnostics: DiagnosticCollector, checksMarkup = true): readonly LessonBlock[] {
   const lines = splitLessonLines(text.replaceAll('\u00a0', ' '));
   const { length, values } = readFrontMatter(lines, diagnostics);
   const source = prepareLessonSource(lines, length, diagnostics);
   try {
-    return withFrontMatter(new Classifier(diagnostics).classify(source), values);
+    return withFrontMatter(new Classifier(diagnostics, checksMarkup).classify(source), values);
   } catch (error) {
     if (!(error instanceof MarkdownLimitError)) throw error;
     diagnostics.error(source[error.index]?.line ?? 1, error.message);
@@ -100,6 +101,7 @@ const hasReplies = (list: MarkdownTokenNode | undefined): boolean =>
 
 class Classifier {
   private readonly diagnostics: DiagnosticCollector;
+  private readonly checksMarkup: boolean;
   private readonly blocks: LessonBlock[] = [];
   private readonly references: LinkDefinitions = {};
   private definitionCharacters = 0;
@@ -108,20 +110,21 @@ class Classifier {
   /** True if the lesson uses `#` headings. An underlined (setext) heading then does not start a lesson stop. */
   private usesHashHeadings = false;
 
-  constructor(diagnostics: DiagnosticCollector) {
+  constructor(diagnostics: DiagnosticCollector, checksMarkup: boolean) {
     this.diagnostics = diagnostics;
+    this.checksMarkup = checksMarkup;
   }
 
   classify(lines: Lines): readonly LessonBlock[] {
     const nodes = this.parse(lines);
     this.usesHashHeadings = ['#', '##'].every((marks) => nodes.some(({ token }) => token.markup === marks));
-    warnAboutMarkup(nodes, lines, this.diagnostics);
+    if (this.checksMarkup) warnAboutMarkup(nodes, lines, this.diagnostics);
     this.addAll(nodes, lines);
     return this.blocks;
   }
 
   private parse(lines: Lines): readonly MarkdownTokenNode[] {
-    return parseBlockTokens(joinLines(lines), this.references);
+    return (this.checksMarkup ? parseBlockTokens : parseBlockStructure)(joinLines(lines), this.references);
   }
 
   private fragment(markdown: string): string {

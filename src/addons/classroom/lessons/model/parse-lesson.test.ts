@@ -148,8 +148,9 @@ describe('parseLesson', () => {
 });
 
 describe('every lesson of the course', () => {
-  it.each(LESSONS.map((l) => l.id))('%s has no errors', (id) => {
+  it.each(LESSONS.map((l) => l.id))('%s has no errors, and is the same without the checks', (id) => {
     const read = parseLesson(LESSON_TEXTS.get(id)!);
+    expect(LESSONS.find((l) => l.id === id)).toEqual(read.lesson);
     expect([...read.errors, ...read.warnings]).toEqual([]);
   });
 });

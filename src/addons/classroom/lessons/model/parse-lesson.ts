@@ -62,6 +62,9 @@ export function parseLesson(text: string): LessonParseResult {
   return new LessonParser().read(text);
 }
 
+/** Parses a lesson that tests have validated. It checks neither markup nor scenarios, because the page parses the whole course at once. */
+export const parseBuiltInLesson = (text: string): Lesson | null => new LessonParser().readLesson(text, false);
+
 interface QuestionDraft {
   readonly line: number;
   readonly kind: QuestionKind;
@@ -95,13 +98,17 @@ class LessonParser {
   private questionDraft: QuestionDraft | null = null;
 
   read(text: string): LessonParseResult {
-    const blocks = readLessonBlocks(text, this.diagnostics);
+    const lesson = this.readLesson(text, true);
+    const scenarios = lesson === null ? [] : this.scenarios(lesson, this.head!);
+    return { lesson, ...this.diagnostics.result(), stopLines: this.stops.map((s) => s.line), scenarios };
+  }
+
+  readLesson(text: string, checksMarkup: boolean): Lesson | null {
+    const blocks = readLessonBlocks(text, this.diagnostics, checksMarkup);
     if (blocks[0] !== undefined && blocks[0].kind !== 'title')
       this.reportError(blocks[0].line, `The lesson does not start with its title. ${TITLE_ADVICE}`);
     for (const block of blocks) this.take(block);
-    const lesson = this.lesson();
-    const scenarios = lesson === null ? [] : this.scenarios(lesson, this.head!);
-    return { lesson, ...this.diagnostics.result(), stopLines: this.stops.map((s) => s.line), scenarios };
+    return this.lesson();
   }
 
   private scenarios(lesson: Lesson, head: SectionDraft): readonly string[] {
