@@ -10,12 +10,14 @@ import { Button } from '../../../../ui/kit/Button.tsx';
 import { Tooltip } from '../../../../ui/kit/Tooltip.tsx';
 import { describeGradeNotes } from '../gradebook/scores.ts';
 import { describeGradingGoals, gradingErrorOf, type GradeRow } from './grade-rows.ts';
+import { useRenderedRows } from './use-rendered-rows.ts';
 import { TableHead } from '../../../../ui/kit/Lists.tsx';
 import { modeOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 
 export function GradesTable({ rows }: { readonly rows: readonly GradeRow[] }) {
   const { assignment, open } = useGrading();
   const goalLabels = describeGradingGoals(assignment ?? { goals: [] }, rows);
+  const renderedRows = useRenderedRows(rows);
   return (
     <div className="kit-table-frame grades-table" tabIndex={0} role="group" aria-label="Students and goals, table">
       {/* ARIA roles preserve the table semantics on phones, where CSS displays the rows as cards. */}
@@ -23,7 +25,7 @@ export function GradesTable({ rows }: { readonly rows: readonly GradeRow[] }) {
         <caption className="unseen">Which student reached which goal, and at what simulated time</caption>
         <TableHead columns={['Student', ...goalLabels, goalLabels.length === 0 && 'Result', 'Points', 'Actions', 'Notes']} />
         <tbody role="rowgroup">
-          {rows.map((row) => (
+          {renderedRows.map((row) => (
             <TableRow key={row.id} row={row} goals={goalLabels} isOpen={row.id === open?.id} />
           ))}
         </tbody>

@@ -1,5 +1,5 @@
 // Lists the written answers, each with fields for the teacher's mark and comment.
-import { useState } from 'react';
+import { memo, useDeferredValue, useState } from 'react';
 import { Play } from 'lucide-react';
 import { Button } from '../../../../ui/kit/Button.tsx';
 import { TextArea } from '../../../../ui/kit/Field.tsx';
@@ -22,6 +22,7 @@ import {
 import { gradingErrorOf, type GradeRow } from './grade-rows.ts';
 import { STORAGE_WARNINGS, useStorageStatus } from '../../../../ui/state/persistence/storage-status.ts';
 import { PointsField } from './PointsField.tsx';
+import { useRenderedRows } from './use-rendered-rows.ts';
 import { notateProse, pluralize, truncateText } from '../../../../base/index.ts';
 import { NoticeList } from '../../../../ui/kit/Notices.tsx';
 import type { PageNotice } from '../../../../ui/state/engine/run-state.ts';
@@ -31,6 +32,9 @@ const MAX_COMMENT_LENGTH = 2_000;
 export function WrittenAnswers({ rows, assignment }: { readonly rows: readonly GradeRow[]; readonly assignment: GradingCriteria }) {
   const { question, answerPoints = 0 } = withStoredAnswerPoints({ ...useGrading(), assignment }, useContentItems().items);
   const setMaximum = (points: number | null): void => recordAssignment({ points: points ?? 0 });
+  const renderedRows = useRenderedRows(rows);
+  // A new maximum changes every answer's field.
+  const max = useDeferredValue(answerPoints);
   return (
     <div className="kit-stack-loose grades-written">
       {question !== '' && (
@@ -46,16 +50,28 @@ export function WrittenAnswers({ rows, assignment }: { readonly rows: readonly G
         </p>
       </div>
       <ul>
-        {rows.map((row) => (
-          <WrittenAnswer key={`${row.id} ${row.markKey}`} row={row} assignment={assignment} max={answerPoints} />
+        {renderedRows.map((row) => (
+          <WrittenAnswer key={`${row.id} ${row.markKey}`} row={row} question={assignment.question} max={max} />
         ))}
       </ul>
     </div>
   );
 }
 
-function WrittenAnswer({ row, assignment, max }: { readonly row: GradeRow; readonly assignment: GradingCriteria; readonly max: number }) {
-  const { question } = assignment;
+interface AnswerProps {
+  readonly row: GradeRow;
+  readonly question: string;
+  readonly max: number;
+}
+
+/** Each mark rebuilds all rows, so compare the values that an answer shows. */
+function showsSame(a: AnswerProps, b: AnswerProps): boolean {
+  const key = ({ row: { name, mark, score, sameAnswer, refusal }, question, max }: AnswerProps): string =>
+    JSON.stringify([name, mark, score?.answerPoints, sameAnswer, refusal, question, max]);
+  return a.row.graded === b.row.graded && key(a) === key(b);
+}
+
+const WrittenAnswer = memo(function WrittenAnswer({ row, question, max }: AnswerProps) {
   const { variantQuestion = question } = row.graded!;
   const { name, markKey, mark, score } = row;
   const isManual = row.graded!.grade.verdict === 'manual';
@@ -112,7 +128,7 @@ function WrittenAnswer({ row, assignment, max }: { readonly row: GradeRow; reado
       </div>
     </li>
   );
-}
+}, showsSame);
 
 /** Offers the marks that these answers got with another maximum mark, or in files that may belong to another assignment. */
 export function EarlierMarksOffer({ assignment, rows }: { readonly assignment: GradingCriteria; readonly rows: readonly GradeRow[] }) {
