@@ -272,6 +272,15 @@ it('restores a bookmark typed just before closing, but never over a newer text',
   expect((await reload(second, () => Object.assign(localStorage, drafts))).run().bookmarks[0]!.text).toBe('newer');
 });
 
+it('saves no backup after Cancel, and reports no problem', async () => {
+  const tab = await openTab();
+  const count = downloads.length;
+  const backup = tab.backUpEverything();
+  tab.notice().action!.run();
+  await backup;
+  expect([downloads.length, tab.useRunState.getState().notices, tab.useBackupStatus.getState().busy]).toEqual([count, [], false]);
+});
+
 it('asks again before deleting a run that cannot be copied for undo', async () => {
   const tab = await openTab();
   await tab.engine.request('open-scenario', WORLD);

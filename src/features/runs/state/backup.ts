@@ -28,9 +28,11 @@ export const useBackupStatus = create<{ readonly busy: boolean }>()(() => ({ bus
 
 const MAX_PROBLEMS_SHOWN = 5;
 
-async function whileBusy<T>(title: string, task: () => Promise<T>): Promise<T> {
+/** Only a task that changes nothing can be canceled. */
+async function whileBusy<T>(title: string, task: () => Promise<T>, cancellation?: AbortController): Promise<T> {
   useBackupStatus.setState({ busy: true });
-  showNotice({ id: 'backup-busy', title, text: 'Keep this tab open until it is done.' });
+  const action = cancellation && { label: 'Cancel', run: (): void => cancellation.abort() };
+  showNotice({ id: 'backup-busy', title, text: 'Keep this tab open until it is done.', progress: { done: 0, total: 0 }, action });
   try {
     return await task();
   } finally {
@@ -43,28 +45,33 @@ async function whileBusy<T>(title: string, task: () => Promise<T>): Promise<T> {
 const isLectureOfOtherSite = (key: string, value: unknown): boolean =>
   contentKindFromKey(key) === 'lecture' && (value as ContentItem<'lecture'>).site !== currentSite();
 
-export const backUpEverything = (): Promise<void> =>
-  whileBusy('Backing up', async () => {
-    // Flush pending storage writes: the engine replies only after it has stored the results of all earlier requests.
-    await engine.request('digest').catch(() => null);
-    const [exported, synced] = await Promise.all([exportStoredRuns(null), contentStore.load()]);
-    const runs = exported.records;
-    const items = [...contentStore.items].filter(([key, value]) => isValidContentItem(key, value) && !isLectureOfOtherSite(key, value));
-    const drafts = listDrafts();
-    const file = writeBackup({ runs, items, drafts, preferences: pickCrossTabPreferences(useUiState.getState()) });
-    if (file.size > MAX_BACKUP_BYTES) {
-      const text = `It would exceed ${MAX_BACKUP_BYTES / 1e6} MB. Save the largest runs as files, delete them, and try again.`;
-      return showNotice({ id: 'backup', tone: 'error', title: 'The backup was not saved', text, showsInDialog: true });
-    }
-    const problems = [...exported.problems];
-    if (useRunState.getState().run?.storage.kind === 'memory')
-      problems.unshift('The open run is only in memory: save it as a separate file.');
-    if (!synced) problems.unshift('The storage failed, so the backup has only the lessons and answers that this tab shows.');
-    const name = `synod-backup-${new Date().toLocaleDateString('sv')}.json`;
-    downloadFile(name, file);
-    const contents = describe(runs.length, items, drafts.length) || 'only your preferences';
-    report(problems.length === 0 ? `Saved as ${name}` : `${name} may be incomplete`, `The backup contains ${contents}.`, problems);
-  });
+export function backUpEverything(): Promise<void> {
+  const cancellation = new AbortController();
+  return whileBusy('Backing up', () => saveBackup(cancellation.signal), cancellation);
+}
+
+async function saveBackup(signal: AbortSignal): Promise<void> {
+  // Flush pending storage writes: the engine replies only after it has stored the results of all earlier requests.
+  await engine.request('digest').catch(() => null);
+  const [exported, synced] = await Promise.all([exportStoredRuns(null, signal), contentStore.load()]);
+  if (signal.aborted) return;
+  const runs = exported.records;
+  const items = [...contentStore.items].filter(([key, value]) => isValidContentItem(key, value) && !isLectureOfOtherSite(key, value));
+  const drafts = listDrafts();
+  const file = writeBackup({ runs, items, drafts, preferences: pickCrossTabPreferences(useUiState.getState()) });
+  if (file.size > MAX_BACKUP_BYTES) {
+    const text = `It would exceed ${MAX_BACKUP_BYTES / 1e6} MB. Save the largest runs as files, delete them, and try again.`;
+    return showNotice({ id: 'backup', tone: 'error', title: 'The backup was not saved', text, showsInDialog: true });
+  }
+  const problems = [...exported.problems];
+  if (useRunState.getState().run?.storage.kind === 'memory')
+    problems.unshift('The open run is only in memory: save it as a separate file.');
+  if (!synced) problems.unshift('The storage failed, so the backup has only the lessons and answers that this tab shows.');
+  const name = `synod-backup-${new Date().toLocaleDateString('sv')}.json`;
+  downloadFile(name, file);
+  const contents = describe(runs.length, items, drafts.length) || 'only your preferences';
+  report(problems.length === 0 ? `Saved as ${name}` : `${name} may be incomplete`, `The backup contains ${contents}.`, problems);
+}
 
 /** Merges a backup into this browser's data. Resolves to an error message if the file was rejected, otherwise to null. */
 export const restoreBackup = (file: Blob, name: string): Promise<string | null> =>

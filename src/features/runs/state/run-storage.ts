@@ -6,8 +6,8 @@ import { standalonePageData } from '../../../ui/state/sharing/standalone.ts';
 import { currentSite } from '../../../ui/state/runs/tab-state.ts';
 
 /** Exports the stored run with ID `run`, or all stored runs if `run` is null. */
-export const exportStoredRuns = (run: string | null): Promise<JobResult<'exportRuns'>> =>
-  runJob('exportRuns', { home: currentSite(), run }).catch((error: unknown) => ({
+export const exportStoredRuns = (run: string | null, signal?: AbortSignal): Promise<JobResult<'exportRuns'>> =>
+  runJob('exportRuns', { home: currentSite(), run }, signal && { signal }).catch((error: unknown) => ({
     records: [],
     problems: [describeStorageJobError(error)],
   }));
