@@ -111,6 +111,14 @@ describe('the substeps of a recovery', () => {
     expect([isPlayed(EXAMPLE), isPlayed(EXAMPLE.replace('subject recovery', ''))]).toEqual([true, false]);
   });
 
+  it('cut off a torn record only once if the node crashes again during its replay', () => {
+    const crash = EXAMPLE.slice(0, EXAMPLE.indexOf('\nrestart n3'));
+    const { record, recoveries } = checkRecoveries(`${crash}\nrestart n3\ncrash n3\nrestart n3`);
+    const { now, nodes } = record.stateAfter(recoveries[0]![0]!.event);
+    expect(nodes[2]!.readyAt).toBeGreaterThan(now);
+    expect(recoveries.map((steps) => steps.some(({ kind }) => kind === 'tail-cut'))).toEqual([true, false]);
+  });
+
   it('fold a long log', () => {
     expect(
       tell('cluster 3 seed=1 clients=3 think=1ms checkpoint=0\ntimeout n1\nrun until applied 40 on n3\ncrash n3 keeping 0\nrestart n3'),

@@ -17,13 +17,21 @@ const hasLostMemory = ({ status, sim }: NodeView): boolean => status === 'crashe
 function holdingsOf(id: NodeId, scene: Scene): NodeView {
   const node = scene.node(id);
   if (!hasLostMemory(node)) return node;
-  const records = diskRowsOf(node).flatMap((row) => (row.flaw === undefined ? [row.record] : []));
+  // A Raft log cannot have a hole, so it keeps the entry of a damaged record.
+  const records = diskRowsOf(node).flatMap(({ flaw, record }) => (flaw === undefined || (scene.isRaft && flaw !== 'torn') ? [record] : []));
   const world = scene.world.clone();
   world.node(id).node = world.rules.recover(id, node.state.settings as never, records, null);
   return viewNode(world, id);
 }
 
-const isEmpty = (node: NodeView, slot: number): boolean => voteOf(node, slot) === undefined && knownEntryOf(node, slot) === undefined;
+/** A Multi-Paxos node that has stopped on a damaged record cannot read the vote in it. */
+const hasOnlyDamagedVote = (node: NodeView, slot: number): boolean =>
+  node.paxos !== null &&
+  node.status === 'damaged' &&
+  diskRowsOf(node).every(({ flaw, record }) => flaw === 'damaged' || voteInRecord(record)?.slot !== slot);
+
+const isEmpty = (node: NodeView, slot: number): boolean =>
+  (voteOf(node, slot) === undefined || hasOnlyDamagedVote(node, slot)) && knownEntryOf(node, slot) === undefined;
 
 function hasSynced(node: NodeView, { slot, ballot, entry }: SlotVote, scene: Scene): boolean {
   // A rule switch makes a restarted acceptor recover its votes under another ballot.

@@ -219,7 +219,8 @@ function findMissingSlots(world: World<MultiPaxos>): readonly Slot[] {
 function rowOf(n: SimNode<MultiPaxos>, votes: StoredVotes, slots: readonly Slot[]): LogCellViewModel[] {
   if (hasLostVolatileState(n)) {
     const { commitIndex } = readRecoverableState(n);
-    return slots.map((slot) => crashedNodeCell(n, votes.get(slot)?.[0], slot, commitIndex));
+    const checkpointIndex = storedCheckpointIndex(n);
+    return slots.map((slot) => crashedNodeCell(n, votes.get(slot)?.[0], slot, commitIndex, checkpointIndex));
   }
   const lastSlot = effectiveLastSlot(n);
   return slots.map((slot) => runningNodeCell(n, votes.get(slot)?.[0], slot, lastSlot));
@@ -233,13 +234,27 @@ function hasLearnedRecord({ disk }: SimNode<MultiPaxos>, slot: Slot): boolean {
   return false;
 }
 
+/** The last slot of the newest checkpoint on the disk, or 0. The node may have had a later one, which it has lost. */
+function storedCheckpointIndex({ node, disk }: SimNode<MultiPaxos>): Slot {
+  // The disk of a node that has never had a checkpoint can be too long to search for every frame.
+  if (node.log.floor === 0 && node.checkpoint === null && !node.installing) return 0;
+  for (const record of newestRecords(disk)) if (record.type === 'checkpoint') return record.checkpoint.index;
+  return 0;
+}
+
 // A crashed node has only its disk. Its memory, including the state machine, is lost.
-function crashedNodeCell(n: SimNode<MultiPaxos>, vote: StoredVote | undefined, slot: Slot, commitIndex: Slot): LogCellViewModel {
+function crashedNodeCell(
+  n: SimNode<MultiPaxos>,
+  vote: StoredVote | undefined,
+  slot: Slot,
+  commitIndex: Slot,
+  checkpointIndex: Slot,
+): LogCellViewModel {
   const known = n.node.log.chosen(slot);
   const learned = slot <= commitIndex || (known !== undefined && vote === undefined && hasLearnedRecord(n, slot)) ? known : undefined;
   if (learned !== undefined) return makeLogCell('chosen', learned, ballotFor(learned, vote));
   if (vote !== undefined) return makeLogCell(vote.synced ? 'voted' : 'written', vote.entry, toBallotViewModel(vote.ballot));
-  return slot <= n.node.log.floor ? CHECKPOINTED_CELL : EMPTY_CELL;
+  return slot <= checkpointIndex ? CHECKPOINTED_CELL : EMPTY_CELL;
 }
 
 function runningNodeCell(n: SimNode<MultiPaxos>, vote: StoredVote | undefined, slot: Slot, lastSlot: Slot): LogCellViewModel {
