@@ -118,8 +118,8 @@ export class StepMemory<P extends AnyProtocol> {
   /** Whether this event or an earlier one has violated an invariant. */
   isPastViolation = false;
   /**
-   * The last event that discarded messages without a record, or -1: a power failure, or the crash of a node whose inbox was not empty.
-   * `messages` can then lack later attempts of earlier ones.
+   * The last event that discarded messages without a record, or -1: a power failure, or the crash of a busy or paused node for which
+   * messages waited. `messages` can then lack later attempts of earlier ones.
    */
   lastUnrecordedLoss: EventNumber = -1;
   /** The last checkpoint that each node has lost in a crash. */
@@ -144,7 +144,7 @@ export class StepMemory<P extends AnyProtocol> {
   private readonly milestones = new RecordMap<Milestone, true>();
   private readonly ideas = new Set<IdeaName>();
   private readonly expectedFollowUps = new RecordMap<FollowUp, EventNumber>();
-  /** The nodes whose inbox was not empty before this event. */
+  /** The nodes whose inbox was not empty before this event, or for which a message waited during a pause. */
   private readonly busyNodes = new Set<NodeId>();
   private readonly world: World<P>;
 
@@ -197,7 +197,7 @@ export class StepMemory<P extends AnyProtocol> {
 
   /** Call for every event, after its steps are found. */
   finishEvent({ actor, happening, notes, worldNotes }: EventRecord<P>): void {
-    if (this.busyNodes.size > 0 || worldNotes.some((n) => n.kind === 'busy')) this.rereadInboxes();
+    if (this.busyNodes.size > 0 || worldNotes.some((n) => n.kind === 'busy' || n.kind === 'deferred')) this.rereadInboxes();
     if (happening.kind === 'input') for (const { id } of this.world.nodes) this.rereadNode(id);
     else if (notes.length > 0 || this.roles.has(actor) || this.checkpointInProgressBefore(actor) !== undefined) this.rereadNode(actor);
   }
@@ -279,7 +279,8 @@ export class StepMemory<P extends AnyProtocol> {
 
   private rereadInboxes(): void {
     this.busyNodes.clear();
-    for (const { id, inbox } of this.world.nodes) if (inbox.length > 0) this.busyNodes.add(id);
+    for (const { id, inbox, deferred } of this.world.nodes)
+      if (inbox.length > 0 || deferred.some(({ what }) => what.kind === 'deliver')) this.busyNodes.add(id);
   }
 
   private rereadNode(id: NodeId): void {

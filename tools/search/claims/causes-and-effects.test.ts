@@ -389,8 +389,11 @@ it('rejects an earlier loss as the reason for a repeated snapshot', { tags: ['sl
   expect(findFault(record, repeated!.event, loss, repeated!.claims)).toMatch(/is a later attempt/);
 });
 
-it('blames no earlier loss for a resend whose last attempt waited in a node that has crashed', { tags: ['slow'] }, () => {
-  const losses = 'cut n1 -> n2; command k=7; run 20ms; heal; stall n2 2s; command k=8';
+it.each([
+  ['a busy', 'stall n2 2s; command k=8'],
+  ['a paused', 'pause n2'],
+])('blames no earlier loss for a resend whose last attempt waited in %s node that has crashed', { tags: ['slow'] }, (_, wait) => {
+  const losses = `cut n1 -> n2; command k=7; run 20ms; heal; ${wait}`;
   const script = `cluster 2 exact blocking-sync=yes check-quorum=no; timeout n1; run until leader n1; run 20ms; ${losses}; run 150ms; crash n2; restart n2; run 200ms; command k=9`;
   const { explanations, rejected } = checkScript(script);
   const resends = explanations.filter(({ claims }) => claims[0]!.kind === 'resend');
