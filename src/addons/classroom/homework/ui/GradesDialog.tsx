@@ -187,7 +187,9 @@ function AssignmentSummary({ assignment, rows }: { readonly assignment: GradingC
             : `Graded against ${file}.`}
         </span>
       </p>
-      {assignment.allowed !== undefined && <p className="kit-sentence">{describeAllowed(assignment.allowed, modeOf(assignment))}</p>}
+      {assignment.allowed !== undefined && (
+        <p className="kit-sentence grades-allowed">{describeAllowed(assignment.allowed, modeOf(assignment))}</p>
+      )}
       {assignment.variants !== undefined && (
         <p className="kit-sentence">
           Each student got a variant, in which values and node names may differ from these goals.
