@@ -49,18 +49,20 @@ export function StepBar(): ReactNode {
       >
         {embed && <IconButton icon={Maximize2} label="Open the full page" variant="quiet" onClick={() => setEmbedMode(false)} />}
       </PlaybackControls>
-      <Suspense>{part !== null && <PartMenu />}</Suspense>
-      {/* The bar waits for the complete list of steps, so that its cells move only once. */}
-      <KeepLast>
-        {frame?.board?.isPartial !== true && (
-          <EpisodeBar
-            sequence={hidesStepsAhead ? { ...sequence, later: [] } : sequence}
-            chapters={isFollowing ? [] : (frame?.board?.story?.chapters ?? [])}
-            isTimed={guide?.sequence === undefined}
-            isOpenEnded={frame?.board?.omitsLaterSteps === true && guide?.sequence === undefined}
-          />
-        )}
-      </KeepLast>
+      <div className="step-progress">
+        <Suspense>{part !== null && <PartMenu />}</Suspense>
+        {/* The bar waits for the complete list of steps, so that its cells move only once. */}
+        <KeepLast>
+          {frame?.board?.isPartial !== true && (
+            <EpisodeBar
+              sequence={hidesStepsAhead ? { ...sequence, later: [] } : sequence}
+              chapters={isFollowing ? [] : (frame?.board?.story?.chapters ?? [])}
+              isTimed={guide?.sequence === undefined}
+              isOpenEnded={frame?.board?.omitsLaterSteps === true && guide?.sequence === undefined}
+            />
+          )}
+        </KeepLast>
+      </div>
     </div>
   );
 }

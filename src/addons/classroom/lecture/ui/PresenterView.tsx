@@ -47,7 +47,7 @@ export function PresenterView() {
         ) : (
           <PresenterNotes {...current} readOnly={run.readOnly} />
         )}
-        {!isOpening && <PanelDetourButton />}
+        {isOpening ? <p className="kit-note">Opening the run. The class still sees this step.</p> : <PanelDetourButton />}
         {!isOpening && <Upcoming next={next} continuation={findContinuation(1)} hasParts={part !== null} />}
       </div>
     </section>
