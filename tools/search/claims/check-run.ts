@@ -91,6 +91,12 @@ function askWhy(record: RunRecord, { source, index }: SteppedRun, steps: readonl
 
 export const listSteps = ({ header, journal, events }: RunToCheck): Step[] => [...makeSteppedRun(header, journal).index.between(0, events)];
 
+/** Returns the claims with which “Why?” answers the question at the end of the run. */
+export function listAnswerClaims({ header, journal, events }: RunToCheck, question: WhyQuestion): readonly Claim[] {
+  const { source, index } = makeSteppedRun(header, journal);
+  return answerWhy({ moment: source.momentAt(events), source, steps: index }, question).state.claims;
+}
+
 /** Whether the steps of the event can draw on the whole run before it. */
 export const isInFirstBlock = (event: EventNumber): boolean => event < BLOCK_EVENTS;
 

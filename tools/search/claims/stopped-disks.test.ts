@@ -2,10 +2,8 @@
 // “Why?” about the log of a node that has only its disk. The answer must follow the disk, and so must the checker.
 import { expect, it } from 'vitest';
 import type { Claim } from '../../../src/core/claims/claim.ts';
-import { makeSteppedRun } from '../../../src/core/steps/testing.ts';
-import { answerWhy } from '../../../src/core/steps/why/answer-why.ts';
 import { findFault } from './check-claims.ts';
-import { scenarioToRun } from './check-run.ts';
+import { listAnswerClaims, scenarioToRun } from './check-run.ts';
 import { RunRecord } from './run-record.ts';
 
 const afterTwoWrites = (options: string): string =>
@@ -23,8 +21,7 @@ it.each([
   const { header, journal } = scenarioToRun(scenario);
   const event = journal.at(-1)!.event + 1;
   const record = new RunRecord(header, journal, event);
-  const { source, index } = makeSteppedRun(header, journal);
-  const { claims } = answerWhy({ moment: source.momentAt(event), source, steps: index }, { kind: 'slot', slot, node: 3 }).state;
+  const claims = listAnswerClaims({ header, journal, events: event }, { kind: 'slot', slot, node: 3 });
   const claim = claims[0] as Claim<'no-entry'>;
   expect(claim).toMatchObject({ kind: 'no-entry', isTruncated });
   expect(findFault(record, event, claim, claims)).toBeNull();
