@@ -1,6 +1,6 @@
 // Implements the public `World` interface with a scenario interpreter that accepts more lines at any time.
 import '../protocols/register/all.ts';
-import { formatAddress, type Result, type Slot } from '../base/index.ts';
+import { formatAddress, type Result } from '../base/index.ts';
 import { makeRunAnnotations } from '../core/history/run-annotations.ts';
 import { parseCondition } from '../core/scenario/condition.ts';
 import { parseScenarioLines, type ScenarioBlock } from '../core/scenario/parse-scenario.ts';
@@ -9,69 +9,21 @@ import { readScenario } from '../core/scenario/scenario-json.ts';
 import { builtInScenarioText } from '../core/scenario/built-in-scenarios.ts';
 import { describeEvent } from '../core/narration/describe.ts';
 import { writeTrace } from '../core/trace/trace-file.ts';
-import type { Event, State, Violation, World, LogSlot, NodeState } from './index.ts';
-import type { ScenarioRunner } from '../core/scenario/runner.ts';
-import { printMessage } from '../core/sim/index.ts';
+import type { Event, State, Violation, World } from './index.ts';
 import { ENGINE_VERSION, isOldEngine } from '../core/sim/engines.ts';
-import type { LogCellViewModel, LogViewModel } from '../core/view/frame.ts';
-import { MAX_VISIBLE_SLOTS, buildLogFrame } from '../core/view/project-log.ts';
-import { buildLeaderFrame, buildNodeFrame } from '../core/view/project-node.ts';
-import { frameBuilderOf } from '../core/view/protocol-view.ts';
 import { findWarningsInBlocks } from '../core/scenario/warnings.ts';
 import { makeLinearRun } from '../core/history/run.ts';
 import { findRunHeaderError } from '../core/sim/validate-input.ts';
 import { isRuleSandboxLoaded } from '../consensus/rule-sandbox.ts';
 import type { StoryId } from '../core/sim/story-id.ts';
 import { resolveScenarioStory } from '../core/scenario/execute-scenario.ts';
-
-/** Converts a running simulation to the public `State` type, using the same view models as the web app. */
-function buildApiClusterState(runner: ScenarioRunner): State {
-  const { world } = runner;
-  const logs = [...logChunks(runner)];
-  const leader = buildLeaderFrame(world);
-  return {
-    events: world.events,
-    at: runner.clock,
-    leader: leader === null ? null : formatAddress(leader.node),
-    nodes: world.nodes.map((n, i): NodeState => {
-      const { status, role, promised, commitIndex, appliedIndex } = buildNodeFrame(world, n, []);
-      const log = logs.flatMap(({ first, rows }) => slotsOf(first, rows[i]!.cells));
-      const values = status === 'crashed' ? [] : n.node.machine.contents().map(([key, value]) => [key, value] as const);
-      const fields = { status, role, promised: promised?.text ?? null, commitIndex, appliedIndex };
-      return { name: formatAddress(n.id), ...fields, log, values: Object.fromEntries(values) };
-    }),
-    chosen: logs.flatMap(({ first, truth }) => slotsOf(first, truth).map(({ slot, entry }) => ({ slot, entry }))),
-    messages: world.flights().map(({ from, to, message, sentAt, arrivesAt }) => ({
-      from: formatAddress(from),
-      to: formatAddress(to),
-      type: message.type,
-      text: printMessage(message),
-      sentAt,
-      arrivesAt,
-    })),
-  };
-}
-
-/** Yields the log in chunks of up to `MAX_VISIBLE_SLOTS`, starting at the first slot that some node still has. */
-function* logChunks({ world, checks }: ScenarioRunner): Generator<LogViewModel> {
-  const { last } = frameBuilderOf(world).extent(world);
-  const minFloor = Math.min(...world.nodes.map((n) => n.node.log.floor));
-  for (let first = minFloor + 1; first <= last; first += MAX_VISIBLE_SLOTS)
-    yield buildLogFrame(world, { firstSlot: first, slots: Math.min(MAX_VISIBLE_SLOTS, last - first + 1) }, checks);
-}
-
-function slotsOf(first: Slot, cells: readonly LogCellViewModel[]): LogSlot[] {
-  return cells.flatMap(({ state, text, ballot }, i) =>
-    state === 'empty' || state === 'gap' || state === 'folded'
-      ? []
-      : [{ slot: first + i, state, entry: text, ballot: ballot?.text ?? null }],
-  );
-}
+import { StateReader } from './read-state.ts';
 
 export class LiveWorld implements World {
   private readonly title: string;
   private readonly storyId: StoryId | undefined;
   private readonly interpreter: ScenarioInterpreter;
+  private readonly stateReader: StateReader;
 
   constructor(scenario: string) {
     const read = unwrap(
@@ -86,6 +38,7 @@ export class LiveWorld implements World {
     if (read.config.rules !== undefined && !isRuleSandboxLoaded())
       throw new Error('The scenario has rule code. Call “await loadRuleSandbox()” before makeWorld.');
     this.interpreter = new ScenarioInterpreter(scenarioToRunHeader(read), 'asked', false, Infinity);
+    this.stateReader = new StateReader(this.interpreter.runner);
     this.runBlocks(read.blocks);
     this.storyId = resolveScenarioStory(read, this.interpreter);
   }
@@ -110,6 +63,7 @@ export class LiveWorld implements World {
     const { runner } = this.interpreter;
     if (runner.step() !== null) return null;
     const { event, at, actor, text, rules, cause } = describeEvent(runner.last!, runner.world);
+    this.stateReader.invalidate(actor);
     return { event, at, actor: actor === 0 ? null : formatAddress(actor), text, rules, cause };
   }
 
@@ -123,7 +77,7 @@ export class LiveWorld implements World {
   }
 
   read(): State {
-    return buildApiClusterState(this.interpreter.runner);
+    return this.stateReader.read();
   }
 
   check(): Violation | null {
@@ -139,6 +93,7 @@ export class LiveWorld implements World {
 
   private runBlocks(blocks: readonly ScenarioBlock[]): string {
     const { interpreter } = this;
+    this.stateReader.invalidate();
     const { config, header, nodes } = interpreter.runner.world;
     interpreter.warnings.push(...findWarningsInBlocks(blocks, { ...config, initialWindow: header.config.window, nodeCount: nodes.length }));
     interpreter.setEventRecording(hasShowEventsDirective({ blocks }));

@@ -55,15 +55,13 @@ export const EMPTY_CELL: LogCellViewModel = { state: 'empty', ballot: null, text
 export const CHECKPOINTED_CELL: LogCellViewModel = { ...EMPTY_CELL, state: 'folded' };
 export const LOG_GAP_CELL: LogCellViewModel = { ...EMPTY_CELL, state: 'gap' };
 
-export const makeLogCell = (state: LogCellViewModel['state'], entry: Entry, ballot: LogCellViewModel['ballot']): LogCellViewModel => ({
-  state,
-  ballot,
-  text: formatEntry(entry),
-  noop: entry.type === 'noop',
-  ...(entry.type === 'commands' && entry.commands.length > 1 && { batchSize: entry.commands.length }),
-  ...(entry.type === 'commands' && entry.commands[0]?.operation.op === 'cas' && { casKey: entry.commands[0].operation.key }),
-  command: entryCommandName(entry),
-});
+export function makeLogCell(state: LogCellViewModel['state'], entry: Entry, ballot: LogCellViewModel['ballot']): LogCellViewModel {
+  const cell = { state, ballot, text: formatEntry(entry), noop: entry.type === 'noop', command: entryCommandName(entry) };
+  if (entry.type !== 'commands') return cell;
+  const { operation } = entry.commands[0]!;
+  const withSize = entry.commands.length > 1 ? { ...cell, batchSize: entry.commands.length } : cell;
+  return operation.op === 'cas' ? { ...withSize, casKey: operation.key } : withSize;
+}
 
 /** Returns a cell's value in words where the compact text has a symbol: `no-op` for `∅`, and `read x` for `x?`. */
 export const spellOutCell = ({ noop, text }: LogCellViewModel): string => (noop ? 'no-op' : text.replace(/^(\S+)\?$/, 'read $1'));

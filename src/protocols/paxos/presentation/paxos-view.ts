@@ -95,9 +95,10 @@ const votesIn = (n: SimNode<MultiPaxos>, slots: readonly Slot[]): StoredVotes =>
 
 export const PAXOS_FRAME_BUILDER: ProtocolFrameBuilder<MultiPaxos> = {
   card: (world, n) => ({
-    ...(n.status === 'crashed' ? crashedNodeState(n) : runningNodeState(n)),
+    ...nodeStateOf(n),
     ...(world.config.oneValue ? { oneValue: projectOneValueNode(world, n) } : buildNodeStatusDetails(world, n)),
   }),
+  summary: nodeStateOf,
   votesWithQuorum: listVotesWithQuorum,
   record(r) {
     if (r.type === 'identity') return { kind: 'identity', label: 'identity', ballot: null };
@@ -147,6 +148,10 @@ type NodeStateFields = Pick<
   NodeViewModel,
   'role' | 'ballot' | 'promised' | 'leader' | 'commitIndex' | 'appliedIndex' | 'promises' | 'timeout'
 >;
+
+function nodeStateOf(n: SimNode<MultiPaxos>): NodeStateFields {
+  return n.status === 'crashed' ? crashedNodeState(n) : runningNodeState(n);
+}
 
 function crashedNodeState(n: SimNode<MultiPaxos>): NodeStateFields {
   const disk = readRecoverableState(n);

@@ -13,7 +13,7 @@ import { hasLostVolatileState, type SimNode } from '../../../core/sim/cluster/si
 import type { World } from '../../../core/sim/types.ts';
 import { makeLogCell, toEntryRecord, EMPTY_CELL, CHECKPOINTED_CELL, toBallotViewModel } from '../../../core/view/labels.ts';
 import type { BallotViewModel, LogCellViewModel } from '../../../core/view/frame.ts';
-import type { ProtocolNodeFields, ProtocolFrameBuilder } from '../../../core/view/protocol-view.ts';
+import type { ProtocolNodeFields, ProtocolNodeSummary, ProtocolFrameBuilder } from '../../../core/view/protocol-view.ts';
 import { wordWait, type Wait } from '../../../core/claims/wait-claims.ts';
 
 type RaftNode = SimNode<Raft>;
@@ -56,6 +56,11 @@ function row(n: RaftNode, slots: readonly Slot[]): readonly LogCellViewModel[] {
   });
 }
 
+function summary(n: RaftNode): ProtocolNodeSummary {
+  const { role, term, commitIndex, appliedIndex } = serverOf(n);
+  return { role, promised: termFrame(term), commitIndex, appliedIndex: n.status === 'crashed' ? 0 : appliedIndex };
+}
+
 function card(world: World<Raft>, n: RaftNode): ProtocolNodeFields {
   const s = serverOf(n);
   const { candidacy, snapshot, taking } = s;
@@ -66,14 +71,11 @@ function card(world: World<Raft>, n: RaftNode): ProtocolNodeFields {
   const now = localTime(n.clock, world.now);
   const leaseLeft = RAFT_STATE_READER.leaseUntil(s, now) - now;
   return {
-    role: s.role,
+    ...summary(n),
     ballot: termFrame(s.term),
-    promised: termFrame(s.term),
     votedFor: s.votedFor,
     ...(s.leadership !== null && { followers: RAFT_STATE_READER.followers!(s) }),
     leader: s.leader,
-    commitIndex: s.commitIndex,
-    appliedIndex: n.status === 'crashed' ? 0 : s.appliedIndex,
     promises:
       candidacy === null || candidacy.pre
         ? null
@@ -132,6 +134,7 @@ function configurations(world: World<Raft>): readonly Configuration[] {
 
 export const RAFT_FRAME_BUILDER: ProtocolFrameBuilder<Raft> = {
   card,
+  summary,
   record(r) {
     if (r.type === 'identity') return { kind: 'identity', label: 'identity', ballot: null };
     if (r.type === 'snapshot') return { kind: 'checkpoint', label: 'snapshot', ballot: null };
