@@ -106,12 +106,12 @@ async function renderLesson({ files, teacherCopy }: CommandOptions<'export'>): P
   const source = await prepareRunSource(readTraceSource(files[0]!, null, ['trace']));
   const text = withOptionNotation(source.text);
   const complete = traceToLessonText({ ...source, text });
-  const withoutNotes = traceToLessonText({ ...source, text: await makeStudentCopy(text) });
-  if (!teacherCopy && withoutNotes !== complete)
-    printStderr('The lesson omits the private notes of its bookmarks. Use --teacher-copy to include them.');
+  const published = teacherCopy ? text : await makeStudentCopy(text);
+  const lesson = published === text ? complete : traceToLessonText({ ...source, text: published });
+  if (lesson !== complete) printStderr('The lesson omits the private notes of its bookmarks. Use --teacher-copy to include them.');
   const limits = describeLessonLimits({ ...source, text });
   if (limits !== '') printStderr(limits);
-  return teacherCopy ? complete : withoutNotes;
+  return lesson;
 }
 
 const hasFigureOptions = ({ givenKeys }: CommandOptions<'export'>): boolean => givenKeys.some((key) => key in FIGURE_OPTIONS);
@@ -177,7 +177,11 @@ function drawPages(
   const { format, figure, question, title, caption, logSlots: slots } = options;
   const isSlide = format === 'svg' && !hasFigureOptions(options);
   const view = isSlide ? 'both' : figure;
-  const board = cursor.board(view, position, slots === null ? undefined : { firstSlot: slots.first, slots: slots.last - slots.first + 1 });
+  const board = cursor.pictureBoard(
+    view,
+    position,
+    slots === null ? undefined : { firstSlot: slots.first, slots: slots.last - slots.first + 1 },
+  );
   const history = view === 'space-time' && cursor.diagram({ from });
   const frame = { ...cursor.frame(), board: { ...board, ...(history && { history }) } };
   if (isSlide) return [drawPicture(frame, { title: cursor.title, theme: 'light', view })];

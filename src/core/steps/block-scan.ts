@@ -150,6 +150,7 @@ export class BlockScan {
     while (detector !== null && !this.hasRunEnded && continues()) {
       if (detector.summary !== null && staysIdle(moment, detector.summary.at)) return;
       if (!waitsForUser(moment, source.journal) && tryToAdvance(moment, source.journal, detector)) {
+        source.observe?.(moment);
         detector.observe(moment.record!);
         this.writeDetails?.observe(moment.record!, source);
       } else this.hasRunEnded = true;

@@ -31,6 +31,8 @@ export interface StepSource {
   momentAt(event: EventNumber): Moment;
   /** Returns the state after `event` events if it needs no replay. The state is shared, so do not mutate it. */
   keyframeStateAt?(event: EventNumber): Moment | undefined;
+  /** Receives each state of a replay. The source may copy one that saves a later `momentAt` the same replay. */
+  observe?(moment: Moment): void;
 }
 
 /**
@@ -247,12 +249,19 @@ const MAX_KEPT_MOMENTS = 8;
 /** Returns a source for reading a run from front to back. `start` is the state before the first event. */
 export function sequentialStepSource(start: Moment, journal: readonly InputJournalEntry[]): StepSource {
   const kept: Moment[] = [];
+  const keep = (moment: Moment): void => void (kept.push(moment) > MAX_KEPT_MOMENTS && kept.shift());
   return {
     journal,
+    observe(moment) {
+      const startsScan = (moment.event + WARM_UP_EVENTS) % BLOCK_EVENTS === 0;
+      if (startsScan && !kept.some(({ event }) => event === moment.event)) keep(moment.clone());
+    },
     momentAt(event) {
-      const moment = kept.reduce((best, m) => (m.event <= event && m.event > best.event ? m : best), start).clone();
+      const nearest = kept.reduce((best, m) => (m.event <= event && m.event > best.event ? m : best), start);
+      const moment = nearest.clone();
+      if (nearest.event === event) return moment;
       while (moment.event < event) if (!tryToAdvance(moment, journal)) break;
-      if (kept.push(moment) > MAX_KEPT_MOMENTS) kept.shift();
+      keep(moment);
       return moment.clone();
     },
   };

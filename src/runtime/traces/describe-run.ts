@@ -33,8 +33,9 @@ export function* describeRunAsText(source: TraceOperationInput, options: ShowTra
     last = world;
     broken ??= violation;
     if (different === null && hasDigestMismatch(digests, world)) different = world.events;
-    const { text, interest } = describeEvent(record, world);
-    yield toPart(events || (interest === 'landmark' && !steps) ? `${world.events} ${printTimeInMillis(record.at)} ${text}\n` : '');
+    const described = steps && !events ? null : describeEvent(record, world);
+    const isShown = described !== null && (events || described.interest === 'landmark');
+    yield toPart(isShown ? `${world.events} ${printTimeInMillis(record.at)} ${described.text}\n` : '');
   }
   for (const line of printed) yield toPart(`${line}\n`);
   if (last !== null) for (const line of formatWorldState('nodes', last, [])) yield toPart(`${line}\n`);

@@ -8,11 +8,13 @@ import { buildViewFrame } from '../../core/view/project-frame.ts';
 import { UserFacingError } from '../host/rejected-error.ts';
 import { describeEventWithViolation, describeLatestEvent } from '../host/queries/describe-checked-event.ts';
 import { openTraceOrScenario } from './open-source.ts';
-import { buildBoardFrame, buildMotion } from '../../core/steps/display/project-board.ts';
+import { buildBoardFrame, buildMotion, type BoardRequest } from '../../core/steps/display/project-board.ts';
 import { sequentialStepSource, StepIndex, type StepSource } from '../../core/steps/step-index.ts';
 import { findBranchStory } from '../../core/steps/story/stories.ts';
 import { collectHistory } from '../../core/steps/diagram/collect-history.ts';
 import { MAX_DIAGRAM_EVENTS } from '../../core/view/row-diagram/model.ts';
+import type { BoardFrame } from '../../core/view/board/board-frame.ts';
+import type { PositionInEvent } from '../../core/view/board/step.ts';
 
 const MAX_LOG_SLOTS = 16;
 const EVENTS_PER_REPORT = 500;
@@ -24,12 +26,11 @@ export function makeRunCursor(source: TraceOperationInput): RunCursor {
 
 function makeCursorAt(title: string, course: FlattenedRun, moment: Moment): RunCursor {
   const { header, journal, events: end, scenarioInputCount = header.scripted ?? 0 } = course;
-  let stepData: { readonly source: StepSource; readonly index: StepIndex } | undefined;
-  function loadSteps(): NonNullable<typeof stepData> {
-    if (stepData !== undefined) return stepData;
-    const source = { ...sequentialStepSource(Moment.first(header), journal), scenarioInputCount };
-    return (stepData = { source, index: new StepIndex(source, findBranchStory(header, journal)) });
-  }
+  const source: StepSource = { ...sequentialStepSource(Moment.first(header), journal), scenarioInputCount };
+  let index: StepIndex | undefined;
+  const indexSteps = (): StepIndex => (index ??= new StepIndex(source, findBranchStory(header, journal)));
+  const buildBoard = (position: PositionInEvent | null, request: BoardRequest): BoardFrame =>
+    buildBoardFrame(moment, source, position && indexSteps(), { ...request, position: position ?? undefined, diagramSteps: indexSteps() });
 
   return {
     title,
@@ -48,6 +49,7 @@ function makeCursorAt(title: string, course: FlattenedRun, moment: Moment): RunC
         if (moment.event % EVENTS_PER_REPORT === 0) report('Replaying the run', moment.event, event);
         if (moment.step(journal) === null)
           throw new UserFacingError(`The run ends at event ${moment.event}; expected at least ${event} events.`);
+        source.observe?.(moment);
       }
     },
     on: () => moment.step(journal),
@@ -57,19 +59,14 @@ function makeCursorAt(title: string, course: FlattenedRun, moment: Moment): RunC
       const { world, checks, violation } = moment;
       const frame = buildViewFrame(world, { firstSlot: null, slots: MAX_LOG_SLOTS }, checks, describeLatestEvent(moment), { violation });
       // The usual picture of Paxos for one value includes the diagram, whose data is part of the board.
-      const board = world.config.oneValue && buildBoardFrame(moment, loadSteps().source, null, { view: 'both' });
+      const board = world.config.oneValue && buildBoardFrame(moment, source, null, { view: 'both' });
       return { ...frame, ...(board && { board }), nextAt: moment.nextAt(journal) };
     },
-    steps: (from, to) => loadSteps().index.between(from, Math.min(to, end), 'all'),
-    board(view, position, log) {
-      const { source, index } = loadSteps();
-      return buildBoardFrame(moment, source, position && index, { view, position: position ?? undefined, log, diagramSteps: index });
-    },
-    diagram(extent) {
-      const { source, index } = loadSteps();
-      return collectHistory(source, index, { ...extent, to: moment.event, maxEvents: MAX_DIAGRAM_EVENTS });
-    },
-    motion: (from, board) => buildMotion(loadSteps().source, from, moment.event, board),
+    steps: (from, to) => indexSteps().between(from, Math.min(to, end), 'all'),
+    board: (view, position, log) => buildBoard(position, { view, log }),
+    pictureBoard: (view, position, log) => buildBoard(position, { view, log, isPicture: true }),
+    diagram: (extent) => collectHistory(source, indexSteps(), { ...extent, to: moment.event, maxEvents: MAX_DIAGRAM_EVENTS }),
+    motion: (from, board) => buildMotion(source, from, moment.event, board),
     fork: () => makeCursorAt(title, course, moment.clone()),
   };
 }

@@ -84,6 +84,8 @@ export interface RunCursor {
   readonly steps: (from: EventNumber, to: EventNumber) => Iterable<Step>;
   /** Returns the board's data at the cursor, with one of the event's steps or, for null, without a step. */
   readonly board: (view: BoardView, position: PositionInEvent | null, log?: LogViewport) => BoardFrame;
+  /** Like `board`, but quicker, because it lists no steps of other events. */
+  readonly pictureBoard: RunCursor['board'];
   /** Returns the rows of a figure's space-time diagram, up to the cursor. They reach further back than those of `board`. */
   readonly diagram: (extent: DiagramExtent) => DiagramHistory;
   /** Returns the motion from an earlier event to `board`, which is the board at the cursor. */

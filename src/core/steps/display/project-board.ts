@@ -66,6 +66,8 @@ export interface BoardRequest {
   readonly log?: LogViewport | undefined;
   /** Whether the board may list fewer later steps, if that saves time. */
   readonly allowsPartial?: boolean;
+  /** Lists only the neighbors that belong to the same event, because a picture depends on no others. */
+  readonly isPicture?: boolean;
   /** Applies under load. By default, the board zooms in only for a step of the protocol. */
   readonly zoom?: BoardZoom | undefined;
   /** For a board without steps: the steps that decide which background traffic its diagram shows. */
@@ -88,6 +90,7 @@ export function buildBoardFrame(
     log,
     columns: keptColumns,
     allowsPartial,
+    isPicture = false,
     zoom,
     diagramSteps,
   }: BoardRequest,
@@ -95,7 +98,9 @@ export function buildBoardFrame(
   const { world, checks, event } = moment;
   const position = positionOf({ ...wanted, event });
   const searchEvents = world.config.clients > 0 || moment.load.isHeavy ? 0 : NEIGHBOR_SEARCH_EVENTS;
-  const earlier = steps?.upTo(position, MAX_NEIGHBORS + 1, searchEvents, 'stepped') ?? [];
+  const listOwnSteps = (areLater: boolean): Step[] | undefined =>
+    steps?.at(event, 'stepped').filter((each) => compareStepPositions(each, position) > 0 === areLater);
+  const earlier = (isPicture ? listOwnSteps(false) : steps?.upTo(position, MAX_NEIGHBORS + 1, searchEvents, 'stepped')) ?? [];
   const latest = steps?.upTo(position, 1, searchEvents, 'all')[0] ?? null;
   const selected = latest !== null && selectsStep(position, latest) ? latest : null;
   const isDetail = selected !== null && !isOverviewStep(selected);
@@ -108,7 +113,7 @@ export function buildBoardFrame(
   if (steps !== null && moment.load.isHeavy) earlier.unshift(...listLoadChanges(moment, earlier[0]?.event ?? event, LAST_STEP_INDEX));
   const partial = allowsPartial === true ? steps?.partlyAfter(position, 'stepped')?.slice(0, MAX_NEIGHBORS) : undefined;
   // At the end of the run, only the event's own steps can follow.
-  const atEnd = event === source.endEvent ? steps?.at(event, 'stepped').filter((s) => compareStepPositions(s, position) > 0) : undefined;
+  const atEnd = isPicture || event === source.endEvent ? listOwnSteps(true) : undefined;
   const ahead = partial ?? atEnd ?? steps?.after(position, MAX_NEIGHBORS, searchEvents, 'stepped') ?? [];
   const later = ahead.filter((each) => each.event <= (source.endEvent ?? Infinity));
   const { last, commitIndex } = frameBuilderOf(world).extent(world);

@@ -28,7 +28,7 @@ export function traceToLessonText(source: TraceOperationInput, range: StepRange 
   const selected = range === null ? lecture : selectAllSteps(lecture, range, [...cursor.steps(range.first.event, range.last.event)]);
   const text = convertRunToLessonText(selected, (bookmark) => {
     cursor.to(bookmark.event, () => undefined);
-    return { ...cursor.frame(), board: cursor.board('log', positionOfStop(bookmark)) };
+    return { ...cursor.frame(), board: cursor.pictureBoard('log', positionOfStop(bookmark)) };
   });
   if (!text.ok) throw new UserFacingError(text.error);
   return text.value;

@@ -6,7 +6,8 @@ import { countWhere } from '../sampling.ts';
 
 export const NO_OP = 'no-op';
 
-export const votesIn = (rows: readonly TableRow[], slot: Slot): TableEntry[] => rows.flatMap((row) => row.entries[slot - 1] ?? []);
+export const votesIn = (rows: readonly TableRow[], slot: Slot): TableEntry[] =>
+  rows.map((row) => row.entries[slot - 1] ?? null).filter((vote) => vote !== null);
 
 export const highestVote = (votes: readonly TableEntry[]): TableEntry | undefined =>
   votes.find((vote) => votes.every((other) => compareBallots(vote.ballot, other.ballot) >= 0));
