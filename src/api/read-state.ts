@@ -69,7 +69,7 @@ function listUntruncatedSlots(world: AnyWorld): Slot[] {
 
 function readNode(world: AnyWorld, n: AnySimNode, slots: readonly Slot[]): NodeState {
   const builder = frameBuilderOf(world);
-  const { role, promised, commitIndex, appliedIndex } = builder.summary(n);
+  const { role, promised, commitIndex, appliedIndex } = builder.summary?.(n) ?? builder.card(world, n);
   const log: LogSlot[] = [];
   if (slots.length > 0)
     builder.row(n, slots).forEach(({ state, text, ballot }, i) => {

@@ -35,8 +35,8 @@ export type ProtocolNodeSummary = Pick<ProtocolNodeFields, 'role' | 'promised' |
 
 export interface ProtocolFrameBuilder<P extends AnyProtocol> {
   card(world: World<P>, n: SimNode<P>): ProtocolNodeFields;
-  /** Returns a small part of the card, at a small part of its cost. */
-  summary(n: SimNode<P>): ProtocolNodeSummary;
+  /** Returns these fields of the card without building the others. */
+  summary?(n: SimNode<P>): ProtocolNodeSummary;
   record(record: P['record']): DiskRecordViewModel;
   recordContents(record: P['record']): RecordContents;
   /** Whether the node's vote records are only its own proposals, which count in no quorum. Its row leaves them out. */
