@@ -52,10 +52,9 @@ export async function checkCommand(options: CommandOptions<'check'>): Promise<Ex
   if (isEventFile && hasHistoryOptions(options))
     throw new UserFacingError('--initial and --ignore-nil-reads apply to a client history, but the file contains event lines.');
   if (!isEventFile) rejectLongHistory(path);
-  const work = (reporter: ProgressReporter): Promise<CheckOutcome> =>
+  const work = (reporter: ProgressReporter): CheckOutcome =>
     isEventFile ? checkEventLines(lines, reporter) : checkHistoryLines({ name, wrongKind }, lines, options, reporter);
-  // The search blocks the event loop and no file is written, so signals keep their default effect of ending the process.
-  const outcome = await withProgress('check', options.progress, work, { unit: 'lines', handleSignals: false });
+  const outcome = await withProgress('check', options.progress, work, { unit: 'lines' });
   for (const line of outcome.lines) printStdout(line);
   return outcome.code;
 }
@@ -79,14 +78,13 @@ function looksLikeEventLine(line: string): boolean {
 
 const hasHistoryOptions = ({ initial, ignoreNilReads }: CommandOptions<'check'>): boolean => initial !== null || ignoreNilReads;
 
-async function checkEventLines(input: Iterable<string>, reporter: ProgressReporter): Promise<CheckOutcome> {
+function checkEventLines(input: Iterable<string>, reporter: ProgressReporter): CheckOutcome {
   const checker = new EventLogChecker();
   let lineCount = 0;
   for (const text of input) {
     if (!checker.take(text)) break;
     rejectOldEngine(checker);
     reporter.report(++lineCount, null);
-    if (reporter.shouldYield()) await reporter.yieldToEventLoop();
   }
   const { lines: count, problems, undecided } = checker.finish();
   const lines = [
@@ -125,12 +123,12 @@ function rejectLongHistory(path: string): void {
 }
 
 /** `wrongKind` is reported only if the file has no entry, because a Jepsen log may begin with any text. */
-async function checkHistoryLines(
+function checkHistoryLines(
   { name, wrongKind }: { readonly name: string; readonly wrongKind: string | null },
   input: Iterable<string>,
   options: CommandOptions<'check'>,
   reporter: ProgressReporter,
-): Promise<CheckOutcome> {
+): CheckOutcome {
   const initial = parseInitialValue(options.initial);
   const reader = new HistoryReader();
   let lineCount = 0;
@@ -138,7 +136,6 @@ async function checkHistoryLines(
     for (const text of input) {
       reader.take(text);
       reporter.report(++lineCount, null);
-      if (reporter.shouldYield()) await reporter.yieldToEventLoop();
     }
     const history = reader.finish();
     if (history.entries === 0)

@@ -204,7 +204,7 @@ export const COMMANDS = {
     usage: 'SCENARIO',
     description: 'convert a scenario to text or JSON',
     examples: ['world:leader-dies --out failover.txt'],
-    options: { json: flagOption('write JSON instead of text'), out, force },
+    options: { json: flagOption('write JSON instead of text'), out, force, progress },
   },
   table: {
     usage: 'TABLE',
@@ -221,6 +221,7 @@ export const COMMANDS = {
       branch,
       notation,
       json: flagOption('print the table and the answers as JSON'),
+      progress,
     },
     problem: 'the table or diagram is impossible',
   },
@@ -232,6 +233,7 @@ export const COMMANDS = {
       json: flagOption('print the report as JSON'),
       run: textOption('FILE', 'file', 'write the trace of a run that shows the harm of a finding to FILE'),
       force,
+      progress,
     },
     problem: 'a function violates a property, or a call fails',
   },
@@ -283,7 +285,7 @@ export const COMMANDS = {
     description: 'validate lessons and run their scenarios up to each step',
     examples: ['lesson.md'],
     fileCount: [1, Infinity],
-    options: {},
+    options: { progress },
     problem: 'a lesson has errors',
   },
   handout: {

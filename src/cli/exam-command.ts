@@ -24,6 +24,7 @@ import { parseExamQuestions } from './exam-options.ts';
 import { printStderr, writeOutput } from './output.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { isSameFile, rejectInputAsOutput } from './input-protection.ts';
+import { holdInterrupts } from './interrupts.ts';
 import { readSubject } from './table-command.ts';
 import { defaultKeyFile, rejectWorkAsOutput } from './work-protection.ts';
 
@@ -50,16 +51,16 @@ export async function examCommand(options: CommandOptions<'exam'>): Promise<Exit
   rejectWorkAsOutput(keyFile);
   const work = async (reporter: ProgressReporter): Promise<void> => {
     const variants: ExamVariant[] = [];
-    for (const variant of generateVariants(request)) {
-      reporter.report(variants.push(variant), request.variants);
-      await reporter.yieldToEventLoop();
-    }
-    if (keyFile === null) return writeOutput(out, [renderExamMoodleXml(request, variants)], reporter);
+    for (const variant of generateVariants(request)) reporter.report(variants.push(variant), request.variants);
+    if (keyFile === null) return writeOutput(out, [renderExamMoodleXml(request, variants)]);
     const sheets = await render(buildExamSheets(request, variants), request.format);
+    const answerKey = await render(buildAnswerKey(request, variants), request.format);
     rejectInputAsOutput(out);
-    // The key is written first, so that there are never sheets without a key.
-    await writeOutput(keyFile, [await render(buildAnswerKey(request, variants), request.format)], reporter);
-    await writeOutput(out, [sheets], reporter);
+    // The key is written first, so that there are never sheets without a key. No signal separates a new key from its sheets.
+    await holdInterrupts(async () => {
+      await writeOutput(keyFile, [answerKey]);
+      await writeOutput(out, [sheets]);
+    });
   };
   await withProgress('exam', progress, work, { unit: 'variants' });
   if (options.seed === null)

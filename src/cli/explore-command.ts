@@ -62,11 +62,10 @@ export async function exploreCommand(o: CommandOptions<'explore'>): Promise<Exit
   const work = async (reporter: ProgressReporter) => {
     const search = startSearch(o, { ...course, events: event });
     for (const warning of search.warnings) printStderr(`warning: ${warning}`);
-    const explored = await runTask(search.work, reporter, ({ states }) => reporter.report(states, search.bounds.states));
+    const explored = runTask(search.work, ({ states }) => reporter.report(states, search.bounds.states));
     const result = { ...explored, chosenBounds: Object.keys(givenBounds(o)) as ExplorationBoundName[] };
-    if (o.out !== null)
-      await writeOutput(o.out, [writeTrace(toRunWithBranches(title, course, event, result), new Map())], reporter, isTraceFile);
-    if (o.scenario !== null) await writeScenario(o.scenario, search, result, reporter);
+    if (o.out !== null) await writeOutput(o.out, [writeTrace(toRunWithBranches(title, course, event, result), new Map())], isTraceFile);
+    if (o.scenario !== null) await writeScenario(o.scenario, search, result);
     return { search, result };
   };
   const { search, result } = await withProgress('explore', o.progress, work, { unit: 'states' });
@@ -75,15 +74,10 @@ export async function exploreCommand(o: CommandOptions<'explore'>): Promise<Exit
   return result.end === 'violation' ? EXIT_CODES.problemFound : EXIT_CODES.success;
 }
 
-async function writeScenario(
-  file: string,
-  search: PreparedExploration,
-  { shown }: ExplorationResult,
-  reporter: ProgressReporter,
-): Promise<void> {
+async function writeScenario(file: string, search: PreparedExploration, { shown }: ExplorationResult): Promise<void> {
   const violation = shown.find(({ what }) => what.kind === 'violation');
   const written = violation === undefined ? errorResult('The search found no violation.') : search.toScenario(violation.replayed);
-  if (written.ok) await writeOutput(file, [written.value], reporter, isTextScenarioFile);
+  if (written.ok) await writeOutput(file, [written.value], isTextScenarioFile);
   else printStderr(`warning: No scenario was written. ${written.error}`);
 }
 

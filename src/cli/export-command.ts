@@ -58,15 +58,15 @@ export async function exportCommand(options: CommandOptions<'export'>): Promise<
     throw new UsageError(`--step-index and --substep cannot be used with ${format}; expected one of ${FIGURE_FORMATS.join(', ')}.`);
   if (question && caption) throw new UsageError('--caption cannot be used with --question, because a caption gives the answer.');
   await withProgress('export', progress, async (reporter) => {
-    const writeLog = (text: string): Promise<void> => writeOutput(out, [toSvg(drawLogFile(files[0]!, text, options))], reporter);
+    const writeLog = (text: string): Promise<void> => writeOutput(out, [toSvg(drawLogFile(files[0]!, text, options))]);
     if ((options.regex ?? options.delimiter ?? options.execution) !== null) {
       if (format !== 'svg')
         throw new UserFacingError('--regex, --delimiter and --execution apply to a ShiViz log, which needs --format svg.');
       return writeLog(readLogText(files[0]!));
     }
     if (format === 'html')
-      return writeOutput(out, [await (await import('./site/prepare-material.ts')).renderStandalonePage(options, reporter)], reporter);
-    if (format === 'lesson') return writeOutput(out, [await renderLesson(options)], reporter);
+      return writeOutput(out, [await (await import('./site/prepare-material.ts')).renderStandalonePage(options, reporter)]);
+    if (format === 'lesson') return writeOutput(out, [await renderLesson(options)]);
     const input = readTraceSource(files[0]!, branch, format === 'svg' ? ['trace', 'scenario', 'log'] : undefined);
     if (looksLikeVectorClockLog(input.text)) return writeLog(input.text);
     const source = await prepareRunSource(input);
@@ -77,7 +77,7 @@ export async function exportCommand(options: CommandOptions<'export'>): Promise<
       const drawn = { ...source, ...(lecture && { branch: lecture.branch }) };
       const stop = question && options.event === null ? readFirstQuestion(drawn) : undefined;
       if (stop !== undefined) printStderr(`The figure stops at the first question, at event ${stop.event}. Use --event for a later one.`);
-      return writeOutput(out, [await renderRunImage(makeRunCursor(drawn), options, reporter, lecture, stop)], reporter);
+      return writeOutput(out, [await renderRunImage(makeRunCursor(drawn), options, reporter, lecture, stop)]);
     }
     await streamEngineTask(
       out,

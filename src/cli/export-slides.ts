@@ -33,25 +33,22 @@ export async function exportSlides(options: CommandOptions<'export'>): Promise<E
     if (givenKeys.some((given) => given === key))
       throw new UsageError(`${name} cannot be used with slides, which show the steps of the lecture.`);
   const write = async (reporter: ProgressReporter): Promise<Deck> => {
-    const deck = await planDeck(options, reporter);
-    await writeOutput(out, [await createImagesPdf(deck.title, drawPages(deck, reporter), showsAnswers(deck))], reporter);
+    const deck = await planDeck(options);
+    await writeOutput(out, [await createImagesPdf(deck.title, drawPages(deck, reporter), showsAnswers(deck))]);
     return deck;
   };
   printStderr((await withProgress('export', progress, write, { unit: 'slides' })).description);
   return EXIT_CODES.success;
 }
 
-async function planDeck(
-  { files, question, figure, teacherCopy, givenKeys }: CommandOptions<'export'>,
-  reporter: ProgressReporter,
-): Promise<Deck> {
+async function planDeck({ files, question, figure, teacherCopy, givenKeys }: CommandOptions<'export'>): Promise<Deck> {
   const input = readTraceSource(files[0]!, null, ['trace', 'scenario', 'lecture']);
   const lecture = readLectureInput(input);
   const traces: TraceOperationInput[] = [];
   for (const part of lecture?.parts ?? [input]) {
     const source = await prepareRunSource(part);
     if (!teacherCopy) rejectAssignmentWork(source, 'slides');
-    traces.push(isTraceText(source.text) ? source : { ...source, text: await playScenario(source.text, reporter) });
+    traces.push(isTraceText(source.text) ? source : { ...source, text: await playScenario(source.text) });
   }
   const options: DeckOptions = {
     audience: question ? 'students' : 'teacher',
@@ -64,19 +61,18 @@ async function planDeck(
 }
 
 /** Returns the trace that the page shares for a scenario, which continues until nothing more happens. */
-async function playScenario(text: string, reporter: ProgressReporter): Promise<string> {
-  const slice = { over: () => reporter.shouldYield(), pause: () => reporter.yieldToEventLoop() };
+async function playScenario(text: string): Promise<string> {
+  const slice = { over: () => false, pause: () => Promise.resolve() };
   const { timeline } = await timelineFromScenario({ queue: { slice: () => slice } }, '', text, { hasIntroduction: true });
   const { run, digests } = prepareSharedTrace(toSharedSource(timeline), 'lecture', Infinity);
   return writeTrace(run, digests);
 }
 
-async function* drawPages(deck: Deck, reporter: ProgressReporter): AsyncGenerator<VectorImage> {
+function* drawPages(deck: Deck, reporter: ProgressReporter): Generator<VectorImage> {
   const count = countDeckSlides(deck.parts);
   let drawn = 0;
   for (const page of drawDeck(deck, { theme: 'light' }, () => undefined)) {
     yield page;
     reporter.report(++drawn, count);
-    if (reporter.shouldYield()) await reporter.yieldToEventLoop();
   }
 }

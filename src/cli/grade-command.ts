@@ -1,6 +1,7 @@
 // `synod grade`: grades submissions against a challenge or an assignment created in the app. Accepts files, folders and learning-platform
 // archives. An invalid submission does not stop the rest.
 import { dirname, join, resolve } from 'node:path';
+import { drainGenerator } from '../core/history/searching.ts';
 import { printTimeInMillis } from '../core/scenario/format-event-line.ts';
 import { buildRoster, displayNameOf, fileNameOf } from '../addons/classroom/homework/submissions/submission-roster.ts';
 import {
@@ -36,7 +37,7 @@ import {
 import { summarizeSubmission } from '../addons/classroom/homework/job/grading.ts';
 import { convertAssignment } from '../addons/classroom/homework/job/convert-assignment.ts';
 import { printStderr, printJson, printStdout } from './output.ts';
-import { withProgress, runTask, type ProgressReporter } from './progress-reporter.ts';
+import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { notationOf, withNotation } from '../base/index.ts';
 import { formatConditionText } from '../core/scenario/condition-syntax.ts';
 import { describeGoalResults, type TraceGrade } from '../runtime/traces/grade.ts';
@@ -89,20 +90,13 @@ export async function gradeCommand(options: CommandOptions<'grade'>): Promise<Ex
   const plan = gradebook === null || out === null ? null : planFillWithOptions(gradebook, challenge.title, maxPointsOf(criteria), options);
   for (const warning of marksFile?.warnings ?? []) printStderr(warning);
   findChallengeWarnings(challenge.goals, challenge.scenario).forEach(warningPrinterFor(name));
-  // One reporter covers the grading and the writing, because a signal that is pending when a reporter ends is lost.
-  const { submissions, scores, filled } = await withProgress(
-    'grade',
-    progress,
-    async (reporter) => {
-      const submissions = await gradeRows(challenge, rows, marksFile, reporter);
-      const scores = scoreClass(submissions, criteria, gradebook);
-      checkMatchedSubmissions(options, scores);
-      await reporter.yieldToEventLoop();
-      const writes = gradebook !== null && plan !== null && out !== null;
-      return { submissions, scores, filled: writes ? await writeGradebook(gradebook, plan, scores, out, isCsvGradebook, reporter) : null };
-    },
-    { unit: 'submissions' },
-  );
+  const submissions = await withProgress('grade', progress, (reporter) => gradeRows(challenge, rows, marksFile, reporter), {
+    unit: 'submissions',
+  });
+  const scores = scoreClass(submissions, criteria, gradebook);
+  checkMatchedSubmissions(options, scores);
+  const writes = gradebook !== null && plan !== null && out !== null;
+  const filled = writes ? await writeGradebook(gradebook, plan, scores, out, isCsvGradebook) : null;
   const grades = submissions.map(({ variantId, solversUsed, emptyAnswer }, i): GradeRow => {
     const { path, student, studentId, late } = rows[i]!;
     const { grade, idCheck, goalPoints, answerPoints, points, maxPoints, comment } = scores[i]!;
@@ -132,7 +126,7 @@ async function gradeRows(
     const { path, uploader = '', studentId, studentKey, text, refusal } = row;
     const isRun = text !== null && refusal === '';
     const grade = isRun
-      ? await grader.grade({ name: fileNameOf(path), text }, (work) => runTask(work, reporter))
+      ? await grader.grade({ name: fileNameOf(path), text }, (work) => Promise.resolve(drainGenerator(work)))
       : makeRejectedGrade(challenge, refusal);
     const { protocol, answer, variantId = '', solversUsed = [] } = summarizeSubmission(text ?? '', challenge);
     const name = displayNameOf(row, grade.author);
@@ -142,7 +136,6 @@ async function gradeRows(
     const emptyAnswer = isRun && answer.trim() === '';
     graded.push({ name, student: uploader, studentId, studentKey, grade, protocol, answer, variantId, mark, solversUsed, emptyAnswer });
     reporter.report(graded.length, rows.length);
-    if (reporter.shouldYield()) await reporter.yieldToEventLoop();
   }
   for (const { name } of unusedMarks)
     printStderr(`The mark of ${name} is not used, because no submission has that student, variant and written answer.`);

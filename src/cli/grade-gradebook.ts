@@ -32,7 +32,6 @@ import { UsageError } from './arguments.ts';
 import { FILL_OPTIONS, type CommandOptions } from './commands.ts';
 import { readInputBytes } from './files.ts';
 import { printStderr, writeOutput } from './output.ts';
-import type { ProgressReporter } from './progress-reporter.ts';
 import { isZip } from '../runtime/files/zip-format.ts';
 import { isSameFile, type FormatTest } from './input-protection.ts';
 
@@ -136,18 +135,16 @@ export function makeGradebookFormatTest({ gradebook, marks }: CommandOptions<'gr
   };
 }
 
-/** Returns the result for the JSON output, and as text. Writes nothing if a signal has arrived. */
+/** Returns the result for the JSON output, and as text. */
 export async function writeGradebook(
   gradebook: Gradebook,
   plan: CompleteFillPlan,
   scores: readonly Score[],
   out: string,
   isCsvGradebook: FormatTest,
-  reporter: ProgressReporter,
 ): Promise<{ readonly result: GradebookResult; readonly summary: string }> {
   const { bytes, report } = fillGradebook(gradebook, scores, plan);
-  await reporter.yieldToEventLoop();
-  await writeOutput(out, [bytes], reporter, isCsvGradebook);
+  await writeOutput(out, [bytes], isCsvGradebook);
   if (/\.xlsx$/i.test(out))
     printStderr('The filled gradebook is CSV, although --out ends in .xlsx. Rename it to .csv before you import it.');
   const suggestions = [...new Map(scores.flatMap(({ name, suggestedStudent: student }) => (student === null ? [] : [[name, student]])))];

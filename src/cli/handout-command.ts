@@ -1,5 +1,6 @@
 // `synod handout`: exports lessons for printing or for other tools. Accepts built-in lesson IDs and lesson files.
 import { existsSync } from 'node:fs';
+import { drainGenerator } from '../core/history/searching.ts';
 import { toLatex } from '../core/print/to-latex.ts';
 import { findWorksheetWarning } from '../addons/classroom/handouts/model/worksheet.ts';
 import { HANDOUT_FORMATS } from '../addons/classroom/handouts/model/handouts.ts';
@@ -11,12 +12,11 @@ import { LESSON_TEXTS } from '../addons/classroom/lessons/model/texts.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { UsageError } from './arguments.ts';
 import { EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';
-import { runTask, withProgress } from './progress-reporter.ts';
 import { readInputText, rejectWrongKind } from './files.ts';
 import { findLessonMistakes, printLessonWarnings } from './lesson-command.ts';
 import { printStderr, writeOutput } from './output.ts';
 
-export async function handoutCommand({ files, format, paper, onePerPage, out, progress }: CommandOptions<'handout'>): Promise<ExitCode> {
+export async function handoutCommand({ files, format, paper, onePerPage, out }: CommandOptions<'handout'>): Promise<ExitCode> {
   const [kind, ...lessonNames] = files;
   const handout = HANDOUT_FORMATS.find((h) => h.id === kind);
   if (handout === undefined)
@@ -29,12 +29,10 @@ export async function handoutCommand({ files, format, paper, onePerPage, out, pr
     if (warning !== null) printStderr(`${name}: warning: ${warning}`);
   }
   const lessons = lessonNames.length === 0 ? await loadCourse() : loaded;
-  await withProgress('handout', progress, async (reporter) => {
-    if (format !== 'pdf' && format !== 'latex') return writeOutput(out, handout.make(lessons, { onePerPage }), reporter);
-    const document = { ...(await runTask(buildWorksheetDocument(lessons, { onePerPage }), reporter)), paper };
-    const output = format === 'latex' ? toLatex(document) : await (await import('./pdf.ts')).createDocumentPdf(document);
-    return writeOutput(out, [output], reporter);
-  });
+  if (format === 'pdf' || format === 'latex') {
+    const document = { ...drainGenerator(buildWorksheetDocument(lessons, { onePerPage })), paper };
+    await writeOutput(out, [format === 'latex' ? toLatex(document) : await (await import('./pdf.ts')).createDocumentPdf(document)]);
+  } else await writeOutput(out, handout.make(lessons, { onePerPage }));
   return EXIT_CODES.success;
 }
 

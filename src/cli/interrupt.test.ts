@@ -2,6 +2,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { constants } from 'node:os';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { eachByTier } from '../base/tier-testing.ts';
 import { useCliFixture, useTempFolder, type CliResult } from './testing.ts';
@@ -10,7 +11,7 @@ const { synod, start, at, folder } = useCliFixture();
 
 type Output = Omit<CliResult, 'code'>;
 
-/** Sends the signal as soon as the command is working, and waits for it to exit. */
+/** Sends the signal as soon as the command is working, and waits for it to exit. The code is the one that a shell reports. */
 async function interrupt(child: ChildProcess, signal: NodeJS.Signals, isWorking: (output: Output) => boolean): Promise<CliResult> {
   const output = { out: '', err: '' };
   child.stdout!.setEncoding('utf8').on('data', (text: string) => (output.out += text));
@@ -18,9 +19,9 @@ async function interrupt(child: ChildProcess, signal: NodeJS.Signals, isWorking:
   const poll = setInterval(() => {
     if (!child.killed && isWorking(output)) child.kill(signal);
   }, 10);
-  const [code] = (await once(child, 'close')) as [number | null];
+  const [code, endedBy] = (await once(child, 'close')) as [number | null, NodeJS.Signals | null];
   clearInterval(poll);
-  return { code, ...output };
+  return { code: code ?? 128 + constants.signals[endedBy!], ...output };
 }
 
 const reportsProgress = ({ err }: Output): boolean => /50,\d{3} (of|events)/.test(err);
@@ -42,8 +43,29 @@ describe('grade', { tags: ['slow'] }, () => {
   ] as const)('counts a class of short submissions, and %s stops it without writing', async (signal, code) => {
     const files = [course.at('task.txt'), course.at('class'), '--gradebook', course.at('canvas.csv'), '--out', course.at('filled.csv')];
     const ended = await interrupt(start(['grade', ...files, '--progress']), signal, ({ err }) => err.includes('1 of 1,000 submissions'));
-    expect(ended).toEqual({ code, out: '', err: expect.stringMatching(/submissions\nInterrupted\.\n$/) });
+    expect(ended).toEqual({ code, out: '', err: expect.stringMatching(/ of 1,000 submissions\n/) });
     expect(readFileSync(course.at('filled.csv'), 'utf8')).toBe('what was there');
+  });
+});
+
+describe('work that blocks the event loop', { tags: ['slow'] }, () => {
+  const inputs = useTempFolder();
+  const ENDLESS = 'cluster 9 clients=32 think=1ms\nrun 3000s\n';
+  beforeAll(() => {
+    writeFileSync(inputs.at('endless.txt'), ENDLESS);
+    writeFileSync(inputs.at('endless.md'), `# L\n\nx\n\n## S\n\n\`\`\`scenario\n${ENDLESS}\`\`\`\n`);
+    writeFileSync(inputs.at('kept'), 'what was there');
+  });
+
+  eachByTier(it, { slow: 1 }, [
+    ['lesson', ...Array.from({ length: 20 }, () => inputs.at('endless.md'))],
+    ['export', inputs.at('endless.txt'), '--format', 'pdf', '--out', inputs.at('kept')],
+    ['handout', 'moodle', inputs.at('endless.md'), '--out', inputs.at('kept')],
+  ])('shows the elapsed time in %s, and ends at SIGINT', async (...args) => {
+    const ended = await interrupt(start([...args, '--progress']), 'SIGINT', ({ err }) => /: working for \d+ s\n/.test(err));
+    expect(ended.code).toBe(130);
+    expect(readFileSync(inputs.at('kept'), 'utf8')).toBe('what was there');
+    expect(readdirSync(inputs.folder).sort()).toEqual(['endless.md', 'endless.txt', 'kept']);
   });
 });
 
@@ -57,7 +79,7 @@ describe('long-running commands', { tags: ['slow'] }, () => {
   it('report progress with --progress', { tags: ['soak'] }, async () => {
     expect(run).toMatchObject({
       code: 0,
-      err: expect.stringMatching(/^run: 50,000 events, \d+\.\d s of 60\.0 s\nrun: 100,000 events, .* s\nA full pipeline window/),
+      err: expect.stringMatching(/run: 50,000 events, \d+\.\d s of 60\.0 s\n[^]*run: 100,000 events, .* s\n[^]*A full pipeline window/),
     });
     const verified = await interrupt(start(['verify', at('long.synod'), '--progress']), 'SIGINT', reportsProgress);
     expect(verified.code).toBe(130);

@@ -3,6 +3,7 @@
 import '../protocols/register/definitions.ts';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { isatty } from 'node:tty';
 import { pluralize, setCurrentNotation, type Notation } from '../base/index.ts';
 import { isUserFacingError } from '../runtime/host/rejected-error.ts';
 import { hasHelpFlag, UsageError } from './arguments.ts';
@@ -11,7 +12,8 @@ import { formatCliHelp, formatCommandHelp, type CliInvocation } from './help.ts'
 import { parseOptions } from './options.ts';
 import { printStdout, printStderr } from './output.ts';
 import { PACKAGE_ROOT } from './built-page.ts';
-import { InterruptedError } from './progress-reporter.ts';
+import { InterruptedError } from './interrupts.ts';
+import { withStatusClock } from './status-line.ts';
 import { clearRecordedInputs } from './input-protection.ts';
 import { startWorkProtection, type OutputOptions } from './work-protection.ts';
 
@@ -79,7 +81,11 @@ async function runCommand<Name extends CommandName>(name: Name, args: readonly s
   clearRecordedInputs();
   startWorkProtection(options as OutputOptions);
   setCurrentNotation(('notation' in options && (options.notation as Notation | null)) || {});
-  return handler(options).finally(() => setCurrentNotation({}));
+  const run = (): Promise<ExitCode> => handler(options).finally(() => setCurrentNotation({}));
+  // The clock would overwrite what the user types.
+  const isTyping = files.includes('-') && isatty(0);
+  const showsProgress = 'progress' in options && (options.progress === true || process.stderr.isTTY) && !isTyping;
+  return showsProgress ? withStatusClock(name, run) : run();
 }
 
 function reportError(error: unknown, command: string): ExitCode {

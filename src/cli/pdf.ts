@@ -15,11 +15,8 @@ import { printStderr } from './output.ts';
 export const createDocumentPdf = async (document: PrintDocument): Promise<Uint8Array> =>
   new Uint8Array(await (await writeDocumentPdf(document, loadFonts())).arrayBuffer());
 
-export const createImagesPdf = async (
-  title: string,
-  images: Iterable<VectorImage> | AsyncIterable<VectorImage>,
-  showsAnswers = false,
-): Promise<Uint8Array> => new Uint8Array(await (await writeImagesPdf(title, images, loadFonts(), showsAnswers)).arrayBuffer());
+export const createImagesPdf = async (title: string, images: Iterable<VectorImage>, showsAnswers = false): Promise<Uint8Array> =>
+  new Uint8Array(await (await writeImagesPdf(title, images, loadFonts(), showsAnswers)).arrayBuffer());
 
 function loadFonts(): PdfFonts {
   let failures = 0;

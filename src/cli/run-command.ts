@@ -32,7 +32,7 @@ export async function runCommand({ files, seed, until, out, progress }: CommandO
   });
   const { title, last, violation, engine, isCutShort } = await withProgress('run', progress, async (reporter) => {
     const traced = await recordScenarioTrace(scenario, until, reporter);
-    await writeOutput(out, [traced.trace], reporter);
+    await writeOutput(out, [traced.trace]);
     return traced;
   });
   printed.forEach(printStderr);
@@ -81,13 +81,12 @@ export async function recordScenarioTrace(
     if (tip >= events && (world.nextAt() ?? Infinity) > (until ?? 0)) break;
     isCutShort = tip >= MAX_EVENTS;
     if (isCutShort) break;
-    if (reporter.shouldYield()) await reporter.yieldToEventLoop();
   }
   if (world !== null && digests.at(-1)?.event !== tip) digests.push({ event: tip, digest: world.digest() });
   const appliedInputs = journal.filter((e) => e.event < tip);
   const about = makeRunAnnotations(title, printRunNotation(text));
   const recorded = makeLinearRun(about, { ...header, scripted: appliedInputs.length }, appliedInputs, tip);
-  const run = (isOld ? await runEngineTask((await loadOldRuns()).upgradeRun(recorded), reporter) : null) ?? recorded;
+  const run = (isOld ? runEngineTask((await loadOldRuns()).upgradeRun(recorded), reporter) : null) ?? recorded;
   const { engine } = run.header.config;
   return { title, trace: writeTrace(run, new Map([[0, digests]])), last: digests.at(-1), violation, engine, isCutShort };
 }
@@ -104,6 +103,6 @@ export async function scenarioCommand({ files, json, out }: CommandOptions<'scen
   const scenario = { ...read, engine: read.config.engine };
   const text = json ? writeScenarioJson(scenario) : unwrapOrReject(writeScenarioText(scenario), prefix);
   const hasOutputFormat = makeRunFormatTest(json ? 'JSON scenario' : 'text scenario');
-  await withProgress('scenario', false, (reporter) => writeOutput(out, [text], reporter, hasOutputFormat));
+  await writeOutput(out, [text], hasOutputFormat);
   return EXIT_CODES.success;
 }

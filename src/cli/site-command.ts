@@ -5,6 +5,7 @@ import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { UsageError } from './arguments.ts';
 import { resolveCurrentDist } from './built-page.ts';
 import { EXIT_CODES, type CommandOptions, type ExitCode } from './commands.ts';
+import { holdInterrupts } from './interrupts.ts';
 import { printStderr, printStdout } from './output.ts';
 import { withProgress } from './progress-reporter.ts';
 import { selectCourseFiles, type CourseSelection } from './site/course-files.ts';
@@ -36,7 +37,8 @@ export async function siteCommand({ files: [folder], out, progress }: CommandOpt
     if (entries?.length === 0) printStderr(`warning: ${folder} has no run, lesson or assignment to publish.`);
     if (out !== null) {
       const removal = describeRemovedMaterial(out, course);
-      writeSite(resolveCurrentDist(), course, out, reading?.mediaFiles);
+      const appFolder = resolveCurrentDist();
+      await holdInterrupts(() => writeSite(appFolder, course, out, reading?.mediaFiles));
       if (course !== null && course.id === undefined) printStderr(NO_ID_NOTICE);
       if (removal !== null) printStderr(`warning: ${removal}`);
     }

@@ -76,7 +76,7 @@ async function writeDemonstration(source: string, findings: readonly RuleFinding
     const scenario = await runScenarioFile({ name: file, text: demonstration.scenario });
     await withProgress('test', false, async (reporter) => {
       const { trace } = await recordScenarioTrace(scenario, null, reporter);
-      await writeOutput(file, [trace], reporter);
+      await writeOutput(file, [trace]);
     });
     printStderr(
       `${file} shows a ${demonstration.outcome} for ${finding.property}, and includes the code. Open it in the page, or use “synod show --steps”.`,

@@ -74,8 +74,8 @@ export async function moveCommand({ files, out, progress }: CommandOptions<'move
   const source = readTraceSource(files[0]!, null, ['trace']);
   const [{ moveRun }] = await Promise.all([loadOldRuns(), loadCodeForText(source.text)]);
   const { says } = await withProgress('move', progress, async (reporter) => {
-    const moved = await runEngineTask(moveRun(readTraceOrThrow(source).run), reporter);
-    await writeOutput(out, [writeTrace(moved.file.run, moved.file.digests)], reporter, makeRunFormatTest('trace'));
+    const moved = runEngineTask(moveRun(readTraceOrThrow(source).run), reporter);
+    await writeOutput(out, [writeTrace(moved.file.run, moved.file.digests)], makeRunFormatTest('trace'));
     return moved;
   });
   printStderr(`${source.name}: ${says}`);

@@ -44,7 +44,7 @@ export async function findSolvedAssignment(
     const namedEngines = [text, ...startTexts].flatMap((each) => readRunSettings(each)?.config.engine ?? []);
     const runs = await listRuns(text, [...new Set([ENGINE_VERSION, ...namedEngines])]);
     const branches = runs.flatMap((run) => run.branches.map(({ id }) => toFlattenedRun(run, id)));
-    for (const { assignment, challenge, run } of starts) if (await isSolved(challenge, run, branches, reporter)) return assignment;
+    for (const { assignment, challenge, run } of starts) if (isSolved(challenge, run, branches, reporter)) return assignment;
   }
   return null;
 }
@@ -65,15 +65,15 @@ function runOn(engine: number, scenario: string): Run | null {
   return loaded.ok ? makeLinearRun(makeRunAnnotations(''), loaded.value.header, loaded.value.journal, loaded.value.startEvent) : null;
 }
 
-async function isSolved(
+function isSolved(
   challenge: GradingChallenge,
   { header, journal, events }: FlattenedRun,
   branches: readonly FlattenedRun[],
   reporter: ProgressReporter,
-): Promise<boolean> {
+): boolean {
   const start = { header, journal, startEvent: events };
   for (const course of branches.filter((branch) => checkChallengeStartState(branch, start) === null)) {
-    const goals = await runEngineTask(trackGoals(challenge, start, { course, digests: new Map() }), reporter);
+    const goals = runEngineTask(trackGoals(challenge, start, { course, digests: new Map() }), reporter);
     if (goals.every(({ event }) => event !== null)) return true;
   }
   return false;

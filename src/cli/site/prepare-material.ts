@@ -153,7 +153,7 @@ async function prepareTrace(name: string, complete: string, reporter: ProgressRe
   const { title, author, notes, branches } = file.run;
   const assignment = findAssignmentInTrace(file);
   await loadCodeForText(text);
-  const verification = await runEngineTask(verifyTraceDigests({ name, text }), reporter);
+  const verification = runEngineTask(verifyTraceDigests({ name, text }), reporter);
   if (!verification.equal) throw new UserFacingError(`${name}: ${verification.says}`);
   const extras = [author !== '' && 'its author', notes !== '' && 'its notes', branches.length > 1 && `its ${branches.length} branches`];
   if (extras.some(Boolean)) printStderr(`${name}: warning: students can see ${formatWordList(extras.filter((extra) => extra !== false))}.`);

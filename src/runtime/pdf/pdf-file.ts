@@ -12,14 +12,9 @@ import { PdfTypesetter, SearchableDocument, type PdfFonts } from './pdf-text.ts'
 const MAX_EXPANDED_PIXELS = 25_000_000;
 
 /** Writes one page for each image, of exactly the image's size. */
-export async function writeImagesPdf(
-  title: string,
-  images: Iterable<VectorImage> | AsyncIterable<VectorImage>,
-  fonts: PdfFonts,
-  showsAnswers = false,
-): Promise<Blob> {
+export function writeImagesPdf(title: string, images: Iterable<VectorImage>, fonts: PdfFonts, showsAnswers = false): Promise<Blob> {
   const file = new PdfFile(title, fonts, showsAnswers ? ANSWERS_KEYWORD : null);
-  for await (const image of images) {
+  for (const image of images) {
     file.addPage(image.width, image.height);
     file.drawImage(image, 0, 0, 1);
   }
