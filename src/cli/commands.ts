@@ -175,7 +175,7 @@ export const COMMANDS = {
   },
   export: {
     usage: 'RUN --format FORMAT',
-    description: 'convert a run to slides, a figure, a web page or data for other tools',
+    description: 'convert a run to slides, a figure, a web page or a data file',
     examples: ['run.synod --format pdf --out log.pdf', 'world:leader-dies --format mermaid'],
     options: {
       format: choiceOption('FORMAT', CLI_EXPORT_FORMAT_IDS, 'one of the formats above'),
