@@ -67,7 +67,7 @@ export async function prepareMaterial(path: string, text: string, reporter: Prog
     return typeof material === 'string' ? material : { ...material, challenges: [...material.challenges, challenge] };
   }
   if (kind === 'trace' || kind === 'scenario' || (kind === null && !/\.txt$/i.test(path) && mayBeRun(text))) {
-    const material = await prepareTrace(path, (await toTrace(path, text, reporter)).trace, reporter);
+    const material = await prepareTrace(path, (await toTrace(path, text, reporter)).trace, reporter, !isTraceText(text));
     return typeof material === 'string' || isTraceText(text) ? material : { ...material, runTexts: [text] };
   }
   return kind === null ? 'it is not a run, a lesson or an assignment.' : `it ${describeFileKind(kind)}.`;
@@ -144,7 +144,8 @@ async function challengeToTrace(path: string, assignment: GradableAssignment, re
   return writeTrace(truncateRun({ ...run, notation }, run.current, cursor.event, bookmark), digests);
 }
 
-async function prepareTrace(name: string, complete: string, reporter: ProgressReporter): Promise<Material | string> {
+/** A trace that was just recorded needs no replay to verify it. */
+async function prepareTrace(name: string, complete: string, reporter: ProgressReporter, isNew = false): Promise<Material | string> {
   const original = readTraceOrThrow({ name, text: complete }); // Only a valid trace has a student copy.
   if (original.run.header.student !== undefined || listOmittedContent(complete).includes('work'))
     return 'it contains work on an assignment. Publish the file from Teach > Homework > Make an assignment instead.';
@@ -153,8 +154,8 @@ async function prepareTrace(name: string, complete: string, reporter: ProgressRe
   const { title, author, notes, branches } = file.run;
   const assignment = findAssignmentInTrace(file);
   await loadCodeForText(text);
-  const verification = runEngineTask(verifyTraceDigests({ name, text }), reporter);
-  if (!verification.equal) throw new UserFacingError(`${name}: ${verification.says}`);
+  const verification = isNew ? null : runEngineTask(verifyTraceDigests({ name, text }), reporter);
+  if (verification?.equal === false) throw new UserFacingError(`${name}: ${verification.says}`);
   const extras = [author !== '' && 'its author', notes !== '' && 'its notes', branches.length > 1 && `its ${branches.length} branches`];
   if (extras.some(Boolean)) printStderr(`${name}: warning: students can see ${formatWordList(extras.filter((extra) => extra !== false))}.`);
   const description = truncateText(assignment?.question.split('\n')[0] ?? '', MAX_DESCRIPTION_LENGTH);
