@@ -43,7 +43,7 @@ test('parts are reordered, renamed and removed, and every tab and visit shows th
     await page.keyboard.press('Escape');
   });
 
-  await test.step('a second tab follows a removal and its undo', async () => {
+  await test.step('a second tab follows a removal and its undo, and exports the part that the first tab has open', async () => {
     const second = new LabPage(await context.newPage());
     await second.open();
     await expect(listParts(second)).toHaveText([CASES, SPLIT, 'Election']);
@@ -51,6 +51,8 @@ test('parts are reordered, renamed and removed, and every tab and visit shows th
     await expect(listParts(second)).toHaveText([SPLIT, 'Election']);
     await lab.pressInNotice('The part was removed', 'Undo');
     await expect(listParts(second)).toHaveText([CASES, SPLIT, 'Election']);
+    const file = await second.download(() => second.share('Save as a file'));
+    expect(JSON.parse(file.text)).toMatchObject({ title: CLASS_TITLE, parts: { length: 3 } });
     await second.page.close();
   });
 

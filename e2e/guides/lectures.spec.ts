@@ -1,9 +1,11 @@
+import { addRunToLecture, CLASS_PARTS, CLASS_TITLE, openScenarioForLecture } from '../support/class-lecture.ts';
 import { dropFiles } from '../support/drop-files.ts';
 import { watchErrors } from '../support/lab.ts';
 import { expect, test } from '../support/new-user.ts';
 import { buildFailoverLecture, FAILOVER_LECTURE } from '../support/sample-lecture.ts';
 
 const { caption: CRASH, note, ask, answers, why } = FAILOVER_LECTURE;
+const CALM = CLASS_PARTS[0]!.scenario;
 
 test(
   'a lecture is prepared in 30 clicks, and the projector, a link and slides follow it',
@@ -79,6 +81,20 @@ test(
       await notes.getByRole('button', { name: 'Skip to the next lecture step' }).click();
       await expect(caption).toHaveText(titles[4]!);
       await expect(projector.locator('[data-card="1"]')).toHaveAccessibleName(/crashed/);
+    });
+
+    await test.step('with a second run, Next crosses to that part', async () => {
+      await lecturer.button('End the lecture').click();
+      await lecturer.openDrawer('Lecture and notes');
+      await addRunToLecture(lecturer, CLASS_TITLE, { isFirst: true });
+      await openScenarioForLecture(lecturer, CALM);
+      await addRunToLecture(lecturer, CLASS_TITLE);
+      await lecturer.button('Present the lecture').click();
+      await lecturer.page.getByRole('menuitem', { name: 'Present on this screen' }).click();
+      await expect(lecturer.page.locator('.hall-sentence')).toHaveText(titles[0]!);
+      // One more press reveals the answer.
+      for (let i = 0; i <= titles.length; i++) await lecturer.page.keyboard.press('PageDown');
+      await expect(lecturer.button('Part 2 of 2')).toBeVisible();
     });
     expect(errors).toEqual([]);
   },

@@ -15,12 +15,12 @@ interface ClassPart {
 export const CLASS_PARTS: readonly ClassPart[] = [
   {
     scenario: 'Three nodes, calm',
-    steps: [/Prepare/, /promise/i, /leader/],
-    question: { ask: 'How many promises did n1 need?', answers: ['Two', 'Three'], note: 'Count the promises aloud.' },
+    steps: [/starts an election/, /sends Prepare/, /becomes the leader/],
+    question: { ask: 'How many promises did n2 need?', answers: ['Two', 'Three'], note: 'Count the promises aloud.' },
   },
   {
     scenario: 'A new leader finds four cases',
-    steps: [/Prepare/, /no-op/],
+    steps: [/sends Prepare/, /fills that gap/],
     question: { ask: 'What fills the empty slot?', answers: ['A no-op', 'Nothing'], note: 'Take a show of hands.' },
   },
   { scenario: 'Split brain: from a minority partition back to one leader' },
@@ -31,7 +31,7 @@ export const CLASS_PARTS: readonly ClassPart[] = [
 
 export const listParts = (lab: LabPage): Locator => lab.page.getByRole('list', { name: 'Parts of the lecture' }).locator('.parts-name');
 
-export async function typeInto(lab: LabPage, name: string, text: string): Promise<void> {
+async function typeInto(lab: LabPage, name: string, text: string): Promise<void> {
   const field = lab.page.getByRole('textbox', { name, exact: true });
   await field.click();
   await field.fill(text);

@@ -12,7 +12,7 @@ export function DropZone() {
   return (
     <div className="drop-zone" data-testid="drop-zone">
       <FolderOpen className="kit-icon" aria-hidden />
-      <p>Drop a saved run or a lesson to open it</p>
+      <p>Drop a saved run, a lecture or a lesson to open it</p>
       <p>To grade submissions, drop the files, a folder or a ZIP.</p>
     </div>
   );

@@ -180,7 +180,7 @@ function PartRow({ lecture, index }: { readonly lecture: OpenLecture; readonly i
           type="button"
           className="parts-open"
           aria-current={isCurrent || undefined}
-          title={title}
+
           onClick={() => void showPart(index)}
         >
           <span className="parts-number">{index + 1}</span> {isMissing && <TriangleAlert className="kit-icon" aria-hidden />}

@@ -27,6 +27,7 @@ import {
 import { engine } from '../../../ui/state/engine/engine-client.ts';
 import { useCaptionEditor } from '../../../ui/state/lecture/lecture-mode.ts';
 import { isAfterNextQuestion, isConcealedQuestion, useConcealment } from '../../../ui/state/lecture/concealment.ts';
+import { useOpenPart } from '../../../ui/state/lecture/open-lecture.ts';
 import { useNotation } from '../../../ui/state/page/notation.ts';
 import { useRunState } from '../../../ui/state/engine/run-state.ts';
 import { goToBookmark } from '../../../ui/state/playback/step-playback.ts';
@@ -84,17 +85,20 @@ export function StepSelection({ run }: { readonly run: RunViewModel }): ReactNod
   const hasHiddenSteps = concealment.questions.length > 0;
   const others = run.bookmarks.filter((bookmark) => !allItems.some(({ stop }) => stop === bookmark));
   const count = stops.length;
+  const subject = useOpenPart() === null ? 'lecture' : 'part';
   // A selection shows its own end. A heading there would move the list with every click.
   const firstUnplayed = extent?.isSelection === false && !isDetour && items.find((item) => compareStepPositions(item, extent.last) > 0);
   return (
     <>
-      <p className="kit-note">{describeSelection(count, listsSteps && (count === 0 || run.lecture !== 'bookmarks'))}</p>
+      <p className="kit-note">{describeSelection(subject, count, listsSteps && (count === 0 || run.lecture !== 'bookmarks'))}</p>
       {isDetour ? <DetourNote run={run} /> : <OtherBranchWarning />}
       {items.length > 0 && (
         <ol className="notes-steps" aria-label="Steps of the lecture">
           {items.map((item, i) => (
             <li key={positionKeyOf(item)}>
-              {item === firstUnplayed && <p className="notes-group notes-end">End of the lecture. Click a later step to extend it.</p>}
+              {item === firstUnplayed && (
+                <p className="notes-group notes-end">{`End of the ${subject}. Click a later step to extend it.`}</p>
+              )}
               {item.step !== null && item.step.episode !== items[i - 1]?.step?.episode && (
                 <p className="notes-group">{item.step.episode}</p>
               )}
@@ -125,11 +129,11 @@ export function StepSelection({ run }: { readonly run: RunViewModel }): ReactNod
   );
 }
 
-function describeSelection(count: number, hasAllSteps: boolean): string {
+function describeSelection(subject: 'lecture' | 'part', count: number, hasAllSteps: boolean): string {
   if (!hasAllSteps) return `${formatInteger(count)} selected. Click one to show and edit it.`;
   return count === 0
-    ? 'The lecture has all these steps. Click one to show and edit it.'
-    : `${formatInteger(count)} selected. The lecture also has the other steps.`;
+    ? `The ${subject} has all these steps. Click one to show and edit it.`
+    : `${formatInteger(count)} selected. The ${subject} also has the other steps.`;
 }
 
 function OtherBranchSteps({ run, bookmarks }: { readonly run: RunViewModel; readonly bookmarks: readonly BookmarkViewModel[] }): ReactNode {
@@ -162,6 +166,13 @@ function DetourNote({ run }: { readonly run: RunViewModel }): ReactNode {
   );
 }
 
+/** `scrollIntoView` would also scroll the drawer, and move the list of parts out of view. */
+function scrollListTo(row: HTMLElement): void {
+  const list = row.closest('.notes-steps')!;
+  const [inner, outer] = [row.getBoundingClientRect(), list.getBoundingClientRect()];
+  list.scrollTop += Math.min(inner.top - outer.top, Math.max(0, inner.bottom - outer.bottom));
+}
+
 interface StepRowProps {
   readonly item: ListItem;
   readonly isConcealed: boolean;
@@ -174,7 +185,7 @@ function StepRow({ item, isConcealed, readOnly }: StepRowProps): ReactNode {
   const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {
     // Scrolling must not move the list under the pointer.
-    if (isCurrent && !ref.current!.closest('.notes')!.matches(':hover')) ref.current!.scrollIntoView({ block: 'nearest' });
+    if (isCurrent && !ref.current!.closest('.notes')!.matches(':hover')) scrollListTo(ref.current!);
   }, [isCurrent]);
   // The checkbox responds before the engine has stored the change.
   const [requested, setRequested] = useState<boolean | null>(null);

@@ -91,7 +91,7 @@ export const restoreBackup = (file: Blob, name: string): Promise<string | null> 
     useUiState.setState({ ...preferences, ...pickCrossTabPreferences(readPreferences()) });
     const imported = runs.length === 0 ? null : await restoreRuns(runs);
     problems.push(...(imported?.problems ?? []));
-    const lectures = listNewLectures(items, imported);
+    const lectures = listLecturesToRestore(contentItemsOfKind(new Map(items), 'lecture'), imported?.storedIds ?? new Map());
     if (lectures.length > 0 && !(await contentStore.import(lectures)))
       problems.push('The lectures could not be stored. Keep the backup file.');
     if (imported !== null && imported.sourceSite !== null) {
@@ -127,12 +127,6 @@ async function restoreRuns(records: readonly unknown[]): Promise<JobResult<'impo
     ({ title }) => `“${title}” lacks its later events, because another tab has it open. Close that tab, and restore again.`,
   );
   return { ...imported, problems: [...imported.problems, ...inUse] };
-}
-
-function listNewLectures(items: BackupFileContents['items'], imported: JobResult<'importRuns'> | null): BackupFileContents['items'] {
-  const storedIds = imported?.storedIds ?? new Map<string, string>();
-  const target = { site: currentSite(), storedIds, existing: contentItemsOfKind(contentStore.items, 'lecture') };
-  return listLecturesToRestore(contentItemsOfKind(new Map(items), 'lecture'), target).map(([id, lecture]) => [`lecture/${id}`, lecture]);
 }
 
 /** If a restored lesson gets a new ID because a different lesson has its ID, moves its saved answers to the new ID. */

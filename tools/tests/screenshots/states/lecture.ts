@@ -51,7 +51,7 @@ export const LECTURE_SCREENSHOTS: ScreenshotSetups = {
     await buildFailoverLecture(t.lab);
   },
   'lecture-parts': buildLectureOfSixParts,
-  'lecture-parts-my-runs': async (t) => {
+  'lecture-in-my-runs': async (t) => {
     await buildLectureOfSixParts(t);
     await t.lab.openDrawer('My runs');
   },

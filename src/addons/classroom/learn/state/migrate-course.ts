@@ -2,6 +2,8 @@
 import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
 import { appBasePath, currentSite, listOtherSites } from '../../../../ui/state/runs/tab-state.ts';
+import { listLecturesToRestore } from '../../../../features/runs/state/restore-lectures.ts';
+import { contentItemsOfKind } from '../../../../ui/state/content/content-items.ts';
 import { contentStore } from '../../../../ui/state/content/content.ts';
 import type { Course } from '../model/course.ts';
 import { attachCourseWork } from './attach-work.ts';
@@ -57,9 +59,11 @@ function migrateProgress({ items }: Course): void {
   for (const { id } of items) if (wasDoneWithoutOrigin(id)) markPathItemDone({ id: assignmentProgressId(id) });
 }
 
-/** Copies all runs of the work's site to this site, and attaches the work. Returns one message for each run that was not copied. */
+/** Copies all runs and lectures of the work's site to this site, and attaches the work. Returns one message for each run that was not copied. */
 export async function copySiteWork(work: CourseWork): Promise<readonly string[]> {
   const { storedIds, problems } = await runJob('copySiteRuns', { from: work.site, to: currentSite() });
+  const lectures = contentItemsOfKind(contentStore.items, 'lecture').filter(([, { site }]) => site === work.site);
+  await contentStore.import(listLecturesToRestore(lectures, storedIds));
   await attachCourseWork(work, storedIds);
   if (problems.length === 0) markSitesHandled([work.site, ...listHandledSites(work.site)]);
   return problems;
