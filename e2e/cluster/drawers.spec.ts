@@ -2,11 +2,13 @@
 import { LISTED_SCENARIOS } from '../../src/core/scenario/built-in-scenarios.ts';
 import { HEALTHY_SCENARIO, expect, test } from '../support/lab.ts';
 
-test('Scenarios: all are listed, and one from each group opens paused and plays', async ({ lab, page }) => {
+test('Scenarios: ten are shown, the fold has the others, and one from each group opens paused and plays', async ({ lab, page }) => {
   await lab.openPaused();
   const drawer = await lab.openDrawer('Scenarios');
   expect(LISTED_SCENARIOS.length).toBeGreaterThanOrEqual(8);
-  await expect(drawer.locator('.kit-list-card-button')).toHaveCount(LISTED_SCENARIOS.length);
+  await expect(drawer.locator('.kit-list-card-button:visible')).toHaveCount(10);
+  await drawer.getByText(/more scenarios/).click();
+  await expect(drawer.locator('.kit-list-card-button:visible')).toHaveCount(LISTED_SCENARIOS.length);
   for (const world of LISTED_SCENARIOS.filter((w, i) => LISTED_SCENARIOS.findIndex((other) => other.group === w.group) === i))
     await test.step(world.title, async () => {
       await drawer

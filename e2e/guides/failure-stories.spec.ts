@@ -8,7 +8,9 @@ import { expect, test } from '../support/new-user.ts';
 test('the phantom write is shown as a failure, with its fix, as a test scenario and as a lesson', { tag: '@ci' }, async ({ lab, page }) => {
   const status = page.getByRole('region', { name: 'Run status' });
   const openScenario = async (title: string): Promise<void> => {
-    await (await lab.openDrawer('Scenarios')).getByText(title, { exact: true }).click();
+    const drawer = await lab.openDrawer('Scenarios');
+    await drawer.getByRole('textbox', { name: 'Search scenarios' }).fill(title);
+    await drawer.getByText(title, { exact: true }).click();
     await expect.poll(async () => (await lab.run()).title).toBe(title);
   };
   await lab.open();

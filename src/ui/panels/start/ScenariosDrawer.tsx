@@ -1,4 +1,4 @@
-// Lists the built-in scenarios by group. Only search results and the open scenario show their descriptions, to keep the list short.
+// Lists ten built-in scenarios, and folds the others. Only search results and the open scenario show their descriptions, to keep the list short.
 import { useState } from 'react';
 import { Play, RotateCcw, Table2 } from 'lucide-react';
 import { notateProse, pluralize } from '../../../base/index.ts';
@@ -13,17 +13,21 @@ import { TextField } from '../../kit/Field.tsx';
 import { closeDrawerOnPhone } from '../../kit/layout-mode.ts';
 import { ListCard, TextList } from '../../kit/Lists.tsx';
 import { Status } from '../../kit/Status.tsx';
-import { groupBuiltInScenarios, searchBuiltInScenarios } from './find-scenarios.ts';
+import {
+  FEATURED_SCENARIOS,
+  FEATURED_SUBJECTS,
+  FOLDED_SCENARIOS,
+  groupBuiltInScenarios,
+  searchBuiltInScenarios,
+} from './find-scenarios.ts';
 import './start.css';
 import { startPlayback } from '../../state/playback/playback.ts';
 import { notateForOtherRun } from '../../state/page/other-run-notation.ts';
 
 export function ScenariosDrawer() {
   const [search, setSearch] = useState('');
-  const title = useRunState((s) => s.run?.title ?? '');
   const found = searchBuiltInScenarios(search);
   const isSearching = search.trim() !== '';
-  const sections = isSearching && found.length > 0 ? [{ group: 'Best matches', scenarios: found }] : groupBuiltInScenarios(found);
   return (
     <div className="scenarios">
       <div className="scenarios-head">
@@ -45,7 +49,7 @@ export function ScenariosDrawer() {
           text="Try other words, or a term such as failover, fsync or snapshot."
           action={
             <Button size="sm" onClick={() => setSearch('')}>
-              Show all scenarios
+              Clear the search
             </Button>
           }
         />
@@ -53,17 +57,52 @@ export function ScenariosDrawer() {
       <Status className="unseen" skipInitial>
         {pluralize(found.length, 'scenario')}
       </Status>
-      {sections.map(({ group, scenarios }) => (
-        <section key={group} aria-label={group}>
-          <h3 className="scenarios-group">{group}</h3>
-          <ul className={isSearching ? 'kit-stack-tight' : undefined}>
-            {scenarios.map((scenario) => (
-              <ScenarioRow key={scenario.id} scenario={scenario} current={scenario.title === title} showDescription={isSearching} />
-            ))}
-          </ul>
-        </section>
-      ))}
+      {isSearching && found.length > 0 && <ScenarioGroup name="Best matches" scenarios={found} showsDescriptions />}
+      {!isSearching && (
+        <>
+          <ScenarioGroup name="Start here" scenarios={FEATURED_SCENARIOS} />
+          <FoldedScenarios />
+        </>
+      )}
     </div>
+  );
+}
+
+const useOpenTitle = (): string => useRunState((s) => s.run?.title ?? '');
+
+/** Starts unfolded if it contains the open scenario. */
+function FoldedScenarios() {
+  const openTitle = useOpenTitle();
+  const [startsOpen] = useState(() => FOLDED_SCENARIOS.some(({ title }) => title === openTitle));
+  return (
+    <details className="scenarios-more" open={startsOpen}>
+      <summary>{`${FOLDED_SCENARIOS.length} more scenarios, by subject`}</summary>
+      <div className="scenarios">
+        {groupBuiltInScenarios(FOLDED_SCENARIOS).map(({ group, scenarios }) => (
+          <ScenarioGroup key={group} name={group} scenarios={scenarios} />
+        ))}
+      </div>
+    </details>
+  );
+}
+
+interface ScenarioGroupProps {
+  readonly name: string;
+  readonly scenarios: readonly BuiltInScenario[];
+  readonly showsDescriptions?: boolean;
+}
+
+function ScenarioGroup({ name, scenarios, showsDescriptions = false }: ScenarioGroupProps) {
+  const openTitle = useOpenTitle();
+  return (
+    <section aria-label={name}>
+      <h3 className="scenarios-group">{name}</h3>
+      <ul className={showsDescriptions ? 'kit-stack-tight' : undefined}>
+        {scenarios.map((scenario) => (
+          <ScenarioRow key={scenario.id} scenario={scenario} current={scenario.title === openTitle} showDescription={showsDescriptions} />
+        ))}
+      </ul>
+    </section>
   );
 }
 
@@ -83,7 +122,7 @@ function ScenarioRow({ scenario, current, showDescription }: ScenarioRowProps) {
     <ListCard
       title={title}
       description={current ? notateProse(description) : notateForOtherRun(description)}
-      status={current && <span className="kit-current-badge">open</span>}
+      status={current ? <span className="kit-current-badge">open</span> : FEATURED_SUBJECTS.get(scenario.id)}
       isCompact={!current && !showDescription}
       isCurrent={current}
       onOpen={() => void open()}

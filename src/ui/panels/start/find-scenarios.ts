@@ -1,6 +1,29 @@
 import { groupBy, perNotation } from '../../../base/index.ts';
-import { describeBuiltInScenario, LISTED_SCENARIOS, type BuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
+import {
+  describeBuiltInScenario,
+  findBuiltInScenario,
+  LISTED_SCENARIOS,
+  type BuiltInScenario,
+} from '../../../core/scenario/built-in-scenarios.ts';
 import { SearchIndex, type SearchDocument } from '../../../core/text-search/search-index.ts';
+
+/** The subjects of the scenarios that the browser shows without unfolding, by their IDs. Together they cover a first course. */
+export const FEATURED_SUBJECTS: ReadonlyMap<string, string> = new Map([
+  ['five-chapters', 'Overview'],
+  ['calm', 'Election'],
+  ['failover', 'Failover'],
+  ['four-cases', 'Failover'],
+  ['split-brain', 'Partition'],
+  ['torn-write', 'Recovery'],
+  ['slow-minority', 'Slow disk'],
+  ['under-load', 'Load'],
+  ['phantom', 'Safety'],
+  ['raft-five-chapters', 'Overview'],
+]);
+
+export const FEATURED_SCENARIOS: readonly BuiltInScenario[] = [...FEATURED_SUBJECTS.keys()].map((id) => findBuiltInScenario(id)!);
+
+export const FOLDED_SCENARIOS: readonly BuiltInScenario[] = LISTED_SCENARIOS.filter(({ id }) => !FEATURED_SUBJECTS.has(id));
 
 export function toSearchableScenario(scenario: BuiltInScenario): SearchDocument {
   const { title, description, suggestions } = describeBuiltInScenario(scenario);

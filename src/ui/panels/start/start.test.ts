@@ -3,7 +3,7 @@ import { LISTED_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config/config.ts';
 import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
-import { groupBuiltInScenarios, searchBuiltInScenarios } from './find-scenarios.ts';
+import { FEATURED_SCENARIOS, FOLDED_SCENARIOS, groupBuiltInScenarios, searchBuiltInScenarios } from './find-scenarios.ts';
 import { formatSimulationStatus } from './describe-status.ts';
 import { suggestNextAction } from './suggest.ts';
 
@@ -147,6 +147,11 @@ describe('the built-in scenarios', () => {
     ['gc pause', /^paused$/],
   ])('rank a relevant scenario first for “%s”', (query, id) => {
     expect(searchBuiltInScenarios(query)[0]?.id).toMatch(id);
+  });
+  it('are either among the ten featured ones or folded, and Search finds each by its title', () => {
+    expect(FEATURED_SCENARIOS).toHaveLength(10);
+    expect(new Set([...FEATURED_SCENARIOS, ...FOLDED_SCENARIOS])).toEqual(new Set(LISTED_SCENARIOS));
+    for (const scenario of LISTED_SCENARIOS) expect(searchBuiltInScenarios(scenario.title).slice(0, 3)).toContain(scenario);
   });
   it('are grouped', () => {
     expect(groupBuiltInScenarios(scenarios).map((g) => [g.group, g.scenarios.length])).toEqual([
