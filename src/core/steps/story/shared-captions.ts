@@ -61,7 +61,7 @@ function describeSlowDisks(comparison: WriteComparison | null): string {
 
 export const WRITE_END_CAPTION = defineCaption('summary', (_claim, { compareWrite }) => ({
   headline: 'Every write waits for the disks of a majority.',
-  text: `${describeSlowDisks(compareWrite?.() ?? null)} Try the fsync slider.`,
+  text: `${describeSlowDisks(compareWrite?.() ?? null)} Try the fsync control.`,
 }));
 
 export const LEADER_CRASH_CAPTION = defineCaption('crash', ({ wasLeader, lostRecords }, context) =>
