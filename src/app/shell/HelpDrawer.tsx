@@ -1,4 +1,4 @@
-// Help drawer: an introduction, links to the user guide and the legend, and the glossary.
+// Help drawer: an introduction, the offline status, links to the user guide and the legend, and the glossary.
 import type { ReactNode } from 'react';
 import { BookOpen } from 'lucide-react';
 import { glossaryOf } from '../../protocols/glossary.ts';
@@ -8,15 +8,23 @@ import { CommandButton } from '../../ui/kit/CommandButton.tsx';
 import { Fact } from '../../ui/kit/Lists.tsx';
 import { useLayoutMode } from '../../ui/kit/layout-mode.ts';
 import { Section } from '../../ui/kit/Panel.tsx';
-import { useOfflineReady } from '../../ui/state/persistence/offline.ts';
+import { useOfflineStatus, type OfflineStatus } from '../../ui/state/persistence/offline.ts';
+import { standalonePageData } from '../../ui/state/sharing/standalone.ts';
 import { useRunState } from '../../ui/state/engine/run-state.ts';
 import { EssentialShortcuts } from './KeysDialog.tsx';
 import './help.css';
 import { DEFAULT_PROTOCOL } from '../../core/sim/protocol/protocol-registry.ts';
 import { useMode } from '../../ui/state/engine/run-mode.ts';
 
+const OFFLINE_TEXTS: Readonly<Record<OfflineStatus, string>> = {
+  unsupported: 'This address needs a network. An offline copy requires HTTPS and a browser that allows service workers.',
+  copying: 'Synod is copying its files to this device. Until the copy is complete, this address needs a network.',
+  failed: 'Synod could not copy its files to this device, so this address needs a network. Reload the page to try again.',
+  ready: 'Synod and its user guide are stored on this device, so this address opens without a network.',
+};
+
 export function HelpDrawer(): ReactNode {
-  const offline = useOfflineReady();
+  const offline = useOfflineStatus();
   const { guidePage, hasProtocolChoice, terms } = useMode();
   const phone = useLayoutMode() === 'phone';
   return (
@@ -34,6 +42,11 @@ export function HelpDrawer(): ReactNode {
           <CommandButton command="appearance" />
           <Button onClick={() => openUserGuide('accessibility')}>Accessibility</Button>
         </div>
+      </Section>
+      <Section title="Offline use">
+        <p className="help-note">
+          {standalonePageData === null ? OFFLINE_TEXTS[offline] : 'This file contains Synod, and needs no network.'}
+        </p>
       </Section>
       {!phone && (
         <Section title="Essential shortcuts">
@@ -59,11 +72,6 @@ export function HelpDrawer(): ReactNode {
         </Section>
       )}
       {guidePage === undefined && <ProtocolGlossary />}
-      {offline && (
-        <Section title="Offline use">
-          <p>Synod and its user guide are stored on this device, so this address opens without a network.</p>
-        </Section>
-      )}
     </>
   );
 }

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { enableOfflineCache, useOfflineReady } from './offline.ts';
+import { enableOfflineCache, useOfflineStatus } from './offline.ts';
 import { useRunState } from '../engine/run-state.ts';
 
 type State = 'installing' | 'activated' | 'redundant';
@@ -31,7 +31,7 @@ describe('offline caching', () => {
     vi.stubEnv('PROD', true);
     vi.useFakeTimers();
     vi.spyOn(console, 'info').mockReturnValue();
-    useOfflineReady.setState(false, true);
+    useOfflineStatus.setState('unsupported', true);
   });
   afterEach(() => {
     vi.useRealTimers();
@@ -44,10 +44,10 @@ describe('offline caching', () => {
     stubBrowser(['activated']);
     const done = enableOfflineCache(Promise.resolve());
     await vi.advanceTimersByTimeAsync(3050);
-    expect(useOfflineReady.getState()).toBe(false);
+    expect(useOfflineStatus.getState()).toBe('copying');
     await vi.advanceTimersByTimeAsync(100);
     await done;
-    expect(useOfflineReady.getState()).toBe(true);
+    expect(useOfflineStatus.getState()).toBe('ready');
   });
 
   it('registers nothing until the page has loaded, and the first steps have had their time', async () => {
@@ -66,14 +66,14 @@ describe('offline caching', () => {
     expect(register).toHaveBeenCalledTimes(1);
     await vi.advanceTimersByTimeAsync(100_000);
     expect(register).toHaveBeenCalledTimes(3);
-    expect(useOfflineReady.getState()).toBe(true);
+    expect(useOfflineStatus.getState()).toBe('ready');
 
-    useOfflineReady.setState(false, true);
+    useOfflineStatus.setState('unsupported', true);
     const alwaysFailing = stubBrowser(['redundant', 'redundant', 'redundant', 'redundant']);
     void enableOfflineCache(Promise.resolve());
     await vi.advanceTimersByTimeAsync(3_600_000);
     expect(alwaysFailing).toHaveBeenCalledTimes(4);
-    expect(useOfflineReady.getState()).toBe(false);
+    expect(useOfflineStatus.getState()).toBe('failed');
     expect(console.info).toHaveBeenCalledOnce();
   });
 

@@ -6,8 +6,10 @@ import { showNotice } from '../page/notices.ts';
 /** Service worker file name. Its location sets its scope. */
 export const OFFLINE_WORKER_FILE = 'offline.js';
 
-/** True when the app is cached and can open offline. */
-export const useOfflineReady = create<boolean>()(() => false);
+/** `unsupported`: the page has no service worker, as over plain HTTP. `failed`: the latest attempt to fill the cache has failed. */
+export type OfflineStatus = 'unsupported' | 'copying' | 'failed' | 'ready';
+
+export const useOfflineStatus = create<OfflineStatus>()(() => 'unsupported');
 
 /** Query that bypasses the service worker, so that the user can see the server's response or enter a password. */
 const BYPASS_CACHE_QUERY = '?from=server';
@@ -22,7 +24,7 @@ export async function enableOfflineCache(loaded: Promise<unknown>): Promise<void
   // Remove the one-time bypass query from the URL.
   if (location.search === BYPASS_CACHE_QUERY) history.replaceState(history.state, '', location.pathname + location.hash);
   // The app was cached on an earlier visit. Report that now, because registering can hang if the server does not respond.
-  if (navigator.serviceWorker.controller !== null) useOfflineReady.setState(true, true);
+  useOfflineStatus.setState(navigator.serviceWorker.controller === null ? 'copying' : 'ready', true);
   await loaded;
   let reason: unknown;
   for (const delayMs of ATTEMPT_DELAYS_MS) {
@@ -31,10 +33,11 @@ export async function enableOfflineCache(loaded: Promise<unknown>): Promise<void
     navigator.serviceWorker.controller?.postMessage('refill');
     try {
       await waitForActivation(await navigator.serviceWorker.register(OFFLINE_WORKER_FILE, { updateViaCache: 'none' }));
-      useOfflineReady.setState(true, true);
+      useOfflineStatus.setState('ready', true);
       return;
     } catch (error) {
       reason = error;
+      useOfflineStatus.setState((status) => (status === 'ready' ? status : 'failed'), true);
     }
   }
   // The browser may block storage, or the server may alter the files. No run depends on the cache, so only log the failure.
