@@ -77,7 +77,7 @@ for (const [engine, name] of Object.entries(TRACE_BY_ENGINE)) {
 
       await test.step('its continuation takes actions, and the original stays', async () => {
         await bannerOf(lab).getByRole('button', { name: 'Continue on engine 7' }).click();
-        await expect(lab.notice('This is a new run')).toContainText('diverges at event');
+        await expect(lab.notice('You are now in an editable copy')).toContainText('diverges at event');
         await expect(bannerOf(lab)).toBeHidden();
         const continued = await lab.run();
         expect(continued.id).not.toBe(id);

@@ -32,7 +32,7 @@ const listOffers = (): unknown[] => useRunState.getState().notices.map(({ action
 
 async function continueFromBanner(): Promise<void> {
   fireEvent.click(within(screen.getByRole('region', { name: 'Run status' })).getByRole('button', { name: 'Continue on engine 7' }));
-  await waitFor(() => expect(useRunState.getState().notices.at(-1)?.title).toBe('This is a new run'));
+  await waitFor(() => expect(useRunState.getState().notices.at(-1)?.title).toBe('You are now in an editable copy'));
   await settle();
 }
 

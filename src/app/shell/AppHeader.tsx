@@ -18,6 +18,9 @@ import { PageNotices } from './PageNotices.tsx';
 import { StatusRow } from './StatusBanners.tsx';
 import { StorageWarning } from './StorageWarning.tsx';
 import { useTerms } from '../../ui/state/engine/run-mode.ts';
+import { secondStageComponent } from '../../ui/panels/load-second-stage.ts';
+
+const DisplayedBranch = secondStageComponent((stage) => stage.DisplayedBranch);
 
 // Five nodes in a ring, with one sending to the others.
 const RING = [1, 2, 3, 4, 5].map((n) => {
@@ -55,6 +58,7 @@ export function AppHeader({ isPhone }: { readonly isPhone: boolean }) {
           <p className="shell-run-title" title={title}>
             {title}
           </p>
+          {isGuided && !isOpening && <DisplayedBranch />}
         </div>
         <NoticeBoundary>
           <StatusRow place="header" />

@@ -13,4 +13,5 @@ export { WaitingRunHint } from './guided/WaitingRunHint.tsx';
 export { WhyCard } from './guided/WhyAnswer.tsx';
 export { DiskViewSwitch } from './records/DiskViewSwitch.tsx';
 export { RecordControls } from './records/RecordControls.tsx';
+export { DisplayedBranch } from './timeline/DisplayedBranch.tsx';
 export { ScenarioSuggestions } from './start/ScenarioSuggestions.tsx';

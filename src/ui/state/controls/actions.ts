@@ -144,7 +144,8 @@ async function requestInput(fields: Omit<Extract<EngineRequest, { type: 'input' 
 export function notifyForked(keptBranch: string | undefined): void {
   // The Undo button of an earlier notice would now undo this action.
   if (keptBranch === undefined) return dismissNotice('forked');
-  showUndoNotice(`New branch created; “${keptBranch}” is kept`, 'The branches are below the timeline in All panels.');
+  const displayed = useRunState.getState().run?.branches.find(({ current }) => current)?.name;
+  showUndoNotice(`New branch created; “${keptBranch}” is kept`, `You are now on “${displayed}”.`);
 }
 
 function showUndoNotice(title: string, text: string): void {

@@ -27,8 +27,9 @@ async function moveOpenRun(): Promise<void> {
     if (!forLesson) await engine.request('rename-run', { run: useRunState.getState().run!.id, title: titleOfContinuation(original.title) });
     for (const onOldRunContinued of listFeatureHooks('onOldRunContinued')) await onOldRunContinued(original);
     const isKept = original.storage.kind === 'indexeddb' && !forLesson;
-    const text = isKept ? `${says} The original stays in My runs.` : says;
-    showNotice({ id: 'continued', tone: 'warning', title: 'This is a new run', text });
+    const copy = forLesson ? [] : [`It is named “${titleOfContinuation(original.title)}”.`];
+    const text = [...copy, says, ...(isKept ? ['The read-only original stays in My runs.'] : [])].join(' ');
+    showNotice({ id: 'continued', tone: 'warning', title: 'You are now in an editable copy', text });
   };
   await replaceRun(`“${original.title}” on engine ${ENGINE_VERSION}`, move, { forLesson, confirm: !forLesson });
 }
