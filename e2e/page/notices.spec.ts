@@ -115,7 +115,8 @@ test('a warning about unsaved work stays visible beside a later notice, after Es
 
 test('switching the protocol and back leads to the earlier run', async ({ lab }) => {
   await lab.open('#world=story&event=0');
-  await lab.next();
+  await lab.button('Send a write').click();
+  await expect.poll(async () => (await lab.run()).acts).toBeGreaterThan(0);
   const { id } = await lab.run();
   await lab.choose('Protocol', 'Raft');
   await expect(lab.button('Protocol: Raft')).toBeVisible();

@@ -1,6 +1,7 @@
 // @vitest-environment happy-dom
 // @module-tag slow
 // Read-only old runs in the whole page: the offer to continue, an assignment, and a lesson's tasks.
+import 'fake-indexeddb/auto';
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { convertAssignment } from '../addons/classroom/homework/job/convert-assignment.ts';
@@ -11,6 +12,7 @@ import { findLessonById, openLessonStop, useLesson } from '../addons/classroom/l
 import { findRunOrigin, setRunOrigin } from '../addons/classroom/lessons/state/run-origins.ts';
 import { drainGenerator } from '../core/history/searching.ts';
 import type { RunViewModel } from '../runtime/host/protocol.ts';
+import { initContentStore } from '../ui/state/content/content.ts';
 import { useUserLessons } from '../ui/state/content/user-lessons.ts';
 import { crashNode } from '../ui/state/controls/actions.ts';
 import { executeCommand, isCommandOffered } from '../ui/state/controls/commands.ts';
@@ -36,7 +38,10 @@ async function continueFromBanner(): Promise<void> {
   await settle();
 }
 
-beforeAll(() => renderPage('cluster 3 clients=0'));
+beforeAll(async () => {
+  await initContentStore();
+  await renderPage('cluster 3 clients=0');
+});
 afterAll(closePage);
 
 it('answers every action, and a move past the end, with the offer to continue', async () => {

@@ -102,7 +102,9 @@ async function restoreRunOrLesson({ index, place, position }: HistoryEntry): Pro
   }
   const stored = (await listStoredRuns()).find(({ id }) => id === place.run);
   const pageTrace = index === 0 ? (standalonePageData?.trace ?? null) : null;
-  if (stored !== undefined) await openStoredRun(stored.id, stored.title);
+  if (stored !== undefined) return void (await openStoredRun(stored.id, stored.title));
+  const { returnToRun, wasDiscarded } = await import('../ui/state/runs/empty-runs.ts');
+  if (wasDiscarded(place.run)) await returnToRun(place.run);
   else if (pageTrace !== null) await openTraceFile({ name: 'The run in this page', text: pageTrace });
   else await openPosition(address, false);
 }

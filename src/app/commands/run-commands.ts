@@ -76,7 +76,7 @@ async function switchToStory(mode: Mode): Promise<void> {
 
 async function playBuiltInScenario(id: string): Promise<void> {
   const { title, text } = (await import('../../core/scenario/built-in-scenarios.ts')).findBuiltInScenario(id)!;
-  await openAndPlayScenario(title, text);
+  await openAndPlayScenario(title, text, { generates: 'default' });
 }
 
 /** Only the protocol is kept. The long client timeout keeps retries out of a failover. */
@@ -84,7 +84,7 @@ async function openNewRun(): Promise<void> {
   const { newRun, config, terms } = currentMode();
   if (newRun.scenarioId !== undefined) return playBuiltInScenario(newRun.scenarioId);
   const cluster = `cluster 5 protocol=${config.protocol} clients=0 pre-vote=no client-timeout=600ms`;
-  await openScenarioPaused(`New ${terms.title} run`, `${cluster}\ntimeout n1\nrun until leader n1`);
+  await openScenarioPaused(`New ${terms.title} run`, `${cluster}\ntimeout n1\nrun until leader n1`, { generates: 'default' });
 }
 
 async function rerun(nextSeed: (seed: number) => number): Promise<void> {

@@ -69,7 +69,8 @@ const SEARCH_THRESHOLD = 8;
 export function RunsDrawer() {
   const storedRuns = useStoredRuns((r) => r.runs);
   const open = useRunState((s) => s.run);
-  const ready = useRunState((s) => s.engine === 'ready');
+  // Opening a run can delete the previous one.
+  const ready = useRunState((s) => s.engine === 'ready' && s.pendingOpens === 0);
   const persistence = useStoragePersistence((p) => p.persisted);
   const storageStatus = useStorageStatus();
   const busy = useBackupStatus((b) => b.busy);
@@ -135,8 +136,8 @@ export function RunsDrawer() {
       </ul>
       {runs.length > 0 && (
         <p className="runs-intro">
-          Synod removes older, unmodified runs of built-in scenarios, unless they are parts of a lecture.{' '}
-          {storageStatus === 'stored' && describeStoragePersistence(persistence)}
+          Synod removes older, unmodified runs of built-in scenarios, and a new cluster that you only watch and then replace. It keeps every
+          part of a lecture. {storageStatus === 'stored' && describeStoragePersistence(persistence)}
         </p>
       )}
       {deleting !== null && <DeleteRunDialog run={deleting} onDone={() => setDeleting(null)} />}

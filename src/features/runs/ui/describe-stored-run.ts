@@ -34,7 +34,7 @@ export function describeRunSize({ begun, events, at, bytes }: StoredRunSummary):
 /** `isUnchanged` is set for a run that still equals its file or link, whatever actions and notes that has. */
 export function describeRunRetention({ touched, custom }: StoredRunSummary, isStored: boolean, isUnchanged: boolean): string {
   if (touched && !isUnchanged) return isStored ? 'Modified, kept until you delete it' : 'Modified';
-  if (!touched && custom !== true) return 'Unmodified built-in scenario';
+  if (!touched) return custom === true ? 'Unmodified' : 'Unmodified built-in scenario';
   return isStored ? 'Unmodified, kept until you delete it' : 'Unmodified';
 }
 

@@ -6,12 +6,14 @@ import { engine } from '../../state/engine/engine-client.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
 import { openResizedCluster } from './resize-cluster.ts';
 
+const RUN = { readOnly: true, storage: { kind: 'indexeddb' } } as never;
+
 it('starts a new cluster only if the size differs from the current number of nodes, including added ones', async () => {
   const request = vi.spyOn(engine, 'request').mockResolvedValue({} as never);
   const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, nodes: 3 } });
   world.apply({ kind: 'add-node' }, world.now);
   const frame = buildViewFrame(world, { firstSlot: null, slots: 8 }, null, '');
-  useRunState.setState({ frame, run: { storage: { kind: 'indexeddb' } } as never });
+  useRunState.setState({ frame, run: RUN });
 
   await openResizedCluster(4);
   expect(request).not.toHaveBeenCalled();
@@ -23,7 +25,7 @@ it('starts the new cluster of an old run on the current engine, without the swit
   const request = vi.spyOn(engine, 'request').mockResolvedValue({} as never);
   const frame = buildViewFrame(makePaxosWorld({ config: DEFAULT_CONFIG }), { firstSlot: null, slots: 8 }, null, '');
   const config = { ...frame.config, engine: 5, switches: ['adopt-stale-stop', 'own-value'] } as const;
-  useRunState.setState({ frame: { ...frame, config }, run: { storage: { kind: 'indexeddb' } } as never });
+  useRunState.setState({ frame: { ...frame, config }, run: RUN });
 
   await openResizedCluster(7);
   expect(request).toHaveBeenLastCalledWith(

@@ -6,7 +6,7 @@ import type { WorldConfig } from '../../../core/sim/types.ts';
 import { startPlayback } from '../../state/playback/playback.ts';
 import { engine } from '../../state/engine/engine-client.ts';
 import { showNotice } from '../../state/page/notices.ts';
-import { openStoredRun, replaceRun } from '../../state/runs/open-run.ts';
+import { replaceRun } from '../../state/runs/open-run.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
 import { formatRunTitleFromConfig } from '../controls/world-draft.ts';
 import { restartStory } from '../../state/controls/scripts.ts';
@@ -24,7 +24,9 @@ const resizeConfig = (config: WorldConfig, nodes: number): WorldConfig => ({
 
 async function openCluster(config: WorldConfig, shouldPlay: boolean): Promise<boolean> {
   const title = formatRunTitleFromConfig(config);
-  const opened = await replaceRun('The new cluster', () => engine.request('open-config', { title, config, electsLeader: true }));
+  const opened = await replaceRun('The new cluster', () => engine.request('open-config', { title, config, electsLeader: true }), {
+    generates: 'inherited',
+  });
   if (opened.ok && shouldPlay) await startPlayback();
   return opened.ok;
 }
@@ -39,15 +41,16 @@ export async function openResizedCluster(nodes: number): Promise<void> {
   const isStory = !hasLoad && (run.isStory || frame.board?.story !== undefined);
   if (!(await (isStory ? restartStory(nodes) : openCluster(config, playing)))) return;
   const reset = SIZE_DEPENDENT_FIELDS.filter((name) => config[name] !== frame.config[name]).map((name) => `“${CONFIG_FIELDS[name].label}”`);
-  const isKept = run.storage.kind === 'indexeddb';
   const settings =
     reset.length === 0
       ? `It starts with empty ${modeOf(config).hasLog ? 'logs' : 'disks'}.`
       : `Reset to the default: ${formatWordList(reset)}.`;
-  showNotice({
-    id: 'resized',
-    title: `New cluster of ${pluralize(nodes, termsOf(config).member.singular)}${reset.length === 0 ? '' : `, with ${pluralize(reset.length, 'setting')} reset`}`,
-    text: isKept ? `${settings} The previous run stays in My runs.` : settings,
-    action: isKept ? { label: 'Undo', run: () => void openStoredRun(run.id, run.title) } : undefined,
-  });
+  const { withUndo } = await import('../../state/runs/empty-runs.ts');
+  showNotice(
+    withUndo(run, {
+      id: 'resized',
+      title: `New cluster of ${pluralize(nodes, termsOf(config).member.singular)}${reset.length === 0 ? '' : `, with ${pluralize(reset.length, 'setting')} reset`}`,
+      text: settings,
+    }),
+  );
 }

@@ -4,7 +4,8 @@ import { protocolUsesSetting } from '../../../core/sim/protocol/protocol-catalog
 import type { WorldConfig } from '../../../core/sim/types.ts';
 import { formatRunTitleFromConfig } from '../../panels/controls/world-draft.ts';
 import { showNotice } from '../page/notices.ts';
-import { openNewCluster, openStoredRun } from './open-run.ts';
+import { withUndo } from './empty-runs.ts';
+import { openNewCluster } from './open-run.ts';
 import { startPlayback } from '../playback/playback.ts';
 import { useRunState } from '../engine/run-state.ts';
 
@@ -16,11 +17,11 @@ export async function openClusterWithLargestWindow(): Promise<void> {
   if (!(await openNewCluster(formatRunTitleFromConfig(config), config, { electsLeader: true })).ok) return;
   // As with the load controls, the effect shows only over time.
   await startPlayback();
-  const isKept = run.storage.kind === 'indexeddb';
-  showNotice({
-    id: 'enlarged-window',
-    title: `New run with a window ${usesAlpha ? 'and α ' : ''}of ${MAX_WINDOW}`,
-    text: `It has the same load and settings, and starts with empty logs.${isKept ? ' The previous run stays in My runs.' : ''}`,
-    action: isKept ? { label: 'Undo', run: () => void openStoredRun(run.id, run.title) } : undefined,
-  });
+  showNotice(
+    withUndo(run, {
+      id: 'enlarged-window',
+      title: `New run with a window ${usesAlpha ? 'and α ' : ''}of ${MAX_WINDOW}`,
+      text: 'It has the same load and settings, and starts with empty logs.',
+    }),
+  );
 }

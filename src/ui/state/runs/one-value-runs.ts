@@ -20,7 +20,7 @@ export async function openChapter(scenario: string, { paused, ...changes }: Chap
   const { nodes, syncMicros } = latestSimFrame()!.config;
   const { title, text } = findBuiltInScenario(scenario)!;
   const adapted = adaptChapterScenario(text, { nodes, syncMicros, ...changes });
-  return (await openAndPlayScenario(title, adapted, paused === undefined ? {} : { paused })).ok;
+  return (await openAndPlayScenario(title, adapted, { generates: 'default', ...(paused !== undefined && { paused }) })).ok;
 }
 
 /** A chapter's inputs depend on its timing, so another fsync latency opens the chapter again, after the same number of steps. */

@@ -20,7 +20,12 @@ import type { StoryId } from '../../../core/sim/story-id.ts';
 /** Result of opening a run. On failure, `error` is a message for the caller to display. */
 export type OpenRunResult = { readonly ok: true } | { readonly ok: false; readonly error: string };
 
+/** Whether a new run takes its settings from the open run, or has Synod's default ones. */
+export type NewRunSettings = 'inherited' | 'default';
+
 interface OpenRunOptions {
+  /** Set by a control that makes a new run with each press. The run that it replaces is then deleted if it is empty. */
+  readonly generates?: NewRunSettings | undefined;
   /** Whether to ask for confirmation if replacing the open run could lose work. */
   readonly confirm?: boolean;
   /** Keeps the current lesson open. Opening any other run closes it. */
@@ -42,14 +47,16 @@ export async function waitForPendingOpens(): Promise<void> {
 export async function replaceRun(
   label: string,
   request: () => Promise<unknown>,
-  { confirm: ask = true, forLesson = false }: OpenRunOptions = {},
+  { confirm: ask = true, forLesson = false, generates }: OpenRunOptions = {},
 ): Promise<OpenRunResult> {
   const oldNotices = useRunState.getState().notices;
   const answer = ask ? await confirmReplaceRun(label) : 'replace';
   if (answer === 'keep') return { ok: false, error: 'The current run was kept.' };
   if (answer === 'save-first') await saveRunAsFile();
   useRunState.setState(({ pendingOpens }) => ({ pendingOpens: pendingOpens + 1 }));
-  const opened = openQueue.then(() => performOpen(label, request, oldNotices, forLesson));
+  const open = async (): Promise<unknown> =>
+    generates === undefined ? request() : (await import('./empty-runs.ts')).generateRun(generates, request);
+  const opened = openQueue.then(() => performOpen(label, open, oldNotices, forLesson));
   openQueue = Promise.allSettled([opened]);
   return runTransition(() => opened);
 }
@@ -114,8 +121,11 @@ export const openScenario = (
   );
 
 /** Opens a scenario and plays it at the selected speed. By default, `startsPaused` decides whether it stays paused. */
-export const openAndPlayScenario = (title: string, text: string, options?: PlayOptions): Promise<OpenRunResult> =>
-  openScenario(title, text, () => playOrPause(options));
+export const openAndPlayScenario = (
+  title: string,
+  text: string,
+  { generates, ...playOptions }: PlayOptions & Pick<OpenRunOptions, 'generates'> = {},
+): Promise<OpenRunResult> => openScenario(title, text, () => playOrPause(playOptions), { generates });
 
 /** For Play buttons: opens a scenario at its end, moves back with `rewind`, and plays from there in every view. */
 export const replayScenario = (title: string, text: string, rewind: () => Promise<unknown>): Promise<OpenRunResult> =>
@@ -153,8 +163,9 @@ export async function openNewCluster(
   config: WorldConfig,
   { at = 0, electsLeader = false, storyId, ...playOptions }: NewClusterOptions = {},
 ): Promise<OpenRunResult> {
-  return replaceRun('The new run', async () => {
+  const open = async (): Promise<void> => {
     await engine.request('open-config', { title, config: toCurrentEngine(config), at, electsLeader, storyId });
     await playOrPause(playOptions);
-  });
+  };
+  return replaceRun('The new run', open, { generates: 'inherited' });
 }

@@ -12,5 +12,6 @@ export async function openStory({ storyScenarioId, hasScriptedStory }: Mode, nod
   const nodes = nodeCount ?? config.nodes;
   if (!hasScriptedStory) return openChapter(storyScenarioId, { nodes });
   const { title, text } = findBuiltInScenario(storyScenarioId)!;
-  return (await openAndPlayScenario(title, text.replace(/^cluster \d+/m, `cluster ${nodes} sync=${config.syncMicros}us`))).ok;
+  const adapted = text.replace(/^cluster \d+/m, `cluster ${nodes} sync=${config.syncMicros}us`);
+  return (await openAndPlayScenario(title, adapted, { generates: 'default' })).ok;
 }

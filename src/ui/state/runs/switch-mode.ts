@@ -3,7 +3,7 @@ import type { Mode } from '../../../core/sim/protocol/mode.ts';
 import { currentMode } from '../engine/run-mode.ts';
 import { useRunState } from '../engine/run-state.ts';
 import { showNotice } from '../page/notices.ts';
-import { openStoredRun } from './open-run.ts';
+import { returnToRun, wasDiscarded } from './empty-runs.ts';
 
 /** The stored run that the user last left in each mode. */
 const leftRuns = new Map<Mode, { readonly id: string; readonly title: string }>();
@@ -13,13 +13,13 @@ export async function switchMode(open: () => Promise<boolean>): Promise<void> {
   const { run } = useRunState.getState();
   const left = currentMode();
   if (!(await open())) return;
-  if (run?.storage.kind === 'indexeddb') leftRuns.set(left, { id: run.id, title: run.title });
+  if (run?.storage.kind === 'indexeddb' && !wasDiscarded(run.id)) leftRuns.set(left, { id: run.id, title: run.title });
   const earlier = leftRuns.get(currentMode());
-  if (earlier === undefined) return;
+  if (earlier === undefined || wasDiscarded(earlier.id)) return;
   showNotice({
     id: 'switched',
     title: 'This is a new run',
     text: `Your earlier run, “${earlier.title}”, is in My runs.`,
-    action: { label: 'Go back to it', run: () => void openStoredRun(earlier.id, earlier.title) },
+    action: { label: 'Go back to it', run: () => void returnToRun(earlier.id) },
   });
 }
