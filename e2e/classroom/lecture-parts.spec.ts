@@ -1,4 +1,4 @@
-// A lecture with several parts as a link and as a saved web page: on two screens, and through reloads and closed windows.
+// A lecture with several parts as a link, a saved web page and a course's item: on two screens, and through reloads and closed windows.
 import '../../src/protocols/register/all.ts';
 import { readFile, writeFile } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
@@ -13,19 +13,20 @@ import { buildStandalonePage, STANDALONE_HTML_FILENAME } from '../../src/core/tr
 import { writeTrace } from '../../src/core/trace/trace-file.ts';
 import { unwrapOrReject } from '../../src/runtime/host/rejected-error.ts';
 import { watchErrors, type LabPage } from '../support/lab.ts';
-import { expect, test } from '../support/new-user.ts';
+import { expect, test as base } from '../support/new-user.ts';
+import { COURSE_FIXTURES, withList, type CourseFixtures } from '../support/sample-course.ts';
 
 const QUESTION = { ask: 'Who leads next?', answers: [], why: 'Any node that a majority promises.' };
 
 /** Every part has two selected steps at the same events. Only the first step of part 2 has a question. */
-function writePart(part: number): string {
+function writePart(part: number, caption = 'Step'): string {
   const scenario = `cluster 3 exact\ntimeout n${part}\nrun until leader\ncrash n${part}\nrun until leader`;
   const { header, journal, startEvent } = unwrapOrReject(loadAndSetUpScenario(scenario));
   const moment = Moment.first(header);
   while (moment.event < startEvent) moment.step(journal);
   const bookmarks = [8, 9].map((event, i): Bookmark => {
     const question = part === 2 && i === 0 && { question: QUESTION };
-    return { branch: 1, event, title: `Step ${part}.${i + 1}`, text: `Note ${part}.${i + 1}`, ...question };
+    return { branch: 1, event, title: `${caption} ${part}.${i + 1}`, text: `Note ${part}.${i + 1}`, ...question };
   });
   const branches = [{ id: 1, name: 'First run', parent: null, forkEvent: 0, tip: moment.event }];
   const annotations = { ...makeRunAnnotations(`n${part} crashes`), bookmarks, lecture: 'bookmarks' as const };
@@ -33,9 +34,9 @@ function writePart(part: number): string {
   return writeTrace({ ...annotations, header, branches, journal: new Map([[1, journal]]), current: 1 }, digests);
 }
 
-const LECTURE = writeLectureFile({ title: 'Week 3', parts: [1, 2, 3].map(writePart) });
+const LECTURE = writeLectureFile({ title: 'Week 3', parts: [1, 2, 3].map((part) => writePart(part)) });
 
-async function openSource(source: string, lab: LabPage): Promise<void> {
+async function openLinkOrPage(source: string, lab: LabPage): Promise<void> {
   if (source === 'link') return lab.open(`#lecture=${toBase64url(deflateSync(strToU8(LECTURE)))}`);
   const template = await readFile(new URL(`../../dist/${STANDALONE_HTML_FILENAME}`, import.meta.url), 'utf8');
   const path = test.info().outputPath('week-3.html');
@@ -44,6 +45,15 @@ async function openSource(source: string, lab: LabPage): Promise<void> {
   await lab.page.goto(pathToFileURL(path).href);
   await lab.ready();
 }
+
+const test = base.extend<CourseFixtures>(COURSE_FIXTURES).extend<{ open: (source: string) => Promise<void> }>({
+  open: ({ lab, publish, server }, use) =>
+    use(async (source) => {
+      if (source !== 'course') return openLinkOrPage(source, lab);
+      await publish(withList({ 'week-3.synod-lecture.json': LECTURE }));
+      await lab.open(`${server.address}#course=week-3`);
+    }),
+});
 
 /** Records each caption that the audience view shows, with its answer. */
 const recordCaptions = (page: Page): Promise<JSHandle<string[]>> =>
@@ -62,9 +72,9 @@ async function press(page: Page, key: string, times = 1): Promise<void> {
   for (let i = 0; i < times; i++) await page.keyboard.press(key);
 }
 
-for (const source of ['link', 'web page']) {
-  test(`a student steps through the parts of a ${source}, jumps, reloads and goes back`, async ({ lab, page }) => {
-    await openSource(source, lab);
+for (const source of ['link', 'web page', 'course']) {
+  test(`a student steps through the parts of a ${source}, jumps, reloads and goes back`, async ({ lab, page, open }) => {
+    await open(source);
     const caption: Locator = page.getByRole('region', { name: 'Explanation' });
     await expect(caption).toContainText('Step 1.1');
     await expect(lab.button('Part 1 of 3')).toBeVisible();
@@ -75,7 +85,8 @@ for (const source of ['link', 'web page']) {
     await expect(caption).toContainText('Step 3.1');
     await lab.button('Back').click();
     await expect(caption).toContainText('Step 2.2');
-    await expect(page).toHaveURL(/n2-crashes.*event=9/);
+    await expect(page).toHaveURL(/n2-crashes/);
+    await expect.poll(() => page.evaluate(() => JSON.stringify(history.state))).toContain('event=9');
     await page.reload();
     await lab.ready();
     await expect(caption).toContainText('Step 2.2');
@@ -85,8 +96,8 @@ for (const source of ['link', 'web page']) {
     await expect(lab.button('Part 3 of 3')).toBeVisible();
   });
 
-  test(`the parts of a ${source} are presented on two screens, through a reload and a closed window`, async ({ lab, page, context }) => {
-    await openSource(source, lab);
+  test(`the parts of a ${source} are presented on two screens, through a reload and a closed window`, async ({ page, context, open }) => {
+    await open(source);
     const [audience] = await Promise.all([page.waitForEvent('popup'), page.locator('body').press('Shift+F')]);
     const errors = watchErrors(audience);
     const caption = audience.locator('.hall-sentence');
@@ -100,12 +111,14 @@ for (const source of ['link', 'web page']) {
     await press(audience, 'PageUp', 4);
     await expect(caption).toHaveText('Step 1.2');
     await press(audience, 'PageDown');
-    await expect(presenter).toContainText('Note 2.1');
+    // A course has no private notes.
+    const note = source === 'course' ? 'Step 2.2' : 'Note 2.1';
+    await expect(presenter).toContainText(note);
     await expect(caption).toHaveText('Step 2.1');
 
     await page.reload();
     await expect(presenter).toContainText('The projector window is open.');
-    await expect(presenter).toContainText('Note 2.1');
+    await expect(presenter).toContainText(note);
     await expect(presenter).toContainText('Part 3 of 3 follows');
     await context.newPage(); // The browser exits when its last window closes, so keep another one open.
     await page.close();
@@ -120,10 +133,10 @@ for (const source of ['link', 'web page']) {
   });
 }
 
-test('a second visit by the link continues where the student left, in the same runs', async ({ lab, page }) => {
+test('a second visit by the link continues where the student left, in the same runs', async ({ lab, page, open }) => {
   const caption = page.getByRole('region', { name: 'Explanation' });
   const countDatabases = (): Promise<number> => page.evaluate(async () => (await indexedDB.databases()).length);
-  await openSource('link', lab);
+  await open('link');
   await lab.button('Part 1 of 3').click();
   await page.getByRole('menu').getByText('3. n3 crashes').click();
   await expect(caption).toContainText('Step 3.1');
@@ -133,10 +146,32 @@ test('a second visit by the link continues where the student left, in the same r
   await lab.choose('Scenarios', 'New run');
   await expect(lab.button('Part 3 of 3')).toHaveCount(0);
   await page.goto('about:blank');
-  await openSource('link', lab);
+  await open('link');
   await expect(caption).toContainText('Step 3.2');
   expect((await lab.run()).id).toBe(id);
   await lab.pressInNotice('You have opened this lecture before', 'Go to the start');
   await expect(caption).toContainText('Step 1.1');
   expect(await countDatabases(), 'only the new run has added its events and keyframes').toBeLessThanOrEqual(databases + 2);
+});
+
+test('a course lists the lecture once, resumes it, and corrects it', async ({ lab, page, open, publish, server }) => {
+  await open('course');
+  const caption = page.getByRole('region', { name: 'Explanation' });
+  await lab.button('Part 1 of 3').click();
+  await page.getByRole('menu').getByText('3. n3 crashes').click();
+  await expect(caption).toContainText('Step 3.1');
+  await lab.button('Next').click();
+  await expect(caption).toContainText('Step 3.2');
+
+  const parts = [writePart(3, 'Corrected step'), writePart(1)];
+  await publish({ 'week-3.synod-lecture.json': writeLectureFile({ title: 'Week 3', parts }) });
+  await page.goto('about:blank');
+  await page.goto(server.address);
+  const links = page.getByRole('list', { name: 'Material' }).getByRole('link');
+  await expect(links).toHaveText([/^Week 3.*2 parts$/]);
+  await links.click();
+  await expect(caption).toContainText('Corrected step 3.2');
+  await expect(lab.button('Part 1 of 2')).toBeVisible();
+  await lab.button('Next').click();
+  await expect(caption).toContainText('Step 1.1');
 });

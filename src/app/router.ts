@@ -48,8 +48,9 @@ async function load(hash: string, entry: HistoryEntry | null): Promise<boolean> 
   // Chromium loses `history.state` if the page calls `replaceState` during a reload, so a null entry can also mean a reload.
   const isLink = entry === null && !wasLoadedByReload() && !(wasTabReloaded && isProjectorPage);
   const navigated = await (isLink ? navigate(address, hasStartedFreshRun()) : resumeAfterReload(address, hash, entry));
-  if (isProjectorPage || (announcedCourse === null && !address.has('course'))) return navigated;
-  const { resumeCourseItem } = await import('../addons/classroom/learn/state/course.ts');
+  if (announcedCourse === null && !address.has('course')) return navigated;
+  const { resumeCourseItem, resumeCourseLecture } = await import('../addons/classroom/learn/state/course.ts');
+  if (isProjectorPage) return resumeCourseLecture().then(() => navigated);
   return (await resumeCourseItem(isLink || hasStartedFreshRun() ? new Map() : address)) || navigated;
 }
 

@@ -121,8 +121,7 @@ export async function resumeCourseItem(reloaded: FragmentParams): Promise<boolea
   const id = reloaded.get('course') ?? '';
   if (id !== '' && id !== useOpenCourseItem.getState().id) await openCourseLink(id, reloaded);
   else await correctOpenItem();
-  // A presentation is not corrected, but it needs the other parts of its lecture.
-  if (useCourse.getState().course === null && useOpenCourseItem.getState().id !== null) await loadCourse();
+  await resumeCourseLecture();
   // My runs, the Back button and closing the course's front page all show a copy without its address.
   const correctSoon = (): void => void afterTransitions(correctOpenItem);
   useUiState.subscribe((now, before) => now.dialog === null && before.dialog !== null && correctSoon());
@@ -131,6 +130,11 @@ export async function resumeCourseItem(reloaded: FragmentParams): Promise<boolea
   });
   void offerEarlierWork();
   return useOpenCourseItem.getState().id !== null;
+}
+
+/** A presentation is not corrected, but it needs the other parts of its lecture. */
+export async function resumeCourseLecture(): Promise<void> {
+  if (useCourse.getState().course === null && useOpenCourseItem.getState().id !== null) await loadCourse();
 }
 
 async function offerEarlierWork(): Promise<void> {
