@@ -25,12 +25,18 @@ function drawCrashes(random: RandomStream, seconds: number): string {
   return toLines(drawCluster(random, 'clients=4'), crashes);
 }
 
-function drawLesson(random: RandomStream, questions: number): string {
+function drawLesson(random: RandomStream, questions: number, title = 'Leaders'): string {
   const steps = times(questions, (n) => {
     const scenario = `\`\`\`scenario\nrun ${randomBetween(random, 200, 400)}ms\n\`\`\``;
     return `## Step ${n}\n\n${scenario}\n\n- Worksheet text: Time has passed.\n\n### Question: Who leads?\n\n- [ ] Nobody\n- [x] One node\n  > Right.\n`;
   });
-  return toLines('# Leaders\n\nWho leads?\n\n## Start\n\n```scenario', drawCluster(random, 'clients=2'), 'run until leader\n```\n', steps);
+  return toLines(
+    `# ${title}`,
+    '\nWho leads?\n\n## Start\n\n```scenario',
+    drawCluster(random, 'clients=2'),
+    'run until leader\n```\n',
+    steps,
+  );
 }
 
 /** The first node has every entry, and the others a random prefix. */
@@ -130,7 +136,7 @@ const INPUTS: Readonly<Record<string, (context: InputContext) => InputContent | 
   course: ({ random, scale }) => {
     const files = new Map<string, string>([
       ...times(6 * scale, (n) => [`run-${n}.txt`, `title Run ${n}\n${drawCrashes(random, 3)}`] as const),
-      ...times(scale, (n) => [`lesson-${n}.md`, drawLesson(random, 9)] as const),
+      ...times(scale, (n) => [`lesson-${n}.md`, drawLesson(random, 9, `Lesson ${n}`)] as const),
       ...times(
         scale,
         (n) =>
