@@ -37,8 +37,7 @@ async function prepareTeacherRun(lab: LabPage): Promise<string> {
   await expect.poll(async () => (await lab.run()).notes).toBe(NOTES);
   await page.locator('.step-play').focus();
   await addBookmark(page, { title: QUESTION, notes: PRESENTER_NOTES });
-  await page.keyboard.press('Shift+L');
-  await lab.chooseCopy('Student copy');
+  await lab.shareDisplayedStep('Copy a link');
   await expect(lab.notice('Link copied')).toBeVisible();
   return page.evaluate(() => navigator.clipboard.readText());
 }

@@ -1,11 +1,11 @@
-// Decides which steps the page may name while a lecture has unanswered questions. The editor, the timeline, Share and Export follow it.
+// Decides which steps the page may name while a lecture has unanswered questions. The editor, the timeline and Export follow it.
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import { compareToPlayhead, positionOfStop } from '../../../core/view/board/sequence.ts';
 import { nameQuestionStep, type CaptionedStep } from '../../../core/view/board/shared-steps.ts';
 import { compareStepPositions, type StepPosition } from '../../../core/view/board/step.ts';
 import { useRunState, type RunState } from '../engine/run-state.ts';
 import { isOnCurrentBranchPath } from './bookmark-queries.ts';
-import { editorShowsAnswers, useEditorShowsAnswers } from './lecture-mode.ts';
+import { useEditorShowsAnswers } from './lecture-mode.ts';
 import { HIDDEN_BY_QUESTION_MESSAGE, isUnanswered, useBookmarkResponses } from './open-question.ts';
 
 /** The questions of a lecture that currently hide steps from the user. */
@@ -16,9 +16,6 @@ export interface Concealment<B extends Bookmark = Bookmark> {
   readonly next: B | undefined;
 }
 
-const listUnanswered = <B extends Bookmark>(stops: readonly B[], responses = useBookmarkResponses.getState()): B[] =>
-  stops.filter((stop) => !stop.skipped && isUnanswered(stop, responses));
-
 /** A question that is not on the current branch counts as not passed, wherever the playhead is. */
 const findNext = <B extends Bookmark>(questions: readonly B[], { run, frame }: RunState): B | undefined =>
   questions.find(
@@ -26,14 +23,9 @@ const findNext = <B extends Bookmark>(questions: readonly B[], { run, frame }: R
   );
 
 /** `stops` are the bookmarks of the branch whose steps are named, in order. */
-export function getConcealment<B extends Bookmark>(stops: readonly B[]): Concealment<B> {
-  const questions = editorShowsAnswers() ? [] : listUnanswered(stops);
-  return { questions, next: findNext(questions, useRunState.getState()) };
-}
-
 export function useConcealment<B extends Bookmark>(stops: readonly B[]): Concealment<B> {
   const responses = useBookmarkResponses();
-  const questions = useEditorShowsAnswers() ? [] : listUnanswered(stops, responses);
+  const questions = useEditorShowsAnswers() ? [] : stops.filter((stop) => !stop.skipped && isUnanswered(stop, responses));
   return { questions, next: useRunState((state) => findNext(questions, state)) };
 }
 
