@@ -25,6 +25,7 @@ export const DOCS_PICTURES: Readonly<Record<string, string>> = {
   'grading.png': 'dialog-grades',
   'guided-view.png': 'guided-gap',
   'lesson.png': 'guided-lesson',
+  'local-link.png': 'dialog-share-options',
   'measure.png': 'dialog-measure-done',
   'my-runs.png': 'dialog-my-runs',
   'one-value.png': 'guided-one-value',

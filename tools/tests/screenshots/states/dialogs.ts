@@ -92,6 +92,13 @@ export const DIALOG_SCREENSHOTS: ScreenshotSetups = {
     await t.world('leader-dies');
     await expect((await t.lab.openShare()).getByText('Starting point')).toBeVisible();
   },
+  'dialog-share-options': async (t) => {
+    await t.world('leader-dies');
+    const dialog = await t.lab.openShare();
+    await dialog.getByText('More options').click();
+    await dialog.getByLabel('Course address').fill('https://example.edu/course/');
+    await expect(dialog.getByRole('textbox', { name: 'Embed code' })).toBeVisible();
+  },
   'dialog-share-lesson': async (t) => {
     await t.lab.open('#lesson=one-log');
     await expect(t.page.locator('[data-part="lesson"]')).toBeAttached();
