@@ -1,5 +1,6 @@
 // Moves through the parts of the open lecture. Loaded on demand.
 import { engine } from '../engine/engine-client.ts';
+import { useRunState } from '../engine/run-state.ts';
 import { findLastPosition } from '../runs/last-position.ts';
 import { showNoticeUntilMove } from '../playback/play-from-start.ts';
 import type { StepTarget } from '../playback/sequence-guide.ts';
@@ -20,6 +21,8 @@ export async function resumeLecture(): Promise<boolean> {
   const index = await findLeftPart();
   if (index === undefined) return showPart(0);
   if (!(await showPart(index, 'as left'))) return false;
+  // The notice about a changed copy already says that it is not new.
+  if (useRunState.getState().notices.some(({ id }) => id === 'lecture-copy')) return true;
   showNoticeUntilMove({
     id: 'continued-copy',
     title: 'You have opened this lecture before',
