@@ -89,7 +89,7 @@ test.each([
   expect([...expandPng(encode({ width: 1, height: 1, ...pixel })).data]).toEqual(rgba),
 );
 
-test('text that no font has is embedded once in its colors, and a sequence of emoji stays whole', async () => {
+test('an emoji that no font has is embedded once in its colors, and a sequence of emoji stays whole', async () => {
   const drawn: string[] = [];
   const rasterizeText: PdfFonts['rasterizeText'] = (text, _, color) => {
     drawn.push(`${text} ${color}`);
@@ -98,8 +98,8 @@ test('text that no font has is embedded once in its colors, and a sequence of em
   const file = new PdfFile('', { ...FONTS, rasterizeText, measureText: () => 2 });
   file.addPage(200, 100);
   // The font has the female sign and the pointing finger, but not the rest of their sequences.
-  for (const y of [20, 40]) file.text.draw([{ text: 'a 🎉 b 🤷‍♀️ c ☝🏽 d 共识' }], 0, y, 10, '#123456');
-  expect(drawn).toEqual(['🎉', '🤷‍♀️', '☝🏽', '共识'].map((text) => `${text} #123456`));
+  for (const y of [20, 40]) file.text.draw([{ text: 'a 🎉 b 🤷‍♀️ c ☝🏽 d 🇩🇪' }], 0, y, 10, '#123456');
+  expect(drawn).toEqual(['🎉', '🤷‍♀️', '☝🏽', '🇩🇪'].map((text) => `${text} #123456`));
   const pdf = Buffer.from(await (await file.finish()).arrayBuffer()).toString('latin1');
   const images = [...pdf.matchAll(/\/ColorSpace \/DeviceRGB\n[^>]*>>\nstream\n(.*?)\nendstream/gs)];
   expect(images.map(([, data]) => [...inflateSync(Buffer.from(data!, 'latin1'))])).toEqual(Array(4).fill([255, 200, 0, 10, 20, 30]));

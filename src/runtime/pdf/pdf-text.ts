@@ -40,6 +40,8 @@ const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/;
 const CONTROL_CHARACTERS = /[\p{Cc}\p{Cs}]/gu;
 /** These characters are part of the preceding character, so they use its font. */
 const ATTACHED = /^[\p{Variation_Selector}\p{Join_Control}]/u;
+/** Text with an emoji needs a color image. Other text is a mask with one bit per pixel, which is much smaller. */
+const EMOJI = /[\p{Extended_Pictographic}\p{Emoji_Presentation}]/u;
 /** One character, or an emoji with its skin tone and the emoji that are joined to it. */
 const CLUSTERS = /\p{Extended_Pictographic}(?:\p{Emoji_Modifier}|\ufe0f|\u200d\p{Extended_Pictographic})+|./gsu;
 
@@ -151,10 +153,18 @@ export class PdfTypesetter {
     const { text, span } = run;
     const pdf = this.#pdf;
     pdf.save().fillColor(color);
-    if (this.#canRasterize(text)) {
+    if (!this.#canRasterize(text))
+      for (const [i, character] of [...text].entries()) this.#drawCodePoint(character, x + i * size, y, size, color);
+    else if (EMOJI.test(text)) {
       const { image, width, ascent } = this.#embedBitmap(text, span.bold === true, color);
       pdf.image(image as unknown as Buffer, x, y - ascent * size, { width: width * size });
-    } else for (const [i, character] of [...text].entries()) this.#drawCodePoint(character, x + i * size, y, size, color);
+    } else {
+      const bitmap = this.#sources.rasterizeText!(text, span.bold === true, color);
+      const pixel = (bitmap.width * size) / bitmap.pixelWidth;
+      pdf.save().transform(pixel, 0, 0, pixel, x, y - bitmap.ascent * size);
+      paintMask(pdf, bitmap);
+      pdf.restore();
+    }
     // Rendering mode 3 makes text invisible.
     pdf.addContent('3 Tr');
     const stretch = { horizontalScaling: Math.round((100 * this.#runWidth(run, size)) / pdf.widthOfString(text)) };
@@ -189,6 +199,17 @@ export class PdfTypesetter {
       }
     pdf.restore();
   }
+}
+
+/** Paints the bitmap's opaque pixels in the fill color, as an inline image mask. One unit is one pixel. */
+function paintMask(pdf: SearchableDocument, { rgba, pixelWidth, pixelHeight }: TextBitmap): void {
+  const rows = Array.from({ length: pixelHeight }, (_, y) => {
+    const isBlank = (x: number): number => Number(x >= pixelWidth || rgba[(y * pixelWidth + x) * 4 + 3]! < 128);
+    const digit = (x: number): string => (isBlank(x) * 8 + isBlank(x + 1) * 4 + isBlank(x + 2) * 2 + isBlank(x + 3)).toString(16);
+    return Array.from({ length: 2 * Math.ceil(pixelWidth / 8) }, (_, i) => digit(4 * i)).join('');
+  });
+  pdf.transform(pixelWidth, 0, 0, -pixelHeight, 0, pixelHeight);
+  pdf.addContent(`BI /W ${pixelWidth} /H ${pixelHeight} /IM true /F /AHx ID\n${rows.join('\n')}>\nEI`);
 }
 
 /** Fontkit reverses text in a right-to-left script, but it neither mirrors brackets nor reverses a run of only punctuation. */
