@@ -31,14 +31,16 @@ function contentOf(text: string): Lesson | string {
 
 /** Lists the stored lessons with the same content, the user's own before a course's, and earlier versions last. */
 export function listSameLessons(text: string): readonly UserLesson[] {
-  const [title, content] = [parseLesson(text).lesson?.title, contentOf(text)];
+  const title = parseLesson(text).lesson?.title;
   const rankOf = ({ copy, origin }: UserLesson): number => (copy === 'correction' ? 2 : origin === undefined ? 0 : 1);
-  return useUserLessons
+  const namesakes = useUserLessons
     .getState()
     .lessons.filter(({ origin }) => origin === undefined || origin.site === currentSite())
-    .filter(({ id }) => title === undefined || parseUserLesson(id)?.lesson?.title === title)
-    .filter((stored) => sameJson(contentOf(stored.text), content))
-    .sort((a, b) => rankOf(a) - rankOf(b));
+    .filter(({ id }) => title === undefined || parseUserLesson(id)?.lesson?.title === title);
+  // Finding the content takes several passes of the parser, and most texts have no stored namesake.
+  if (namesakes.length === 0) return [];
+  const content = contentOf(text);
+  return namesakes.filter((stored) => sameJson(contentOf(stored.text), content)).sort((a, b) => rankOf(a) - rankOf(b));
 }
 
 /** Finds the stored lesson of which this may be a version. Of several, it is the one with the most steps in common, and then the newest. */
@@ -62,7 +64,7 @@ export type LessonImportPlan =
 export function planLessonImport(text: string): LessonImportPlan {
   const same = listSameLessons(text);
   // Comments are the author's work, so a text that has others than the stored one is another version.
-  const complete = hasComments(text) ? same.find((stored) => normalize(stored.text) === normalize(text)) : same[0];
+  const complete = same.length > 0 && hasComments(text) ? same.find((stored) => normalize(stored.text) === normalize(text)) : same[0];
   if (complete !== undefined) return { action: 'open', stored: complete };
   const studentCopy = same.find((stored) => stored.imported === true && stored.origin === undefined && !hasComments(stored.text));
   if (studentCopy !== undefined) return { action: 'add-comments', stored: studentCopy };
