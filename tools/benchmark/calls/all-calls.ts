@@ -2,9 +2,10 @@
 import { UsageError } from '../../../src/cli/arguments.ts';
 import { CLI_CALLS } from './cli-calls.ts';
 import { LIBRARY_CALLS } from './library-calls.ts';
+import { PAGE_CALLS } from './page-calls.ts';
 import type { TimedCall } from './timed-call.ts';
 
-export const ALL_CALLS: readonly TimedCall[] = [...CLI_CALLS, ...LIBRARY_CALLS];
+export const ALL_CALLS: readonly TimedCall[] = [...CLI_CALLS, ...LIBRARY_CALLS, ...PAGE_CALLS];
 
 /** A pattern is a row's name, or the start of a name followed by `*`. */
 export function selectCalls(patterns: readonly string[]): readonly TimedCall[] {

@@ -9,9 +9,13 @@ import type { BenchOptions } from '../bench-options.ts';
 import { withTempFolder } from '../bench-site.ts';
 import { SCALES, type CallContext, type Cost, type Scale, type TimedCall } from './timed-call.ts';
 
-/** A call is repeated while it has taken less than this in both versions together, because short times vary most. */
+/**
+ * A call is repeated while it has taken less than this in both versions together, because short times vary most. A call in the page is
+ * not, because it starts a browser.
+ */
 const REPEAT_SECONDS = 2;
 const MAX_ROUNDS = 3;
+const MAX_TASK_MILLIS = 200;
 
 interface PairedCost extends Cost {
   readonly scale: Scale;
@@ -34,13 +38,13 @@ export async function benchmarkCalls(options: BenchOptions, print: (line: string
       mkdirSync(folder, { recursive: true });
       return { packageFolder, folder, scale, seed };
     };
-    print('| Row | Call | CPU time, s | Relative to the baseline | Memory, MB |\n|---|---|---|---|---|');
     const results: CallResult[] = [];
-    for (const call of calls) {
+    for (const [i, call] of calls.entries()) {
+      if (i === 0 || call.isInPage !== calls[i - 1]!.isInPage) print(formatTableHead(call));
       const costs: PairedCost[] = [];
       for (const scale of scales.filter((each) => each === 1 || call.hasOneSize !== true)) {
         const [own, before] = packages.map((packageFolder) => toContext(packageFolder, scale));
-        costs.push(await measureInTurn(call, Math.min(rounds, MAX_ROUNDS), own!, before));
+        costs.push(await measureInTurn(call, call.isInPage === true ? 1 : Math.min(rounds, MAX_ROUNDS), own!, before));
       }
       print(formatCallRow(call, costs));
       results.push({ name: call.name, costs });
@@ -74,8 +78,11 @@ async function measureInTurn(call: TimedCall, rounds: number, own: CallContext, 
   return { scale: own.scale, ...least(costs, secondsOf)!, baselineCpuSeconds: least(baselineCosts, secondsOf)?.cpuSeconds };
 }
 
+const formatTableHead = ({ isInPage }: TimedCall): string =>
+  `\n| Row | Call | CPU time, s | Relative to the baseline | ${isInPage === true ? 'Longest task, ms' : 'Memory, MB'} |\n|---|---|---|---|---|`;
+
 /** Each cell has the figure for the ordinary size, and then for ten times that. */
-export function formatCallRow({ name, description, maxRatio, hasOneSize }: TimedCall, costs: readonly PairedCost[]): string {
+export function formatCallRow({ name, description, maxRatio, hasOneSize, isInPage }: TimedCall, costs: readonly PairedCost[]): string {
   const toCell = (digits: number, figureOf: (cost: PairedCost) => number | undefined): string =>
     SCALES.slice(0, hasOneSize === true ? 1 : undefined)
       .map((scale) => costs.find((cost) => cost.scale === scale))
@@ -86,5 +93,7 @@ export function formatCallRow({ name, description, maxRatio, hasOneSize }: Timed
   const isMissed = maxRatio !== undefined && costs.some((cost) => (ratioOf(cost) ?? 0) > maxRatio);
   const target = maxRatio === undefined ? '' : ` (target: ${maxRatio}${isMissed ? ', missed' : ''})`;
   const memory = toCell(0, ({ memoryBytes }) => memoryBytes && memoryBytes / 1e6);
-  return `| ${[name, description, toCell(2, ({ cpuSeconds }) => cpuSeconds), toCell(2, ratioOf) + target, memory].join(' | ')} |`;
+  const isBlocking = costs.some(({ longestTaskMillis = 0 }) => longestTaskMillis > MAX_TASK_MILLIS);
+  const longestTask = toCell(0, ({ longestTaskMillis }) => longestTaskMillis) + (isBlocking ? ` (target: ${MAX_TASK_MILLIS}, missed)` : '');
+  return `| ${[name, description, toCell(2, ({ cpuSeconds }) => cpuSeconds), toCell(2, ratioOf) + target, isInPage === true ? longestTask : memory].join(' | ')} |`;
 }

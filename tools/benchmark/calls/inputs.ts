@@ -1,4 +1,5 @@
 // The input files of the calls, by name. Each version of Synod writes its own traces, because it may not read those of a later one.
+import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { LEVELS, NAIVE_SOURCE } from '../../../src/addons/build-paxos/model/ladder/levels.ts';
@@ -6,6 +7,7 @@ import { makeRandomStream, pickRandom, randomBetween, type RandomStream } from '
 import { REFERENCE_SOURCE } from '../../../src/core/rule-code/reference.ts';
 import { RULE_CASES } from '../../../src/core/rule-code/testdata/cases.ts';
 import { writeLectureFile } from '../../../src/core/trace/lecture-file.ts';
+import type { Step } from '../../../src/core/view/board/step.ts';
 import { measureSynod } from './measure-process.ts';
 import type { CallContext } from './timed-call.ts';
 
@@ -81,6 +83,30 @@ function extendTrace(trace: string, fields: TraceLine, added: readonly TraceLine
   return toLines([...lines, { ...rest.at(-1), lines: lines.length }].map((line) => JSON.stringify(line)));
 }
 
+/** Returns a run with a crash in each second, whose lecture is its first `count` steps. */
+async function selectSteps(count: number, context: InputContext): Promise<string> {
+  const trace = await recordScenario(drawCrashes(context.random, Math.ceil(count / 6)), context);
+  const synod = join(context.packageFolder, 'lib', 'synod.js');
+  const json = execFileSync(process.execPath, [synod, 'show', '-', '--steps', '--json'], {
+    input: trace,
+    encoding: 'utf8',
+    maxBuffer: Infinity,
+  });
+  const { steps } = JSON.parse(json) as { steps: Pick<Step, 'event' | 'index' | 'substep'>[] };
+  const selected = steps.filter(({ substep }) => substep === undefined).slice(0, count);
+  if (selected.length < count) throw new Error(`The run has ${selected.length} steps; expected ${count}.`);
+  const bookmarks = selected.map(({ event, index }) => ({
+    type: 'bookmark',
+    branch: 0,
+    event,
+    step: index,
+    title: 'Step',
+    generatedTitle: true,
+    text: '',
+  }));
+  return extendTrace(trace, { lecture: 'bookmarks' }, bookmarks);
+}
+
 const HOMEWORK_START = 'cluster 5 clients=2\ntimeout n1\nrun until leader n1';
 
 const INPUTS: Readonly<Record<string, (context: InputContext) => InputContent | Promise<InputContent>>> = {
@@ -102,6 +128,8 @@ const INPUTS: Readonly<Record<string, (context: InputContext) => InputContent | 
       parts.push(extendTrace(await recordScenario(scenario, context), { lecture: 'bookmarks' }, bookmarks));
     return writeLectureFile({ title: 'Consensus', parts: times(context.scale, () => parts).flat() });
   },
+  'steps.synod': (context) => selectSteps(10 * context.scale, context),
+  'video.synod': (context) => selectSteps(45, context),
   'endless.txt': ({ random }) => toLines(drawCluster(random, 'clients=8 think=1ms'), 'run 3000s'),
   'events.jsonl': (context) => readOutput('export run.synod --format events', context),
   'history.edn': (context) => readOutput('export load.synod --format edn', context),
@@ -120,6 +148,11 @@ const INPUTS: Readonly<Record<string, (context: InputContext) => InputContent | 
     for (const wait of times(3, () => randomBetween(context.random, 200, 1000)))
       solutions.push(await recordScenario(toLines(HOMEWORK_START, `run ${wait}ms\ncrash n1\ntimeout n3\nrun 500ms`), context));
     return new Map(times(30 * context.scale, (n) => [`${n}.synod`, extendTrace(solutions[n % 3]!, { author: `Student ${n}` })]));
+  },
+  answers: async (context) => {
+    const trace = await recordScenario(toLines(HOMEWORK_START, 'crash n1\ntimeout n3\nrun 100ms'), context);
+    const answer = (n: number): TraceLine => ({ author: `Student ${n}`, notes: `The leader crashed, and n3 timed out after ${n} ms.` });
+    return new Map(times(100 * context.scale, (n) => [`${n}.synod`, extendTrace(trace, answer(n))]));
   },
   'levels.txt': () =>
     toLines(

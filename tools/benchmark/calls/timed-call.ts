@@ -9,6 +9,8 @@ export interface Cost {
   readonly cpuSeconds: number;
   /** The peak resident memory, if it is known. */
   readonly memoryBytes?: number;
+  /** The CPU time of the longest task on the page's main thread. */
+  readonly longestTaskMillis?: number;
 }
 
 /** One version of Synod, and the inputs of one size. */
@@ -29,6 +31,8 @@ export interface TimedCall {
   readonly description: string;
   /** True if the call has no input that could be larger. */
   readonly hasOneSize?: boolean;
+  /** True if the call needs a browser. Its row has the longest task in place of the memory. */
+  readonly isInPage?: boolean;
   /** The target for the CPU time, relative to the baseline. */
   readonly maxRatio?: number;
   /** Makes the call once. Rejects if the call fails, as it does in a baseline that lacks the feature. */
