@@ -1,16 +1,75 @@
 // Starts the page's state and its engine without rendering. A restart keeps only the browser's storage: the modules and the tab are new.
 import { expect, vi } from 'vitest';
-import type { UpdateChoice } from '../addons/classroom/learn/state/update-prompt.ts';
 import { parseFragment } from '../base/index.ts';
 import { makeHost } from '../runtime/host/host.ts';
 import type { RunViewModel } from '../runtime/host/protocol.ts';
 // After a restart, the host would import a new copy of this module, which registers its handlers with another host.
 import '../runtime/host/second-stage.ts';
 import { openBrowserRunLibrary } from '../runtime/storage/browser.ts';
-import type { WorkerLike } from '../ui/state/engine/engine-client.ts';
 import { openNewTab } from '../ui/state/persistence/storage-testing.ts';
+import type * as Router from './router.ts';
+import type * as UrlSync from './url-sync.ts';
+import type * as UpdatePrompt from '../addons/classroom/learn/state/update-prompt.ts';
+import type * as RunOrigins from '../addons/classroom/lessons/state/run-origins.ts';
+import type * as StoredRuns from '../features/runs/state/stored-runs.ts';
+import type * as Content from '../ui/state/content/content.ts';
+import type * as Connect from '../ui/state/engine/connect.ts';
+import type * as EngineClient from '../ui/state/engine/engine-client.ts';
+import type * as RunState from '../ui/state/engine/run-state.ts';
+import type * as EditLecture from '../ui/state/lecture/edit-lecture.ts';
+import type * as FollowStoredLecture from '../ui/state/lecture/follow-stored-lecture.ts';
+import type * as LectureParts from '../ui/state/lecture/lecture-parts.ts';
+import type * as OpenLecture from '../ui/state/lecture/open-lecture.ts';
+import type * as OpenQuestion from '../ui/state/lecture/open-question.ts';
+import type * as StoredLectures from '../ui/state/lecture/stored-lectures.ts';
+import type * as DiscardRun from '../ui/state/runs/discard-run.ts';
+import type * as OpenFile from '../ui/state/runs/open-file.ts';
+import type * as OpenRun from '../ui/state/runs/open-run.ts';
+import type * as TabState from '../ui/state/runs/tab-state.ts';
+import type * as ShareLink from '../ui/state/sharing/share-link.ts';
+import type * as UiState from '../ui/state/ui-state.ts';
 
-function makeWorker(): WorkerLike {
+type PageModules = typeof Router &
+  typeof UrlSync &
+  typeof UpdatePrompt &
+  typeof RunOrigins &
+  typeof StoredRuns &
+  typeof Content &
+  typeof Connect &
+  typeof EngineClient &
+  typeof RunState &
+  typeof EditLecture &
+  typeof FollowStoredLecture &
+  typeof LectureParts &
+  typeof OpenLecture &
+  typeof OpenQuestion &
+  typeof StoredLectures &
+  typeof DiscardRun &
+  typeof OpenFile &
+  typeof OpenRun &
+  typeof TabState &
+  typeof ShareLink &
+  typeof UiState;
+
+export type Browser = PageModules & {
+  readonly run: () => RunViewModel;
+  readonly notice: () => RunState.PageNotice | undefined;
+  readonly titles: () => Promise<string[]>;
+  readonly follow: (address: string) => ReturnType<PageModules['navigate']>;
+  /** Fails unless the page asks for exactly this choice. */
+  readonly openFile: (text: string, choice?: UpdatePrompt.UpdateChoice) => Promise<void>;
+  readonly write: (notes: string, title?: string) => Promise<null>;
+  readonly workAndPlace: () => Promise<WorkAndPlace>;
+};
+
+interface WorkAndPlace extends Pick<RunViewModel, 'id' | 'notes' | 'acts'> {
+  readonly branch: number;
+  readonly event: number;
+  readonly step: readonly (number | undefined)[];
+  readonly digest: string;
+}
+
+function makeWorker(): EngineClient.WorkerLike {
   let isAlive = true;
   const host = makeHost({
     openLibrary: openBrowserRunLibrary,
@@ -19,7 +78,7 @@ function makeWorker(): WorkerLike {
     sleep: () => new Promise((resolve) => setImmediate(resolve)),
     failed: (error) => expect.unreachable(String(error)),
   });
-  const worker: WorkerLike = {
+  const worker: EngineClient.WorkerLike = {
     postMessage: (message) => void setImmediate(() => isAlive && host.receive(message)),
     terminate: () => void (isAlive = false),
     onmessage: null,
@@ -32,7 +91,7 @@ let quit: () => Promise<void> = () => Promise.resolve();
 
 export const quitBrowser = (): Promise<void> => quit();
 
-export async function restartBrowser() {
+export async function restartBrowser(): Promise<Browser> {
   await quit();
   openNewTab();
   vi.resetModules();
@@ -80,8 +139,7 @@ export async function restartBrowser() {
     notice: () => useRunState.getState().notices.at(-1),
     titles: async () => (await engine.request('runs')).map(({ title }) => title).filter((title) => title !== 'First visit'),
     follow: (address: string) => modules.navigate(parseFragment(address)),
-    /** Fails unless the page asks for exactly this choice. */
-    async openFile(text: string, choice?: UpdateChoice): Promise<void> {
+    async openFile(text: string, choice?: UpdatePrompt.UpdateChoice): Promise<void> {
       let wasAsked = false;
       const stop = modules.useUpdatePrompt.subscribe(({ question }) => {
         wasAsked ||= question !== null;
@@ -100,4 +158,3 @@ export async function restartBrowser() {
     },
   };
 }
-export type Browser = Awaited<ReturnType<typeof restartBrowser>>;

@@ -2,8 +2,11 @@
 // @module-tag slow
 // Builds, stores, saves and restores lectures with several parts.
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import type { Run } from '../core/history/run.ts';
 import { BUILT_IN_SCENARIOS } from '../core/scenario/built-in-scenarios.ts';
 import { writeLectureFile, type LectureFile } from '../core/trace/lecture-file.ts';
+import { readTrace } from '../core/trace/trace-file.ts';
+import { unwrapOrReject } from '../runtime/host/rejected-error.ts';
 import { findMarkers, makeMarkedLecture, RUN_MARKERS } from '../runtime/traces/marker-testing.ts';
 import { resetBrowserProfile } from '../ui/state/persistence/storage-testing.ts';
 import { quitBrowser, restartBrowser, type Browser } from './browser-testing.ts';
@@ -17,6 +20,8 @@ const ELECTION = 'cluster 3 exact election=lazy\ntimeout n1\nrun until leader n1
 const openLecture = ({ useOpenLecture }: Browser) => useOpenLecture.getState().lecture!;
 const partTitles = (browser: Browser): string[] => openLecture(browser).parts.map(({ title }) => title);
 const markersOf = (file: LectureFile): string[] => findMarkers(new TextEncoder().encode(writeLectureFile(file)));
+/** A copy may have its digests at other events. */
+const runsOf = ({ parts }: LectureFile): Run[] => parts.map((trace) => unwrapOrReject(readTrace(trace)).run);
 const undo = (browser: Browser): void => browser.notice()!.action!.run();
 
 /** Adds a new run for each title, and returns the lecture's ID. */
@@ -146,7 +151,7 @@ describe('a lecture file', () => {
       expect([student.getOpenPart()!.index, partTitles(student)]).toEqual([0, titles]);
       expect(student.notice()?.id).not.toBe('lecture-copy');
       expect([student.listStoredLectures().length, (await student.titles()).length]).toEqual([1, 3]);
-      expect(await student.collectLecture('teacher')).toEqual(file);
+      expect(runsOf(await student.collectLecture('teacher'))).toEqual(runsOf(file));
       await student.openPart(2);
     }
   });
@@ -164,8 +169,9 @@ describe('a lecture file', () => {
     await student.openFile(text);
     await student.write('My notes');
     await student.openFile(text);
-    expect([student.run().notes, student.notice()!.title]).toEqual(['My notes', 'Your copy of this lecture is open']);
-    student.notice()!.action!.run();
+    const offer = student.useRunState.getState().notices.find(({ id }) => id === 'lecture-copy')!;
+    expect([student.run().notes, offer.title]).toEqual(['My notes', 'Your copy of this lecture is open']);
+    offer.action!.run();
     await vi.waitFor(() => expect(student.run().notes).toBe(''), { timeout: 20_000 });
     expect([student.listStoredLectures().length, (await student.titles()).sort()]).toEqual([2, ['A', 'A', 'B']]);
   });

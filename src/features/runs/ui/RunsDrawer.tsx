@@ -128,7 +128,7 @@ export function RunsDrawer() {
           }
         />
       )}
-      {lectures.length > 0 && <LectureList lectures={lectures} />}
+      {storedRuns !== null && lectures.length > 0 && <LectureList lectures={lectures} />}
       <ul className="kit-stack" aria-label="My runs">
         {found.map((run) => (
           <RunCard key={run.id} run={run} runs={runs} open={run.id === open?.id} onDelete={() => setDeleting(run)} />

@@ -56,8 +56,8 @@ function refuse(name: string, error: string): OpenRunResult {
 const TRACE_NAME = 'Its run';
 
 const blamePart =
-  (index: number) =>
-  (cause: unknown): never => {
+  (index: number): ((cause: unknown) => never) =>
+  (cause) => {
     throw new Error(`Part ${index + 1} cannot be read. ${errorMessageOf(cause)}`, { cause });
   };
 

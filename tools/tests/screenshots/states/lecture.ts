@@ -53,7 +53,7 @@ export const LECTURE_SCREENSHOTS: ScreenshotSetups = {
   'lecture-parts': buildLectureOfSixParts,
   'lecture-in-my-runs': async (t) => {
     await buildLectureOfSixParts(t);
-    await t.lab.openDrawer('My runs');
+    await expect(await t.lab.openDrawer('My runs')).toContainText('Part 1 of');
   },
   'lecture-desk': async (t) => void (await presentInTwoWindows(t)),
   'lecture-no-bookmarks': async (t) => {
