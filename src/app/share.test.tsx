@@ -179,3 +179,9 @@ it('adds the page’s notation to a link that has no trace', async () => {
   await act(() => navigate(parseFragment(copied())));
   expect(useNotation.getState().course).toMatchObject({ names: 'S1', ballots: '2.5' });
 });
+
+it('shares an unplayed run with clients up to its first command', async () => {
+  markRunSaved();
+  await act(() => navigate(parseFragment('world=calm')));
+  expect((await engine.request('shared-extent', { scope: 'lecture' })).last.caption).toBe('n2 applies slot 1 and replies to c2.');
+});

@@ -75,7 +75,10 @@ function findSharedBranch(run: SharedSource, scope: ShareScope): SharedBranch {
   return { branch, stops, lectureEnd: end, tip: isComplete ? branch.tipEvent : findListedEnd(run, branch) };
 }
 
-/** Returns the event by which the planned inputs have taken effect. A run with clients never settles, so it ends with its plan. */
+/**
+ * Returns the event by which the planned inputs have taken effect. A run with clients never settles, so it ends with its plan,
+ * but not before its first command.
+ */
 function findListedEnd({ timeline, steps, isOld }: SharedSource, branch: Branch): EventNumber {
   if (isOld) return storedEndOf(branch);
   const { journal, tipEvent } = branch;
@@ -84,12 +87,16 @@ function findListedEnd({ timeline, steps, isOld }: SharedSource, branch: Branch)
   const lastInputEnd = last === undefined ? 0 : last.event + 1;
   const plannedEnd = Math.max(tipEvent, lastInputEnd, last?.script === undefined ? 0 : scriptEndOf(last.script));
   const planned = steps.momentOf(branch, plannedEnd);
-  if (planned.world.config.clients > 0 || planned.event < plannedEnd) return planned.event;
+  if (planned.event < plannedEnd) return planned.event;
+  if (planned.world.config.clients > 0) return Math.max(plannedEnd, findFirstAppliedEvent(steps.indexOf(branch)));
   const later = steps.indexOf(branch).after({ event: lastInputEnd, index: 0 }, Infinity, MAX_SETTLING_EVENTS);
   const final = later.at(-1);
   if (final?.kind === 'summary' || final?.kind === 'violation') return Math.max(plannedEnd, final.event);
   return Math.max(plannedEnd, later.slice(0, STEPS_OF_ENDLESS_RUN).findLast(({ kind }) => kind !== 'time-passes')?.event ?? 0);
 }
+
+const findFirstAppliedEvent = (index: StepIndex): EventNumber =>
+  index.after({ event: 0, index: 0 }, STEPS_OF_ENDLESS_RUN, 0).find(({ kind }) => kind === 'applied')?.event ?? 0;
 
 export function findSharedExtent(run: LiveRun, scope: ShareScope): SharedExtent {
   const { branch, stops, lectureEnd, tip } = findSharedBranch(run, scope);
