@@ -5,7 +5,7 @@ import { registerFeatures, featureRegistry } from '../ui/state/feature-registry.
 import { PREFERENCES_KEY } from '../ui/state/persistence/preferences.ts';
 import { formatShortcutKey, toAriaKeyShortcuts } from '../ui/state/controls/shortcut.ts';
 import { useUiState } from '../ui/state/ui-state.ts';
-import { listDrawerTabs } from './shell/drawer-groups.ts';
+import { listDrawerTabs } from '../ui/panels/drawer/drawer-groups.ts';
 import './features.ts';
 
 describe('commands', () => {

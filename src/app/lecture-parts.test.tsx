@@ -87,7 +87,10 @@ describe('a linked lecture', () => {
   it('is refused if the link is cut short, and the open run stays', async () => {
     const { id } = run();
     await act(async () => navigate(parseFragment((await buildLectureLink(lecture)).fragment.slice(0, 408))));
-    expect(useRunState.getState().notices.at(-1)).toMatchObject({ title: 'The linked lecture was not opened', text: expect.stringContaining('incomplete') });
+    expect(useRunState.getState().notices.at(-1)).toMatchObject({
+      title: 'The linked lecture was not opened',
+      text: expect.stringContaining('incomplete'),
+    });
     expect(run().id).toBe(id);
   });
 

@@ -5,7 +5,7 @@ import { getCommand, listMenuSections, TASK_MENUS, type MenuName } from '../ui/s
 import { featureRegistry } from '../ui/state/feature-registry.ts';
 import { EXPORT_ENTRIES } from '../features/export/ui/export-formats.ts';
 import './features.ts';
-import { listDrawerTabs } from './shell/drawer-groups.ts';
+import { listDrawerTabs } from '../ui/panels/drawer/drawer-groups.ts';
 
 const labelsOf = (menu: MenuName): readonly string[] =>
   listMenuSections(menu)

@@ -14,7 +14,7 @@ import { useUiState } from '../ui/state/ui-state.ts';
 import './features.ts';
 import { installShortcuts } from './keyboard.ts';
 import { Dialogs } from './shell/Dialogs.tsx';
-import { Drawer } from './shell/Drawer.tsx';
+import { Drawer } from '../ui/panels/drawer/Drawer.tsx';
 
 const ENTRIES = listPaletteEntries();
 const LOADING = { timeout: 20_000 };

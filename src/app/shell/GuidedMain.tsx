@@ -7,15 +7,13 @@ import { Button } from '../../ui/kit/Button.tsx';
 import { useInstructionPanel } from '../../ui/state/feature-registry.ts';
 import type { LayoutMode } from '../../ui/kit/layout-mode.ts';
 import { GuidedView } from '../../ui/panels/guided/GuidedView.tsx';
-import { lazyComponent } from '../../ui/state/page/lazy-component.ts';
+import { Drawer } from '../../ui/panels/drawer/Drawer.tsx';
 import { useRunState } from '../../ui/state/engine/run-state.ts';
 import { selectPhoneTab, useUiState } from '../../ui/state/ui-state.ts';
 import { StatusBanners } from './StatusBanners.tsx';
 import { TeachingPanel } from './TeachingPanel.tsx';
 import './guided-main.css';
 import { useBannerPlace } from './banner-place.ts';
-
-const Drawer = lazyComponent(async () => (await import('./Drawer.tsx')).Drawer);
 
 export function GuidedMain({ mode }: { readonly mode: LayoutMode }) {
   const embed = useUiState((c) => c.embed);

@@ -1,6 +1,7 @@
 // Application shell: header, drawer, main area and timeline.
 import { useEffect, useState } from 'react';
 import { NoticeBoundary, PanelBoundary } from '../../ui/kit/Boundaries.tsx';
+import { Drawer } from '../../ui/panels/drawer/Drawer.tsx';
 import { lazyComponent } from '../../ui/state/page/lazy-component.ts';
 import { useNotation } from '../../ui/state/page/notation.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
@@ -24,7 +25,6 @@ import { WaitingStatus } from './WaitingStatus.tsx';
 import { ActionBar } from '../../ui/panels/guided/ActionBar.tsx';
 
 const LazyAudienceView = lazyComponent(async () => (await import('../../addons/classroom/lecture/ui/AudienceView.tsx')).AudienceView);
-const Drawer = lazyComponent(async () => (await import('./Drawer.tsx')).Drawer);
 const LazyRecoveryPanel = lazyComponent(async () => (await import('./OpenRecoveryPanel.tsx')).OpenRecoveryPanel);
 const Workspace = lazyComponent(async () => (await import('./Workspace.tsx')).Workspace);
 const TransportBar = lazyComponent(async () => (await import('../../ui/panels/transport/TransportBar.tsx')).TransportBar);

@@ -3,6 +3,7 @@ export { describeBoardView, drawBoardView } from '../../core/view/board/draw-vie
 export { glossaryOf } from '../../protocols/glossary.ts';
 export { MenuPopup } from '../kit/MenuPopup.tsx';
 export { TooltipPopup } from '../kit/TooltipPopup.tsx';
+export { DrawerFrame } from './drawer/DrawerFrame.tsx';
 export { BoardTargets } from './guided/BoardTargets.tsx';
 export { ClusterSettings } from './guided/ClusterSettings.tsx';
 export { DiskTargets } from './guided/DiskTargets.tsx';

@@ -1,5 +1,5 @@
 // Groups drawers into tabs, as the feature manifests specify.
-import { type DrawerName, featureRegistry } from '../../ui/state/feature-registry.ts';
+import { type DrawerName, featureRegistry } from '../../state/feature-registry.ts';
 
 /** Returns the first drawer in the tab group of `name`. */
 export const firstDrawerInGroup = (name: DrawerName): DrawerName => featureRegistry.drawers.get(name)!.tabOf ?? name;

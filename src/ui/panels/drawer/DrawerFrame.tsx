@@ -1,40 +1,28 @@
-// Side drawer that opens from a menu. Its content is loaded on first use.
-import { Suspense, useEffect, useLayoutEffect, useRef, type RefObject } from 'react';
+// The open drawer, with its title and tabs. Its content is loaded on first use.
+import { useLayoutEffect, useRef, type RefObject } from 'react';
 import { ChartSpline, X } from 'lucide-react';
-import { PanelBoundary } from '../../ui/kit/Boundaries.tsx';
-import { CommandButton } from '../../ui/kit/CommandButton.tsx';
-import { lazyComponent } from '../../ui/state/page/lazy-component.ts';
-import { closeDrawer, useUiState, openDrawer } from '../../ui/state/ui-state.ts';
-import { ToolButton } from '../../ui/kit/Button.tsx';
-import { captureFocusChain, restoreFocus } from '../../ui/kit/focus.ts';
-import { featureRegistry, type DrawerName } from '../../ui/state/feature-registry.ts';
+import { PanelBoundary } from '../../kit/Boundaries.tsx';
+import { CommandButton } from '../../kit/CommandButton.tsx';
+import { Segmented } from '../../kit/ChoiceControls.tsx';
+import { closeDrawer, openDrawer } from '../../state/ui-state.ts';
+import { ToolButton } from '../../kit/Button.tsx';
+import { captureFocusChain, restoreFocus } from '../../kit/focus.ts';
+import { featureRegistry, type DrawerName } from '../../state/feature-registry.ts';
 import { listDrawerTabs } from './drawer-groups.ts';
 import './drawer.css';
-import { describeRequirement } from '../../ui/state/controls/commands.ts';
-import { modeSupports } from '../../core/sim/protocol/mode.ts';
-import { useMode } from '../../ui/state/engine/run-mode.ts';
-
-// Every first visit downloads this file, so the large choice controls are loaded only when a drawer shows tabs.
-const Tabs = lazyComponent(async () => (await import('../../ui/kit/ChoiceControls.tsx')).Segmented<DrawerName>);
-
-export function Drawer({ sheet = false }: { readonly sheet?: boolean }) {
-  const name = useUiState((c) => c.drawer);
-  // A drawer restored on page load must not take focus.
-  const isInitialRender = useRef(true);
-  useEffect(() => {
-    isInitialRender.current = false;
-  }, []);
-  return name !== null && <DrawerFrame name={name} isSheet={sheet} isInitialRender={isInitialRender} />;
-}
+import { describeRequirement } from '../../state/controls/commands.ts';
+import { modeSupports } from '../../../core/sim/protocol/mode.ts';
+import { useMode } from '../../state/engine/run-mode.ts';
 
 interface DrawerFrameProps {
   readonly name: DrawerName;
   readonly isSheet: boolean;
-  readonly isInitialRender: RefObject<boolean>;
+  /** A drawer that was restored on page load must not take focus. */
+  readonly isRestored: boolean;
 }
 
-function DrawerFrame({ name, isSheet, isInitialRender }: DrawerFrameProps) {
-  const frame = useDrawerFocus(name, isInitialRender);
+export function DrawerFrame({ name, isSheet, isRestored }: DrawerFrameProps) {
+  const frame = useDrawerFocus(name, isRestored);
   const { title, Content, requires } = featureRegistry.drawers.get(name)!;
   const mode = useMode();
   const isAvailable = (drawer: DrawerName): boolean => modeSupports(mode, featureRegistry.drawers.get(drawer)!.requires);
@@ -56,7 +44,7 @@ function DrawerFrame({ name, isSheet, isInitialRender }: DrawerFrameProps) {
     >
       <header className="drawer-head">
         <h2 className={tabs.length > 1 ? 'unseen' : undefined}>{title}</h2>
-        <Suspense>{tabs.length > 1 && <Tabs bare label="Section" value={name} options={tabs} onChange={openDrawer} />}</Suspense>
+        {tabs.length > 1 && <Segmented bare label="Section" value={name} options={tabs} onChange={openDrawer} />}
         {name === 'numbers' && <CommandButton command="measure" size="sm" icon={ChartSpline} tooltipSide="bottom" />}
         <ToolButton icon={X} label={`Close ${title}`} keys="clear" onClick={closeDrawer} />
       </header>
@@ -71,7 +59,7 @@ function DrawerFrame({ name, isSheet, isInitialRender }: DrawerFrameProps) {
 }
 
 /** Moves focus into the drawer when it opens, and restores focus when it closes. */
-function useDrawerFocus(name: DrawerName, isInitialRender: RefObject<boolean>): RefObject<HTMLElement | null> {
+function useDrawerFocus(name: DrawerName, isRestored: boolean): RefObject<HTMLElement | null> {
   const ref = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
     const frame = ref.current!;
@@ -82,8 +70,8 @@ function useDrawerFocus(name: DrawerName, isInitialRender: RefObject<boolean>): 
   }, []);
   useLayoutEffect(() => {
     // Switching drawers with the drawer's own tabs leaves focus on the tabs.
-    if (isInitialRender.current || ref.current!.contains(document.activeElement)) return;
+    if (isRestored || ref.current!.contains(document.activeElement)) return;
     ref.current!.querySelector<HTMLElement>('.drawer-body')!.focus();
-  }, [name, isInitialRender]);
+  }, [name, isRestored]);
   return ref;
 }
