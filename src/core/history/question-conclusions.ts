@@ -12,7 +12,7 @@ export const CONCLUSIONS = [
   'waiting',
   /** Which leader is deposed, which side of a partition has a quorum, and the overlap of quorums. */
   'quorums',
-  /** What the nodes decide in this step: their captions, the messages that they have just sent, and a new leader's proposals. */
+  /** What the nodes decide in this step: their captions, the messages just sent, a new leader's proposals, and a recovery's action. */
   'decisions',
 ] as const;
 

@@ -71,9 +71,18 @@ function listCaptions(scene: BoardScene, layout: PlacedRecords, { node: id, reco
   const showsCondition =
     node.disk.lost === 0 && node.disk.unwritten === undefined && records.every(({ record }) => record.state !== 'damaged');
   const condition = showsCondition ? findDiskCondition({ ...scene, step: null }, node, diskContentsOf(boardLogOf(scene), node)) : null;
+  const hidesAction = scene.hidden?.includes('decisions') === true;
   return [
     ...(cursor && atCursor
-      ? [{ wordings: CURSOR_WORDINGS[cursor.action], color: c.ink, isBold: true, x: atCursor.box.x, anchor: 'middle' as const }]
+      ? [
+          {
+            wordings: hidesAction ? ['?'] : CURSOR_WORDINGS[cursor.action],
+            color: c.ink,
+            isBold: true,
+            x: atCursor.box.x,
+            anchor: 'middle' as const,
+          },
+        ]
       : []),
     ...states,
     ...(syncLineX !== null && hasSyncedRecord ? [{ wordings: synced, color: c.ink2, x: syncLineX, anchor: 'end' as const }] : []),

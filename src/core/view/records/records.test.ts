@@ -162,6 +162,13 @@ it('moves a cursor through the records of a recovery, and fills the memory', () 
   `);
 });
 
+it('hides during a question what a recovery does with a record', () => {
+  const run = openSteppedScenario('torn-write');
+  const scenes = stepsOf(run).flatMap((step) => listWithSubsteps(step).map((each) => sceneAt(run, each)));
+  const scene = scenes.find((each) => textsOf(each).includes('wrong checksum: cut off'))!;
+  expect(textsOf(withoutAnswers(scene)).join()).not.toMatch(/cut off|removed/);
+});
+
 it('shows a damaged record before the last fsync', () => {
   const run = openSteppedScenario('cluster 3 clients=0\ntimeout n1\nrun 60ms\ncommand x=1\nrun 99ms\ncrash n2\ndamage n2 2\nrestart n2');
   const scene = sceneAt(run, { event: run.start, index: 0 });
