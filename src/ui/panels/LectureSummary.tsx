@@ -13,7 +13,13 @@ import { closeDialog, openDrawer } from '../state/ui-state.ts';
 import { defaultShareScope } from '../state/sharing/shared-run.ts';
 import './lecture-summary.css';
 
-export function LectureSummary({ extent }: { readonly extent: SharedExtent | null }): ReactNode {
+interface LectureSummaryProps {
+  readonly extent: SharedExtent | null;
+  /** A part without a selection omits the steps that prepare its scenario. */
+  readonly startsAtOpening?: boolean;
+}
+
+export function LectureSummary({ extent, startsAtOpening = false }: LectureSummaryProps): ReactNode {
   // The caption of a lesson's last step could answer its open question.
   const isHidden = useIsHiddenByQuestion('explanation') && defaultShareScope() === 'played';
   const run = useRunState((s) => s.run);
@@ -23,7 +29,7 @@ export function LectureSummary({ extent }: { readonly extent: SharedExtent | nul
     !isHidden && (
       <dl className="lecture-summary">
         <dt>First step</dt>
-        <dd>{visibleCaptionOf(concealment, extent.first)}</dd>
+        <dd>{startsAtOpening ? 'Where the scenario opens.' : visibleCaptionOf(concealment, extent.first)}</dd>
         <dt>Last step</dt>
         <dd>{visibleCaptionOf(concealment, extent.last)}</dd>
       </dl>

@@ -40,7 +40,8 @@ import { DetourButton } from '../../../ui/panels/DetourButton.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { compareStepPositions, isSamePosition, positionKeyOf } from '../../../core/view/board/step.ts';
 
-/** The list has the steps of the playhead's block of events and of its two neighbors. */
+/** Beyond either limit, the list has the steps of the playhead's block of events and of its two neighbors. */
+const WHOLE_LIST = { events: 30_000, steps: 400 } as const;
 const BLOCK_EVENTS = 1024;
 
 interface ListedSteps {
@@ -62,10 +63,15 @@ function useListedSteps(run: RunViewModel, isEnabled: boolean, lectureEnd: Event
   const end = useRunState(({ frame }) => Math.max(run.tipEvent, lectureEnd, frame?.board?.later.at(-1)?.event ?? 0));
   const isFast = useRunState(({ playing, tempo }) => playing && tempo === null);
   const notation = useNotation(({ displayed }) => displayed);
-  const range = { from: Math.max(0, (block - 1) * BLOCK_EVENTS), to: Math.min(end, (block + 2) * BLOCK_EVENTS) };
-  const key = JSON.stringify([isEnabled, isFast || range, run.acts, currentBranchOf(run), notation]);
-  const load = async (): Promise<ListedSteps> =>
-    isEnabled ? { steps: await engine.request('steps-between', range), isPartial: range.from > 0 || range.to < end } : NO_STEPS;
+  const near = { from: Math.max(0, (block - 1) * BLOCK_EVENTS), to: Math.min(end, (block + 2) * BLOCK_EVENTS) };
+  const whole = end <= WHOLE_LIST.events && { from: 0, to: end };
+  const key = JSON.stringify([isEnabled, isFast || [near, whole], run.acts, currentBranchOf(run), notation]);
+  const load = async (): Promise<ListedSteps> => {
+    if (!isEnabled) return NO_STEPS;
+    const steps = whole && (await engine.request('steps-between', whole));
+    if (steps && steps.length <= WHOLE_LIST.steps) return { steps, isPartial: false };
+    return { steps: await engine.request('steps-between', near), isPartial: near.from > 0 || near.to < end };
+  };
   return useLatestReply(key, load).reply ?? NO_STEPS;
 }
 
@@ -88,14 +94,22 @@ export function StepSelection({ run }: { readonly run: RunViewModel }): ReactNod
   const subject = useOpenPart() === null ? 'lecture' : 'part';
   // A selection shows its own end. A heading there would move the list with every click.
   const firstUnplayed = extent?.isSelection === false && !isDetour && items.find((item) => compareStepPositions(item, extent.last) > 0);
+  const openingEvent = subject === 'part' && extent?.isSelection === false ? extent.startEvent : 0;
+  const afterOpening =
+    openingEvent > 0 && items[0] !== undefined && items[0].event <= openingEvent && items.find(({ event }) => event > openingEvent);
   return (
     <>
-      <p className="kit-note">{describeSelection(subject, count, listsSteps && (count === 0 || run.lecture !== 'bookmarks'))}</p>
+      <p className="kit-note">
+        {openingEvent > 0
+          ? 'The part starts where its scenario opens. Select steps to change that, or click one to show and edit it.'
+          : describeSelection(subject, count, listsSteps && (count === 0 || run.lecture !== 'bookmarks'))}
+      </p>
       {isDetour ? <DetourNote run={run} /> : <OtherBranchWarning />}
       {items.length > 0 && (
         <ol className="notes-steps" aria-label="Steps of the lecture">
           {items.map((item, i) => (
             <li key={positionKeyOf(item)}>
+              {item === afterOpening && <p className="notes-group notes-end">Start of the part</p>}
               {item === firstUnplayed && (
                 <p className="notes-group notes-end">{`End of the ${subject}. Click a later step to extend it.`}</p>
               )}
@@ -111,7 +125,7 @@ export function StepSelection({ run }: { readonly run: RunViewModel }): ReactNod
       {hasHiddenSteps ? (
         <ConcealmentNote>The list hides what could answer an open question.</ConcealmentNote>
       ) : (
-        <LectureSummary extent={extent} />
+        <LectureSummary extent={extent} startsAtOpening={openingEvent > 0} />
       )}
       {listsSteps ? (
         <ToggleSwitch
