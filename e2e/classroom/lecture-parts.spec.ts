@@ -108,6 +108,7 @@ for (const source of ['link', 'web page', 'course']) {
 
     await press(page, 'PageDown', 5);
     await expect(caption).toHaveText('Step 3.1');
+    await expect(audience.locator('.hall-part')).toHaveText('Part 3 of 3: n3 crashes');
     await press(audience, 'PageUp', 4);
     await expect(caption).toHaveText('Step 1.2');
     await press(audience, 'PageDown');

@@ -10,6 +10,7 @@ import { engine } from '../../../../ui/state/engine/engine-client.ts';
 import { frameSource, type ViewUpdateMessage } from '../../../../ui/state/engine/frame-source.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { useBookmarkResponses, type BookmarkResponse } from '../../../../ui/state/lecture/open-question.ts';
+import { formatPartHeading, useProjectedPart } from './part-heading.ts';
 import { getOpenPart, useOpenLecture } from '../../../../ui/state/lecture/open-lecture.ts';
 import { makeThrottle } from '../../../../ui/state/page/throttle.ts';
 import { postToWindow } from './projector-window.ts';
@@ -129,6 +130,8 @@ export interface SharedLectureState {
   readonly rule: { readonly isShown: boolean };
   /** The index of the open part, if the lecture has parts. */
   readonly part: number | undefined;
+  /** Names that part for the class. */
+  readonly partHeading: string | null;
   readonly notationSources: { readonly course: Notation; readonly isSuspended: boolean };
 }
 
@@ -138,15 +141,16 @@ function getSharedState(): SharedLectureState {
   const isMoving = useStepMotion.getState().motion !== null;
   const { course, isSuspended } = useNotation.getState();
   const stores = { responses: useBookmarkResponses.getState(), rule: usePseudocodeVisibility.getState(), part: getOpenPart()?.index };
-  return { ui, isMoving, ...stores, notationSources: { course, isSuspended } };
+  return { ui, isMoving, ...stores, partHeading: formatPartHeading(getOpenPart()), notationSources: { course, isSuspended } };
 }
 
 /** Copies the presenter's state into the stores of the projector window. */
-export function applySharedState({ ui, isMoving, responses, rule, notationSources }: SharedLectureState): void {
+export function applySharedState({ ui, isMoving, responses, rule, partHeading, notationSources }: SharedLectureState): void {
   if (!isMoving) finishMotion();
   useUiState.setState(ui);
   useBookmarkResponses.setState(responses, true);
   usePseudocodeVisibility.setState(rule);
+  useProjectedPart.setState({ heading: partHeading });
   useNotation.setState(notationSources);
 }
 

@@ -6,6 +6,7 @@ import { runCommand } from '../../../../ui/state/controls/commands.ts';
 import { usePseudocodeVisibility, togglePseudocode } from '../../../../ui/state/playback/step-playback.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { endLecture, skipToNextBookmark, useLecture } from '../state/lecture.ts';
+import { usePartHeading } from '../state/part-heading.ts';
 import { startPresenting, toggleFullScreen } from '../state/projector-window.ts';
 import { useIsCaptionDimmed } from '../../../../ui/state/playback/step-motion.ts';
 import { selectDisplayedRun, useRunState } from '../../../../ui/state/engine/run-state.ts';
@@ -40,6 +41,7 @@ export function AudienceView() {
   const questionRoom = useRunState(findQuestionRoom);
   const isProjector = useUiState((c) => c.lecture === 'projector');
   const shown = useLecture((s) => s.isStarting) ? null : frame;
+  const partHeading = usePartHeading(isProjector);
   const current = useCurrentBookmark();
   const showsRule = usePseudocodeVisibility((s) => s.isShown) && current?.isOpen !== true && shown?.board !== undefined;
   const slide = shown === null || current === null ? null : composeSlide(shown.board?.step ?? null, current.bookmark, !current.isOpen);
@@ -47,6 +49,7 @@ export function AudienceView() {
   const plain = current !== null && (current.bookmark.step === undefined || !shown?.board?.step);
   return (
     <main className="hall" data-question-room={questionRoom} data-projects={isProjector || undefined}>
+      {partHeading !== null && <p className="hall-part">{partHeading}</p>}
       <div className="hall-caption">
         {shown === null ? <p className="hall-sentence hall-waiting">The cluster is starting.</p> : <Caption frame={shown} slide={slide} />}
         {shown !== null && isBrokenOnPurpose(shown.config) && (
