@@ -30,7 +30,12 @@ class Project {
 
   /** Runs a command, asserts that it succeeds, and returns its stdout. */
   run(program: string, ...args: string[]): string {
-    const { status, stdout, stderr } = spawnSync(program, args, { cwd: this.folder, encoding: 'utf8', env: cleanEnv() });
+    const { status, stdout, stderr } = spawnSync(program, args, {
+      cwd: this.folder,
+      encoding: 'utf8',
+      env: cleanEnv(),
+      maxBuffer: Infinity,
+    });
     expect(status, `${program} ${args.join(' ')}\n${stdout}${stderr}`).toBe(0);
     return stdout;
   }

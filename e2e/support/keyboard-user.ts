@@ -86,7 +86,7 @@ export class KeyboardPageDriver {
     await this.lab.menuButton(menu).press('ArrowDown');
     await this.page.getByRole('menuitem', { name: new RegExp(`^${tab === undefined ? name : 'Experiment'}`) }).press('Enter');
     await expect(this.page.locator('.drawer-body')).toBeFocused();
-    if (tab !== undefined) await this.page.locator('.drawer-head').getByRole('radio', { name: tab }).press('Space');
+    if (tab !== undefined) await this.choose(this.page.locator('.drawer-head'), tab);
     const drawer = this.lab.drawer(name);
     await expect(drawer).toBeVisible();
     await expect(drawer.locator('.drawer-waiting')).toHaveCount(0);

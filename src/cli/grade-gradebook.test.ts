@@ -120,7 +120,7 @@ P19,Eve strayeve,eve,Done,,10.000,Nay,-
       'comma',
     );
     expect(csv).toBe(listed.replace('-', '"3,50"').replace('-', '"3,00"'));
-    expect(out).toContain('Comment not written: lovelaceada');
+    expect(out).toContain('Comment not written: Ada Lovelace');
   });
 
   it('keeps the maximum of the file despite --max-grade, and scales down with --scale-to', async () => {

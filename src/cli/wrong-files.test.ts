@@ -11,7 +11,12 @@ const TRACE = '{"format":"synod-trace"}\n';
 test.each([
   ['check -', 'title A run\ncluster 3\n', 3, 'is a scenario; expected'],
   ['check -', '', 3, 'is empty; expected event lines'],
-  ['show -', HISTORY, 3, 'is a client history; expected a saved run or a scenario. Check it on the command line with “synod check”.'],
+  [
+    'show -',
+    HISTORY,
+    3,
+    'is a client history; expected a saved run, a scenario or a lecture with parts. Check it on the command line with “synod check”.',
+  ],
   ['show -', '{"event":{"name":"BecomeLeader"}}\n', 3, 'was not recognized'],
   ['check -', 'a\0b\0', 3, 'is not UTF-8 text'],
   ['run -', '{"format":"synod-events"}\n', 3, 'is a file of event lines'],

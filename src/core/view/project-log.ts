@@ -9,7 +9,7 @@ import { toBallotViewModel, CHECKPOINTED_CELL, EMPTY_CELL, makeLogCell } from '.
 import { projectDiskContents, toCheckpointContents } from './project-disk.ts';
 import { modeOf } from '../sim/protocol/protocol-catalog.ts';
 
-export const MAX_VISIBLE_SLOTS = 200;
+const MAX_VISIBLE_SLOTS = 200;
 
 /** The range of slots to show. A null `firstSlot` follows the end of the log. */
 export interface LogViewport {

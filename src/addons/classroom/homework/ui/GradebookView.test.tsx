@@ -93,7 +93,7 @@ it('shows what it inferred, and fills in a grade only after the teacher has said
   expect(filledText()).toContain('Hùng Nguyễn: 6Ada Lovelace: 6');
   act(() => updateMark(buildGradeRows(useGrading.getState(), contentStore.items)[0]!.markKey, { comment: 'Good' }));
   choose('Feedback column', 'None');
-  expect(screen.getByRole('region', { name: 'Comments not written' }).textContent).toContain('Ada King');
+  expect(screen.getByRole('region', { name: 'Comments not written' }).textContent).toContain('Ada Lovelace');
 });
 
 describe('the matches and the grade for full points', () => {
