@@ -99,3 +99,10 @@ test.describe('on a phone', () => {
     expect((await lab.run()).title).toBe(CASES);
   });
 });
+
+test('the list shows where a part starts, and all steps of an overload', async ({ lab }) => {
+  await lab.open();
+  const steps = await openScenarioForLecture(lab, 'Overload, group commit and lost writes');
+  await addRunToLecture(lab, CLASS_TITLE, { isFirst: true });
+  await expect(steps).toContainText(/becomes the leader.*Start of the part.*The queue grows/);
+});
