@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { parseCountOption, UsageError } from '../src/cli/arguments.ts';
 import { COMMAND_NAMES, COMMANDS, type CommandName } from '../src/cli/commands.ts';
@@ -85,10 +85,10 @@ describe('the CLI', () => {
     expect(read('move -old-run -o -old-run')).toMatchObject({ files: ['-old-run'], out: '-old-run' });
   });
 
-  it('parses any arguments or rejects them with an error message', () => {
+  it('parses any arguments or rejects them with an error message', async () => {
     const option = fc.constantFrom(...COMMAND_NAMES.flatMap(optionNamesOf), '-o', '-', '--', '');
     const arg = fc.tuple(option, fc.oneof(fc.constantFrom('', '=', '=3'), fc.string({ maxLength: 4 }))).map((parts) => parts.join(''));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...COMMAND_NAMES), fc.array(arg, { maxLength: 4 }), (command, args) => {
         const result = parse(command, args);
         if (typeof result === 'string') expect(result).toMatch(/\.$/);

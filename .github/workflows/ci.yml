@@ -17,14 +17,12 @@ concurrency:
 
 jobs:
   tests:
-    name: ${{ matrix.args }} on Node ${{ matrix.node }}
+    name: ${{ matrix.args }}
     runs-on: ubuntu-latest
     timeout-minutes: 45
     strategy:
       fail-fast: false
-      # GitHub's free plan runs at most 20 jobs at once.
       matrix:
-        node: ['20.19', '26'] # The oldest and the newest supported version.
         args:
           - types format lint
           - build "unit tests" --shard 1/3
@@ -40,7 +38,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       - run: npm test --silent -- --tier ci ${{ matrix.args }}
 

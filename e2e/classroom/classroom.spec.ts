@@ -86,7 +86,7 @@ interface Grades {
 
 async function grade(challenge: string, traces: readonly string[]): Promise<{ readonly code: number; readonly said: Grades }> {
   const root = fileURLToPath(new URL('../../', import.meta.url));
-  const args = ['node_modules/tsx/dist/cli.mjs', 'tools/synod.ts', 'grade', challenge, ...traces, '--json'];
+  const args = ['tools/synod.ts', 'grade', challenge, ...traces, '--json'];
   return new Promise((resolve, reject) => {
     execFile(process.execPath, args, { cwd: root, maxBuffer: 1 << 24 }, (error, out, err) => {
       if (out === '') reject(new Error(err));

@@ -108,7 +108,7 @@ test('a TikZ figure of each view compiles in a plain article', () => {
 
 /** Runs `handout worksheet`, and returns the text of each page. LaTeX must not report an overflow. */
 function readWorksheetPages(format: string, args: readonly string[], input = ''): string[] {
-  const command = ['--import', 'tsx', 'tools/synod.ts', 'handout', 'worksheet', '--format', format, ...args];
+  const command = ['tools/synod.ts', 'handout', 'worksheet', '--format', format, ...args];
   const { stdout } = spawnSync(process.execPath, command, { input, maxBuffer: 100_000_000 });
   if (format === 'pdf') return readPdfPages(stdout);
   const pdf = compileLatex(stdout.toString(), test.info().outputPath());

@@ -92,7 +92,7 @@ const it = test.extend<{ files: PageFilesFixture }>({
     const exported: PageFilesFixture['exported'] = async ({ trace }) => {
       const from = fileURLToPath(await file('run.synod', trace));
       const out = join(folder, 'exported.html');
-      const args = ['--import', 'tsx', 'tools/synod.ts', 'export', from, '--format', 'html', '--out', out];
+      const args = ['tools/synod.ts', 'export', from, '--format', 'html', '--out', out];
       await promisify(execFile)(process.execPath, args, { cwd: ROOT });
       return pathToFileURL(out).href;
     };

@@ -34,7 +34,7 @@ export const withList = (files: Readonly<Record<string, string>>): Record<string
 export async function synod(...args: string[]): Promise<string> {
   const options = { cwd: ROOT, timeout: 4 * STEP_TIMEOUT_MS, killSignal: 'SIGKILL' } as const;
   try {
-    return (await promisify(execFile)(process.execPath, ['--import', 'tsx', 'tools/synod.ts', ...args], options)).stdout;
+    return (await promisify(execFile)(process.execPath, ['tools/synod.ts', ...args], options)).stdout;
   } catch (error) {
     const { killed, stdout } = error as ExecFileException;
     // The output shows whether the command finished its work before it hung.

@@ -1,6 +1,6 @@
 // @module-tag slow
 // Simulates tabs that share one browser profile. Each tab has its own module instances and engine, and uses the real stores.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { eachByTier } from '../base/tier-testing.ts';
 import { BUILT_IN_SCENARIOS } from '../core/scenario/built-in-scenarios.ts';
@@ -221,7 +221,7 @@ eachByTier(
 )('preserves all undeleted user content, in storage and in a backup: %i sequences of actions', async (numRuns) => {
   const step = fc.tuple(fc.nat(1), fc.constantFrom('editLesson', ...Object.keys(ACTIONS)), fc.nat(59));
   await fc.assert(
-    fc.asyncProperty(fc.noBias(fc.array(step, { minLength: 40, maxLength: 40 })), async (steps) => {
+    fc.property(fc.noBias(fc.array(step, { minLength: 40, maxLength: 40 })), async (steps) => {
       await newProfile();
       const tabs = [await openTab(), await openTab()];
       const expected = new ExpectedContent();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { propertySeed } from './seed-testing.ts';
 import { ChunkedArray } from './chunked-array.ts';
@@ -9,9 +9,9 @@ import { formatAddress, formatPossessive } from './notation/names.ts';
 import { USER_CLIENT_ID } from './units.ts';
 
 describe('heap', () => {
-  it('pops items in sorted order regardless of insertion order', () => {
+  it('pops items in sorted order regardless of insertion order', async () => {
     const item = fc.record({ at: fc.nat(20), rank: fc.nat(2) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(item), (items) => {
         const heap = new Heap<HeapKey>();
         const ordered = items.map((x, sequence) => ({ ...x, sequence }));
@@ -23,8 +23,8 @@ describe('heap', () => {
     );
   });
 
-  it('keeps the heap order when an item is removed from the middle', () => {
-    fc.assert(
+  it('keeps the heap order when an item is removed from the middle', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(50), { minLength: 1 }), fc.nat(), (times, which) => {
         const heap = new Heap<HeapKey>();
         times.forEach((at, sequence) => heap.push({ at, rank: 0, sequence }));
@@ -45,8 +45,8 @@ describe('chunked array', () => {
     fc.record({ kind: fc.constant('clone' as const), index: fc.nat(300), value: fc.nat() }),
   );
 
-  it('behaves like an array and isolates clones from each other', () => {
-    fc.assert(
+  it('behaves like an array and isolates clones from each other', async () => {
+    await fc.assert(
       fc.property(fc.array(operation, { maxLength: 60 }), (operations) => {
         let real = new ChunkedArray<number>();
         let model: (number | undefined)[] = [];

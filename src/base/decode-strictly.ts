@@ -11,8 +11,7 @@ export function makeStrictDecoder(encoding: string): StrictDecoder {
   const decoder = new TextDecoder(encoding, { fatal: true });
   return (bytes, isLast) => {
     try {
-      // Unless it has streamed, the decoder of some Node versions reads Windows-1252 as Latin-1, which lacks letters such as Š.
-      return decoder.decode(bytes, { stream: true }) + (isLast ? decoder.decode(bytes.subarray(0, 0), { stream: false }) : '');
+      return decoder.decode(bytes, { stream: !isLast });
     } catch {
       return null;
     }

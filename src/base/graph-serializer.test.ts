@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { deserializeGraph, listSerializedShapes, serializeGraph } from './graph-serializer.ts';
 
@@ -14,7 +14,7 @@ const CLASSES = { Point };
 const roundTrip = (value: unknown): unknown => deserializeGraph(serializeGraph(value, CLASSES), CLASSES);
 
 describe('object graph serialization', () => {
-  it('round-trips arbitrary data', () => {
+  it('round-trips arbitrary data', async () => {
     const value = fc.letrec((tie) => ({
       any: fc.oneof(
         { maxDepth: 4 },
@@ -29,7 +29,7 @@ describe('object graph serialization', () => {
         fc.array(tie('any'), { maxLength: 3 }).map((items) => new Set(items)),
       ),
     })).any;
-    fc.assert(
+    await fc.assert(
       fc.property(value, (v) => {
         expect(roundTrip(v)).toStrictEqual(v);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { titleToFileName, titleToLessonId, titleToUrlSlug } from './slug.ts';
 import {
@@ -42,9 +42,9 @@ it('omits false and null, and keeps 0', () => {
   expect(formatFragment({ world: null, event: 0, now: false })).toBe('event=0');
 });
 
-it('round-trips any values with both escape functions', () => {
+it('round-trips any values with both escape functions', async () => {
   const value = fc.oneof(fc.string({ unit: 'grapheme' }), fc.string(), fc.nat(), fc.constant(true));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.dictionary(fc.stringMatching(/^[a-z][a-z-]*$/), value), (values) => {
       for (const escape of [encodeURIComponent, encodeReadableUrlValue])
         expect(parseFragment(new URL(withFragment('https://example.org/#old', formatFragment(values, escape))).hash)).toEqual(
@@ -55,9 +55,9 @@ it('round-trips any values with both escape functions', () => {
   );
 });
 
-it('parses malformed fragments like URLSearchParams', () => {
+it('parses malformed fragments like URLSearchParams', async () => {
   const piece = fc.constantFrom('a', 'z', '=', '&', '+', '%', '%z', '%3D', '%26', '%2B', '%C3%A9', '%23', '__proto__');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit: piece, maxLength: 20 }), (text) => {
       // `%aa` is not UTF-8; the next test covers that case.
       fc.pre(!text.includes('%aa'));

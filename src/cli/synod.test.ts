@@ -200,7 +200,7 @@ describe('as a process', () => {
   });
 
   it("works through the npm script's entry point", { tags: ['soak'] }, () => {
-    const { code, out } = runNode(['--import', 'tsx', 'tools/synod.ts', 'show', 'world:calm']);
+    const { code, out } = runNode(['tools/synod.ts', 'show', 'world:calm']);
     expect([code, out]).toEqual([0, expect.stringContaining('nodes, seed')]);
   });
 });

@@ -93,7 +93,7 @@ async function buildCli(): Promise<Bundle> {
   return [built].flat().flatMap((result) => ('output' in result ? result.output.filter((file) => file.type === 'chunk') : []));
 }
 
-/** The bundled CLI, which starts much faster than tsx, and a temporary folder. Call it outside of any test. */
+/** The bundled CLI, which starts much faster than the source, and a temporary folder. Call it outside of any test. */
 export function useCliFixture(): CliFixture {
   const installed = useTempFolder();
   const program = installed.at('synod.js');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Command, Operation } from './entry.ts';
 import { StateMachine } from './state-machine.ts';
@@ -28,8 +28,8 @@ const run = (commands: readonly Command[]): StateMachine => {
 };
 
 describe('the state machine', () => {
-  it('[S2] retried commands change nothing and return the original reply', () => {
-    fc.assert(
+  it('[S2] retried commands change nothing and return the original reply', async () => {
+    await fc.assert(
       fc.property(history, fc.array(fc.nat(), { maxLength: 20 }), (commands, retries) => {
         const machine = new StateMachine();
         const replies = new Map<string, unknown>();
@@ -57,8 +57,8 @@ describe('the state machine', () => {
     expect(a.digest()).not.toBe(b.digest());
   });
 
-  it('[S4] never reuses a version, even after a delete', () => {
-    fc.assert(
+  it('[S4] never reuses a version, even after a delete', async () => {
+    await fc.assert(
       fc.property(history, (commands) => {
         const machine = new StateMachine();
         const seen = new Map<string, number>();
@@ -73,8 +73,8 @@ describe('the state machine', () => {
     );
   });
 
-  it('a clone is independent of the original', () => {
-    fc.assert(
+  it('a clone is independent of the original', async () => {
+    await fc.assert(
       fc.property(history, history, (commands, more) => {
         const machine = run(commands);
         const copy = machine.clone();

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { samplesByTier } from '../base/tier-testing.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Moment } from '../core/history/moment.ts';
 import { listAllowedWords } from '../core/scenario/allowed-actions.ts';
 import { parseScenario } from '../core/scenario/parse-scenario.ts';
@@ -57,7 +57,7 @@ describe.each(['multi-paxos', 'raft'] as const)('a checkpoint on request in %s [
   });
 
   for (const { size, tags, expectsVariety } of samplesByTier({ slow: 5, soak: 25 }))
-    it(`keeps every invariant among random faults, and the cluster goes on (${size} runs)`, { tags }, () => {
+    it(`keeps every invariant among random faults, and the cluster goes on (${size} runs)`, { tags }, async () => {
       const settings = fc.record({
         seed: fc.integer({ min: 1, max: 1_000_000 }),
         checkpointEvery: fc.constantFrom(0, 4, 50),
@@ -80,7 +80,7 @@ describe.each(['multi-paxos', 'raft'] as const)('a checkpoint on request in %s [
         expect(cluster.moment.violation).toBeNull();
         expect(cluster.moment.counters.acknowledged).toBeGreaterThan(acknowledged);
       });
-      fc.assert(isSafe, { numRuns: size });
+      await fc.assert(isSafe, { numRuns: size });
       if (expectsVariety) expect(taken).toBeGreaterThan(0.4 * size);
     });
 });

@@ -44,7 +44,7 @@ export interface CheckoutRequest extends BenchParams {
 /** Each measurement gets a new process, so that both checkouts start with the same heap and compiler state. */
 function measureCheckout(checkout: string, request: CheckoutRequest): BenchMetric[] {
   const script = fileURLToPath(new URL('./bench-checkout.ts', import.meta.url));
-  const output = execFileSync(process.execPath, ['--import', 'tsx', script, JSON.stringify(request)], { cwd: checkout, encoding: 'utf8' });
+  const output = execFileSync(process.execPath, [script, JSON.stringify(request)], { cwd: checkout, encoding: 'utf8' });
   return JSON.parse(output) as BenchMetric[];
 }
 

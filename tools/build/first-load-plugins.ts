@@ -1,5 +1,4 @@
 // Build plugins that shorten the first load.
-import { tsImport } from 'tsx/esm/api';
 import type { Plugin, Rolldown } from 'vite';
 import type * as recorder from './record-first-frame.ts';
 
@@ -8,8 +7,8 @@ export const recordedFramePlugin = (): Plugin => ({
   name: 'synod:recorded-frame',
   apply: 'build',
   async transformIndexHtml() {
-    // A static import would load the engine whenever the configuration is read.
-    const { recordFirstFrame } = (await tsImport('./record-first-frame.ts', import.meta.url)) as typeof recorder;
+    // Vite would bundle a literal path, and with it the engine, whenever it reads the configuration.
+    const { recordFirstFrame } = (await import(new URL('./record-first-frame.ts', import.meta.url).href)) as typeof recorder;
     const children = JSON.stringify(await recordFirstFrame()).replaceAll('<', '\\u003c');
     return [{ tag: 'script', attrs: { id: 'recorded-frame', type: 'application/json' }, children, injectTo: 'body' }];
   },

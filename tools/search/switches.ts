@@ -180,5 +180,5 @@ if (process.argv[2] === '--as-job') {
       Number(process.argv[5]),
     ),
   );
-  process.disconnect();
+  process.disconnect!();
 } else await main();

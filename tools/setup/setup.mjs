@@ -10,11 +10,10 @@ export const VITE = 'node_modules/vite/bin/vite.js';
 /** Records the lock file from which node_modules was installed, and the Node that installed it. */
 const STAMP_FILE = `${ROOT}node_modules/.synod-lock`;
 
-/** Exits with an explanation unless `engines` in package.json, which is Vite's range, includes this Node. */
+/** Exits with an explanation unless `engines` in package.json includes this Node. */
 export function requireNode() {
-  const [major, minor] = process.versions.node.split('.').map(Number);
-  if ((major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major > 22) return;
-  console.error(`Synod needs Node 22.12 or newer, or Node 20 from 20.19 on; this is Node ${process.versions.node}.`);
+  if (Number.parseInt(process.versions.node) >= 26) return;
+  console.error(`Synod needs Node 26 or newer; this is Node ${process.versions.node}.`);
   process.exit(2);
 }
 

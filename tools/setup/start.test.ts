@@ -65,13 +65,13 @@ describe('npm start', () => {
     return node('-r', './version.cjs', 'tools/setup/start.mjs', '--dev');
   }
 
-  it('refuses the Node versions that Vite does not support, before it installs anything', { tags: ['slow'] }, () => {
-    for (const version of ['18.20.8', '20.18.3', '21.7.3', '22.11.0']) expect(startOnNode(version)).toEqual({ status: 2, calls: [] });
+  it('refuses a Node before 26, before it installs anything', { tags: ['slow'] }, () => {
+    for (const version of ['20.19.0', '25.9.0']) expect(startOnNode(version)).toEqual({ status: 2, calls: [] });
   });
 
   it('installs again after Node has changed', { tags: ['slow'] }, () => {
-    for (const version of ['20.19.0', '22.12.0', '24.0.0']) expect(startOnNode(version)).toEqual({ status: 0, calls: ['npm ci', 'vite'] });
-    expect(startOnNode('24.0.0').calls).toEqual(['vite']);
+    for (const version of ['26.0.0', '27.0.0']) expect(startOnNode(version)).toEqual({ status: 0, calls: ['npm ci', 'vite'] });
+    expect(startOnNode('27.0.0').calls).toEqual(['vite']);
   });
 
   it('does not serve an outdated page after a failed build', { tags: ['slow'] }, () => {
@@ -92,7 +92,7 @@ it('npm run dev starts the development server without building', { tags: ['slow'
 });
 
 it('npm run bench installs the dependencies only if they are missing', { tags: ['slow'] }, () => {
-  write('node_modules/tsx/index.js', '');
+  write('node_modules/vite/index.js', '');
   expect(node('tools/setup/install-if-missing.mjs')).toEqual({ status: 0, calls: [] });
   rmSync(join(project, 'node_modules'), { recursive: true });
   expect(node('tools/setup/install-if-missing.mjs')).toEqual({ status: 0, calls: ['npm ci'] });
@@ -105,11 +105,10 @@ it('declares the Node versions that Vite supports', () => {
   expect(enginesOf('package.json')).toEqual(enginesOf('node_modules/vite/package.json'));
 });
 
-it('allowScripts names every package that has an install script, so that npm prints no warning', () => {
+it('no package has an install script, so npm prints no warning', () => {
   const { packages } = readJson('package-lock.json') as { packages: Record<string, { hasInstallScript?: true }> };
-  const { allowScripts } = readJson('package.json') as { allowScripts: Record<string, boolean> };
   const paths = Object.keys(packages).filter((path) => packages[path]!.hasInstallScript);
-  expect(Object.keys(allowScripts)).toEqual(paths.map((path) => path.split('node_modules/').at(-1)));
+  expect(paths).toEqual([]);
 });
 
 describe('npm test', () => {
@@ -151,7 +150,7 @@ describe('npm test', () => {
        require('node:module').syncBuiltinESMExports();`,
     );
     const options = { cwd: project, env: { PATH: join(project, 'bin'), ...env }, encoding: 'utf8' } as const;
-    return spawnSync(process.execPath, ['-r', './machine.cjs', 'tools/tests/test.mjs', ...args], options);
+    return spawnSync(process.execPath, ['-r', join(project, 'machine.cjs'), 'tools/tests/test.mjs', ...args], options);
   }
 
   it('as root, names the system packages of a missing browser and then installs only those', { tags: ['slow'] }, () => {

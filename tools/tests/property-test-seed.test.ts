@@ -4,7 +4,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { runNode } from '../../src/cli/testing.ts';
 
 const PRINT_SEEDS = `
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import './tools/tests/property-test-seed.ts';
 import { seedRangesByTier } from './src/base/tier-testing.ts';
 console.log(fc.readConfigureGlobal().seed + ': ' + seedRangesByTier({ quick: 2, slow: 3 }).map(({ seeds }) => seeds).join(' '));`;
@@ -16,7 +16,7 @@ it.each([
 ])('derives the seeds from SYNOD_SEED=%s', (seed, result) => {
   vi.stubEnv('SYNOD_SEED', seed);
   onTestFinished(() => void vi.unstubAllEnvs());
-  expect(runNode(['--import', 'tsx', '--input-type=module', '-e', PRINT_SEEDS])).toMatchObject(result);
+  expect(runNode(['--input-type=module', '-e', PRINT_SEEDS])).toMatchObject(result);
 });
 
 it.each([

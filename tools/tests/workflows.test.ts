@@ -8,8 +8,8 @@ import { expect, it } from 'vitest';
 interface Workflow {
   readonly jobs: {
     readonly tests: {
-      readonly strategy: { readonly matrix: { readonly node: string[]; readonly args: string[] } };
-      readonly steps: { readonly run?: string }[];
+      readonly strategy: { readonly matrix: { readonly args: string[] } };
+      readonly steps: { readonly run?: string; readonly with?: Record<string, unknown> }[];
     };
   };
 }
@@ -37,7 +37,7 @@ it('the jobs run each step once, in whole or in shards', () => {
   }
 });
 
-it('the jobs include the oldest Node version that package.json allows', () => {
+it('the jobs use the oldest Node version that package.json allows', () => {
   const { engines } = JSON.parse(read('package.json')) as { engines: { node: string } };
-  expect(strategy.matrix.node).toContain(/\d+\.\d+/.exec(engines.node)![0]);
+  expect(jobSteps.map((step) => `>=${String(step.with?.['node-version'])}`)).toContain(engines.node);
 });

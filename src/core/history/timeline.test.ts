@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { eachByTier, samplesByTier } from '../../base/tier-testing.ts';
 import type { SimulationInput, InputJournalEntry } from '../sim/inputs.ts';
@@ -19,14 +19,14 @@ function collectEventRecords(t: Timeline, from: number, count: number): AnyEvent
 
 describe('seeking', () => {
   for (const { size, tags } of samplesByTier({ slow: 5, soak: 25 }))
-    it(`matches uninterrupted execution for any sequence of targets (${size} sequences)`, { tags }, () => {
+    it(`matches uninterrupted execution for any sequence of targets (${size} sequences)`, { tags }, async () => {
       const t = makeTestTimeline({ lossPpm: 20_000, seed: 7 });
       advanceTimeline(t, 3000);
       applyUserInput(t, makeNodeCrashInput(1));
       advanceTimeline(t, 3000);
       applyUserInput(t, { kind: 'restart', node: 1 });
       advanceTimeline(t, 1000);
-      fc.assert(
+      await fc.assert(
         fc.property(fc.array(fc.nat(7002), { minLength: 1, maxLength: 4 }), (events) => {
           for (const e of events) {
             t.seek(e);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { declaredEngineVersion, insertEngineDirective, removeEngineDirective } from './engine-line.ts';
 import { looksLikeScenario } from '../syntax/detect-format.ts';
@@ -35,9 +35,9 @@ describe('the engine line', () => {
     expect(readScenario(text)).toMatchObject({ error: expect.stringMatching(/^Line \d: found/) }),
   );
 
-  it('is read the same way as by the scenario parser', () => {
+  it('is read the same way as by the scenario parser', async () => {
     const line = fc.constantFrom('engine 3', ' engine\t4 ', 'engine 04', '# engine 5', 'title engine 6', '----', '', 'run 1ms', '{');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(line, { maxLength: 6 }), fc.constantFrom('\n', '\r\n'), (lines, lineBreak) => {
         const text = lines.join(lineBreak);
         const [named, read] = [declaredEngineVersion(text), readScenario(text)];

@@ -1,6 +1,6 @@
 // Fuzzes the parsers: each must return a value or a one-sentence error. Inputs use the language's own keywords so that they get deep into
 // the parser.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { eachByTier } from '../../base/tier-testing.ts';
 import type { Result } from '../../base/result.ts';
@@ -42,8 +42,8 @@ describe('arbitrary text', () => {
     it,
     { quick: 1, slow: 'all' },
     PARSERS,
-  )('parses as %s or yields a one-sentence error', (_, texts, read) => {
-    fc.assert(
+  )('parses as %s or yields a one-sentence error', async (_, texts, read) => {
+    await fc.assert(
       fc.property(texts, (t) => {
         const found = read(normalizeImportedText(t));
         expect(found.ok ? '.' : found.error).toMatch(/^[^\n]{0,2000}\.$/);

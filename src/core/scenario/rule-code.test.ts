@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Result } from '../../base/index.ts';
 import { hasRuleCode } from '../syntax/has-rule-code.ts';
@@ -22,8 +22,8 @@ const PIECES = [
 ];
 const sources = fc.string({ unit: fc.oneof(fc.constantFrom(...PIECES), fc.string({ unit: 'binary', maxLength: 2 })), maxLength: 20 });
 
-it('keeps any source exactly, in the text form, the JSON form and an imported file', { tags: ['slow'] }, () => {
-  fc.assert(
+it('keeps any source exactly, in the text form, the JSON form and an imported file', { tags: ['slow'] }, async () => {
+  await fc.assert(
     fc.property(
       sources,
       fc.constantFrom(undefined, [], ['a-b', 'exercise']),

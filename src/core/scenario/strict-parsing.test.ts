@@ -1,5 +1,5 @@
 // The parser must accept or reject a scenario line as a whole: no token is ignored, overwritten or misread.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseChallenge } from './challenge.ts';
 import { parseDirective, type ScenarioDirective } from './directive.ts';
@@ -108,8 +108,8 @@ describe('rejects a line that would be parsed only in part', () => {
     ['"cluster":{"nodes":1,"nodeSyncMicros":[null,5000]},"steps":[]', 'nodeSyncMicros for 2 nodes'],
   ])('in JSON: %s', (fields, error) => expect(errorOf(`{"format":"synod-scenario","version":1,${fields}}`)).toContain(error));
 
-  it('finds a duplicate key around any JSON value, and nowhere else', () => {
-    fc.assert(
+  it('finds a duplicate key around any JSON value, and nowhere else', async () => {
+    await fc.assert(
       fc.property(fc.string(), fc.json(), (key, value) => {
         const field = `${JSON.stringify(key)} : ${value}`;
         expect(findDuplicateKey(`[{${field}},{${field}}]`)).toBeNull();
@@ -178,9 +178,9 @@ describe('inserting a word', () => {
     expect(LINES.flatMap((line) => insertions(line, 'banana')).filter((line) => parse(line) !== null)).toEqual([]);
   });
 
-  it('changes the meaning or is rejected if the word is a keyword', { tags: ['slow'] }, () => {
+  it('changes the meaning or is rejected if the word is a keyword', { tags: ['slow'] }, async () => {
     const argument = fc.constantFrom(...LINES.flatMap((line) => line.slice(line[0] === 'expect' ? 2 : 1)));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...LINES), argument, (line, word) => {
         fc.pre(!line.includes(word)); // Repeating a value does not change the meaning.
         const original = parse(line.join(' '));

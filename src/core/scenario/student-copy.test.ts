@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { collectBranchInputs, type Run, type RunBranch } from '../history/run.ts';
 import { expect, it } from 'vitest';
 import { listPathBookmarks } from '../history/lecture.ts';
@@ -63,12 +63,12 @@ const branchedRuns = fc
     return { ...BASE, header, branches, bookmarks, journal: new Map(journal), current: current % branches.length };
   });
 
-it('removes abandoned branches, and keeps the current branch and the path to every bookmark', { tags: ['slow'] }, () => {
+it('removes abandoned branches, and keeps the current branch and the path to every bookmark', { tags: ['slow'] }, async () => {
   const pathsOf = (run: Run): unknown => [
     collectBranchInputs(run, run.current),
     Object.fromEntries(run.bookmarks.map(({ title, branch, event }) => [title, collectBranchInputs(run, branch).slice(0, event)])),
   ];
-  fc.assert(
+  await fc.assert(
     fc.property(branchedRuns, (run) => {
       const trace = writeTrace(run, new Map());
       const copy = toStudentTrace(trace, 'branch');
@@ -80,8 +80,8 @@ it('removes abandoned branches, and keeps the current branch and the path to eve
   );
 });
 
-it('keeps only the current branch, with the bookmarks on its path', { tags: ['slow'] }, () => {
-  fc.assert(
+it('keeps only the current branch, with the bookmarks on its path', { tags: ['slow'] }, async () => {
+  await fc.assert(
     fc.property(branchedRuns, (run) => {
       const copy = readRun(toBranchTrace(writeTrace(run, new Map())));
       expect(copy.branches.map(({ name }) => name)).toEqual([`b${run.current}`]);
@@ -93,8 +93,8 @@ it('keeps only the current branch, with the bookmarks on its path', { tags: ['sl
   );
 });
 
-it('cuts an assignment on any branch to what Make an assignment saves', () => {
-  fc.assert(
+it('cuts an assignment on any branch to what Make an assignment saves', async () => {
+  await fc.assert(
     fc.property(branchedRuns, (run) => {
       fc.pre(run.bookmarks.length > 0);
       const { branch, event } = run.bookmarks.at(-1)!;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { propertySeeds } from '../../base/seed-testing.ts';
 import { isClient, USER_CLIENT_ID } from '../../base/units.ts';
@@ -43,8 +43,8 @@ describe('determinism', () => {
     expect(digest(1)).not.toBe(digest(2));
   });
 
-  it('a clone continues like the original, and the two are independent', { tags: ['slow'] }, () => {
-    fc.assert(
+  it('a clone continues like the original, and the two are independent', { tags: ['slow'] }, async () => {
+    await fc.assert(
       fc.property(fc.nat(1000), fc.nat(1500), (seed, at) => {
         const straight = world({ seed, lossPpm: 30_000 });
         run(straight, at + 500);

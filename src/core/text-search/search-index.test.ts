@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SearchIndex, type Searchable } from './search-index.ts';
 import { highlightMatches, selectSnippet } from './snippet.ts';
@@ -36,14 +36,14 @@ describe('SearchIndex', () => {
     expect(index.search('expired leases').hits).toMatchObject([{ itemIndex: 0, passageIndex: 1 }]);
   });
 
-  it('accepts any query, and highlights without changing the text', () => {
+  it('accepts any query, and highlights without changing the text', async () => {
     const index = new SearchIndex([{ title: 'A lease', details: 'constructor __proto__ 2.n3' }]);
     const property = fc.property(fc.string({ unit: 'binary' }), fc.string(), (unicode, ascii) => {
       const query = `${unicode} lease constructor ${ascii}`;
       const segments = highlightMatches(query, index.search(query).hits[0]?.stemScores ?? new Map());
       expect(segments.map(({ text }) => text).join('')).toBe(query);
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 
   it('ignores accents, hyphens, plurals and filler words', () => {

@@ -1,5 +1,5 @@
 import { deflateRawSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { base64urlLength, deflateText, fromBase64url, inflateText, toBase64url } from './compression.ts';
 
@@ -12,8 +12,8 @@ function drive<T>(work: Generator<void, T>): { readonly value: T; readonly piece
 const pack = (text: string): Uint8Array => drive(deflateText(text)).value;
 const unpack = (bytes: Uint8Array, limit?: number) => drive(inflateText(bytes, 'The link', limit)).value;
 
-test('round-trips any text', { tags: ['slow'] }, () => {
-  fc.assert(
+test('round-trips any text', { tags: ['slow'] }, async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'grapheme', maxLength: 2_000 }), (text) => {
       const bytes = pack(text);
       const link = toBase64url(bytes);

@@ -1,5 +1,5 @@
 // Each invalid file must be rejected with one sentence that names the line and the found and expected values.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { samplesByTier } from '../../base/tier-testing.ts';
 import { makeSessionId } from '../../consensus/entry.ts';
@@ -214,9 +214,9 @@ describe('an invalid trace file', () => {
   });
 
   for (const { size, tags } of samplesByTier({ slow: 40, soak: 200 }))
-    it(`never throws and yields a bounded error message for random corruption (${size} files)`, { tags }, () => {
+    it(`never throws and yields a bounded error message for random corruption (${size} files)`, { tags }, async () => {
       const edit = fc.record({ at: fc.nat(TEXT.length), take: fc.nat(40), put: fc.string({ unit: 'binary', maxLength: 12 }) });
-      fc.assert(
+      await fc.assert(
         fc.property(fc.array(edit, { minLength: 1, maxLength: 4 }), (edits) => {
           const text = edits.reduce((t, { at, take, put: insert }) => t.slice(0, at) + insert + t.slice(at + take), TEXT);
           const read = readTrace(text);

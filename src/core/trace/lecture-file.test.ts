@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MAX_LECTURE_PARTS, readLectureFile, writeLectureFile } from './lecture-file.ts';
 
@@ -26,9 +26,9 @@ describe('a lecture file', () => {
     expect(errorOf(writeLectureFile({ ...LECTURE, title: 'x'.repeat(201) }))).toMatch(/limit of 200 characters/);
   });
 
-  it('accepts only a title and a list of texts', () => {
+  it('accepts only a title and a list of texts', async () => {
     const fields = fc.record({ title: fc.oneof(fc.string(), fc.jsonValue()), parts: fc.oneof(fc.array(fc.string()), fc.jsonValue()) });
-    fc.assert(
+    await fc.assert(
       fc.property(fields, (body) => {
         const read = readLectureFile(JSON.stringify({ format: 'synod-lecture', version: 1, ...body }), 'week3');
         const hasParts = Array.isArray(body.parts) && body.parts.length > 0 && body.parts.every((part) => typeof part === 'string');

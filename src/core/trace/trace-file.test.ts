@@ -1,6 +1,6 @@
 // Round-trip and backward compatibility tests for trace files. Invalid files are tested separately.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { eachByTier } from '../../base/tier-testing.ts';
 import { makeRunAnnotations } from '../history/run-annotations.ts';
@@ -75,7 +75,7 @@ describe('a trace file', () => {
     expect(parseOrThrow(writeTrace(run, new Map())).run).toEqual(run);
   });
 
-  it('round-trips random journals', { tags: ['slow'] }, () => {
+  it('round-trips random journals', { tags: ['slow'] }, async () => {
     const micros = fc.nat(10_000_000);
     const n = fc.integer({ min: 1, max: 5 });
     const text = fc.string({ unit: 'grapheme', maxLength: 20 });
@@ -96,7 +96,7 @@ describe('a trace file', () => {
         to: n,
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.integer({ min: 1, max: 50 }), micros, input), { maxLength: 40 }),
         fc.nat(4_294_967_295),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/built-in-scenarios.ts';
 import { isScenarioFile } from '../../core/syntax/detect-format.ts';
@@ -55,9 +55,9 @@ test.each([
   );
 });
 
-test('a text that starts with a directive is never refused as a scenario', () => {
+test('a text that starts with a directive is never refused as a scenario', async () => {
   const line = fc.constantFrom('n1 1 1', 'S2,1', '0 :invoke :read', 'a,b@c.org,', '## x', '\\begin{tabular}', '{"a":"b"}', '');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom('run 1s', 'about n1, n2, n3', '# c\nheal'), fc.array(line), (first, rest) => {
       expect(describeWrongKind([first, '----', ...rest].join('\n'), 'x', ['scenario'])).toBeNull();
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { decodeTextFile } from './file-text.ts';
@@ -46,9 +46,9 @@ describe('a file', () => {
     expect(decodeTextFile(bytes, 'x')).toMatchObject({ error: expect.stringMatching(error) as string });
   });
 
-  it('yields text or a one-line error for arbitrary bytes', { tags: ['slow'] }, () => {
+  it('yields text or a one-line error for arbitrary bytes', { tags: ['slow'] }, async () => {
     const beginnings = ['', 'PK\u0003\u0004', '{"format":', 'title A\n', '# A\n', '\u00ff\u00fe', '```\n', 'p1 {"p1":1}\n'].map(latin1);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...beginnings), fc.uint8Array({ maxLength: 60 }), (prefix, rest) => {
         const read = decodeTextFile(Uint8Array.from([...prefix, ...rest]), 'x');
         expect(read.ok ? '.' : read.error).toMatch(/^[^\n]*\.$/);

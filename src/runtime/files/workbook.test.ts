@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { writeWorkbook } from './workbook-testing.ts';
@@ -80,7 +80,7 @@ test('the packed and unpacked sizes are checked before unpacking', async () => {
 test('a damaged workbook is read or refused, and never throws', async () => {
   const bytes = zipSync(unzipSync(await writeWorkbook({ S: [['a', 1]] })), { level: 0 });
   await fc.assert(
-    fc.asyncProperty(fc.nat(bytes.length - 1), fc.nat(255), async (at, byte) => {
+    fc.property(fc.nat(bytes.length - 1), fc.nat(255), async (at, byte) => {
       const read = await readWorkbook(bytes.with(at, byte), 'x');
       expect(read.ok || read.error.startsWith('x')).toBe(true);
     }),

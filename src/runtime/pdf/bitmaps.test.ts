@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { inflateSync, deflateSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { encode } from 'fast-png';
 import { expect, test } from 'vitest';
 import { expandPng } from './expand-png.ts';
@@ -66,7 +66,7 @@ const images = fc.tuple(fc.constantFrom(1, 2, 4, 8), fc.integer({ min: 1, max: 1
 
 test('a palette or gray PNG with transparency keeps every pixel, at any depth', { tags: ['slow'] }, () =>
   fc.assert(
-    fc.asyncProperty(images, fc.boolean(), async ({ bits, interlaced, rows }, hasPalette) => {
+    fc.property(images, fc.boolean(), async ({ bits, interlaced, rows }, hasPalette) => {
       const colorOf = (sample: number): number[] =>
         hasPalette ? [sample, 255 - sample, 7] : Array<number>(3).fill((sample * 255) / (2 ** bits - 1));
       const palette = Array.from({ length: 2 ** bits }, (_, i) => colorOf(i)).flat();

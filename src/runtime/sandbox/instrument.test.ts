@@ -1,6 +1,6 @@
 // @module-tag slow
 import { runInNewContext } from 'node:vm';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, expect, it } from 'vitest';
 import { RuleCodeError } from '../../consensus/rule-code.ts';
 import { compileRules } from '../../consensus/rule-sandbox.ts';
@@ -49,8 +49,8 @@ function statements(depth: number): fc.Arbitrary<string> {
   return fc.oneof(simple, compound, compound, compound);
 }
 
-it('preserves the lines and the behavior of generated programs', () => {
-  fc.assert(
+it('preserves the lines and the behavior of generated programs', async () => {
+  await fc.assert(
     fc.property(statements(4), fc.nat(100), (body, n) => {
       const source = `function applyThrough(n) {\n${body}\nreturn n }`;
       expect(instrumentSource(parseSource(source)).split('\n')).toHaveLength(source.split('\n').length);
@@ -60,10 +60,10 @@ it('preserves the lines and the behavior of generated programs', () => {
   );
 });
 
-it('either runs damaged code or reports a failure of the code', () => {
+it('either runs damaged code or reports a failure of the code', async () => {
   const tokens = [...'{}();,`"\\/\n\r\0\u2028\ud800', '/*', '//', '=>', '<!--', 'export ', 'export default ', 'else ', 'x:', '...'];
   const edits = fc.array(fc.tuple(fc.nat(REFERENCE_SOURCE.length), fc.nat(6), fc.constantFrom(...tokens)), { minLength: 1, maxLength: 2 });
-  fc.assert(
+  await fc.assert(
     fc.property(edits, (changes) => {
       const source = changes.reduce((text, [at, length, token]) => text.slice(0, at) + token + text.slice(at + length), REFERENCE_SOURCE);
       try {

@@ -40,7 +40,7 @@ export default defineConfig({
     ssr: true,
     outDir: 'lib',
     emptyOutDir: true,
-    target: 'node20',
+    target: 'node26',
     minify: true,
     rolldownOptions: {
       input: { index: API_ENTRY, synod: `${ROOT}src/cli/bin.ts` },

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { eachByTier } from '../../../src/base/tier-testing.ts';
 import { formatTerm, parseModel, parseTerms, type Model, type Term } from './model.ts';
@@ -111,12 +111,12 @@ describe('a model file', () => {
     ['(sort S', 'The model lacks a closing parenthesis.'],
   ])('is rejected if it is %s', (text, message) => expect(() => listObligations(parseModel(text))).toThrow(message));
 
-  it('is read as it is written, or rejected with a syntax error', () => {
+  it('is read as it is written, or rejected with a syntax error', async () => {
     const symbol = fc.constantFrom('sort', 'state', 'define', 'action', 'require', 'update', 'invariant', 'using', 'S', '=>');
     const { term } = fc.letrec<{ term: Term }>((tie) => ({
       term: fc.oneof({ maxDepth: 4 }, symbol, fc.array(tie('term'), { maxLength: 4 })),
     }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(term, { maxLength: 2 }), (terms) => {
         const text = terms.map(formatTerm).join(' ; (a comment\n');
         expect(parseTerms(text)).toEqual(terms);

@@ -2,7 +2,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, type Browser, type Page } from '@playwright/test';
-import { require } from 'tsx/cjs/api';
+import { runnerImport } from 'vite';
 import type * as Gif from '../../../src/features/export/job/gif.ts';
 import { PageDriver } from './page-driver.ts';
 import { waitForStablePage } from './settle.ts';
@@ -76,9 +76,10 @@ const FAILOVER_STEPS = 7;
 const FRAME_MS = 80;
 const READING_SECONDS = 2.2;
 
-function makeGif(): ReturnType<typeof Gif.makeGifWriter> {
-  // Node.js can load the encoder's library only as CommonJS.
-  const { makeGifWriter } = require('../../../src/features/export/job/gif.ts', import.meta.url) as typeof Gif;
+async function makeGif(): Promise<ReturnType<typeof Gif.makeGifWriter>> {
+  // Node cannot import the exports of the encoder's library by name.
+  const inlinesLibrary = { environments: { inline: { resolve: { noExternal: ['gifenc'], mainFields: ['module'] } } } };
+  const { makeGifWriter } = (await runnerImport<typeof Gif>('./src/features/export/job/gif.ts', inlinesLibrary)).module;
   return makeGifWriter(VIEWPORT.width, VIEWPORT.height, 'light');
 }
 
@@ -90,7 +91,7 @@ async function recordFailover(driver: PageDriver): Promise<Uint8Array> {
   await lab.nextUntil('proposes y=2');
   await waitForStablePage(page);
   await page.clock.pauseAt(await page.evaluate(() => Date.now() + 5000));
-  const gif = makeGif();
+  const gif = await makeGif();
   const addFrame = async (seconds: number): Promise<void> => {
     await page.clock.runFor(FRAME_MS);
     gif.add(await readPixels(page), seconds);
@@ -122,7 +123,7 @@ async function recordOverload(driver: PageDriver): Promise<Uint8Array> {
   const { page } = driver;
   await driver.open('', { view: 'guided' });
   await page.evaluate((text) => window.synod.openScenario('An overload and its cure', text), OVERLOAD);
-  const gif = makeGif();
+  const gif = await makeGif();
   let previous = '';
   for (let at = OVERLOAD_MICROS.first; at <= OVERLOAD_MICROS.last; at += OVERLOAD_MICROS.perFrame) {
     await page.evaluate((micros) => window.synod.seekTime(micros), at);

@@ -81,9 +81,9 @@ export class ScriptSession {
   }
 
   private start(args: readonly string[]): ChildProcessWithoutNullStreams {
-    const command = this.script.endsWith('.ts') ? ['exec', '--no', '--', 'tsx', this.script] : ['run', '--silent', this.script, '--'];
+    const [program, ...command] = this.script.endsWith('.ts') ? ['node', this.script] : ['npm', 'run', '--silent', this.script, '--'];
     const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !RUNNER_VARIABLES.test(name)));
-    const child = spawn('npm', [...command, ...args], { cwd: this.cwd, env, detached: true });
+    const child = spawn(program!, [...command, ...args], { cwd: this.cwd, env, detached: true });
     this.children.push(child);
     return child;
   }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { NAMES, WRITERS } from './text/formats-testing.ts';
 import { readTableText } from './text/table-text.ts';
@@ -92,21 +92,21 @@ describe.each([
   { numRuns: 30, tags: ['slow'] },
   { numRuns: 5000, tags: ['soak'] },
 ])('in $numRuns random texts', ({ numRuns, tags }) => {
-  it('remarks change neither the reader nor the logs of a table', { tags }, () => {
+  it('remarks change neither the reader nor the logs of a table', { tags }, async () => {
     const property = fc.property(annotatedTables, ({ plain, text }) => {
       expect(readerOf(text)).toBe(readerOf(plain));
       const [read, expected] = [readTableInput(text, 'multi-paxos'), readTableText(plain, 'multi-paxos')];
       if (readerOf(plain) === 'table') expect(read).toMatchObject({ value: { grid: expected.ok && expected.value.grid, cellError: null } });
     });
-    fc.assert(property, { numRuns });
+    await fc.assert(property, { numRuns });
   });
 
-  it('notes hide no sequence', { tags }, () => {
+  it('notes hide no sequence', { tags }, async () => {
     const property = fc.property(diagramsInNotes, ({ text, length }) => {
       expect([classifyText(text), readerOf(text)]).toEqual(['sequence', 'sequence']);
       expect(readSequence(text)).toMatchObject({ value: { events: { length } } });
     });
-    fc.assert(property, { numRuns });
+    await fc.assert(property, { numRuns });
   });
 });
 

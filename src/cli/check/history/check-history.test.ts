@@ -1,5 +1,5 @@
 // Tests `synod check` with client histories in each notation, and with files of other forms.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runCli, type CliResult } from '../../testing.ts';
 import { checkHistory } from './check-history.ts';
@@ -63,10 +63,10 @@ describe('notations', () => {
     expect(await check(print(entriesOf(1)))).toMatchObject({ code: 1, out: expect.stringContaining('explains read 1 by process 0') });
   });
 
-  it('gives a verdict or a format error for any damaged file', { tags: ['slow'] }, () => {
+  it('gives a verdict or a format error for any damaged file', { tags: ['slow'] }, async () => {
     const fragment = fc.constantFrom(...'{}[]()"\\;#:\n\t ,', '#_', '#{', '#inst ', 'nil', ':txn', ':key 1', ':event 1', '1e999', '\0', '');
     const edits = fc.array(fc.tuple(fc.nat(500), fc.nat(6), fragment), { minLength: 1, maxLength: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...Object.values(NOTATIONS)), edits, (print, changes) => {
         const text = changes.reduce((t, [at, length, insert]) => t.slice(0, at) + insert + t.slice(at + length), print(entriesOf(2)));
         try {

@@ -1,5 +1,5 @@
 // Compares the linearizability search and its reductions with a search that tries every order.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkPartition, MAX_LINKED_KEYS, partitionByKey, type KeyAction, type KeyValueCall } from './key-value-calls.ts';
 
@@ -45,9 +45,9 @@ const anyCall = fc
   .map(([actions, start, length]): KeyValueCall => ({ actions, invoked: start, answered: start + length + 0.5 }));
 
 describe('the linearizability search', () => {
-  it('agrees with trying every order', { tags: ['slow'] }, () => {
+  it('agrees with trying every order', { tags: ['slow'] }, async () => {
     const counts = { valid: 0, invalid: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(anyCall, { minLength: 2, maxLength: 8 }), fc.boolean(), (generated, allowsAppend) => {
         // The search has reductions that apply only without appends.
         const toPut = (action: KeyAction): KeyAction =>

@@ -1,5 +1,5 @@
 // Tests the checker on handwritten histories, against brute force on small random histories, and on simulated runs.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { propertySeeds } from '../../../base/seed-testing.ts';
 import type { Operation, OperationResult } from '../../../consensus/entry.ts';
@@ -106,9 +106,9 @@ describe('compared with brute force', () => {
   );
   const row = fc.tuple(fc.integer({ min: 0, max: 12 }), fc.integer({ min: 1, max: 6 }), operation, fc.option(result), fc.boolean());
 
-  it('gives the same verdict on small histories', { tags: ['slow'] }, () => {
+  it('gives the same verdict on small histories', { tags: ['slow'] }, async () => {
     const seen = { yes: 0, no: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(row, { maxLength: 5 }), (list) => {
         const history = rows(
           ...list.map(([at, length, o, r, okay], i): OperationRow => [

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { samplesByTier } from '../../../base/tier-testing.ts';
 import { compareDisks } from '../../metrics/write-trial.ts';
@@ -58,7 +58,7 @@ describe.each(['multi-paxos', 'raft'])('a change of disk speed in %s', (protocol
   });
 
   for (const { size, tags, expectsVariety } of samplesByTier({ slow: 15, soak: 1000 }))
-    it(`never makes a slower disk look faster, at ${size} random positions`, { tags }, () => {
+    it(`never makes a slower disk look faster, at ${size} random positions`, { tags }, async () => {
       let timed = 0;
       const property = fc.property(cases, ({ nodes, seed, options, fault, event, node, latencies: [from, to] }) => {
         const { world } = open(`${nodes} seed=${seed} clients=2 ${options.join(' ')}`, fault).source.momentAt(event);
@@ -72,7 +72,7 @@ describe.each(['multi-paxos', 'raft'])('a change of disk speed in %s', (protocol
         timed++;
         expect(Math.sign(trials.after - trials.before)).toBeOneOf([0, Math.sign(to - from)]);
       });
-      fc.assert(property, { numRuns: size });
+      await fc.assert(property, { numRuns: size });
       if (expectsVariety) expect(timed).toBeGreaterThan(0.9 * size);
     });
 });

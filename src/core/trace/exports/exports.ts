@@ -13,7 +13,7 @@ import { makeShivizWriter } from './shiviz.ts';
 import { makeEventLinesWriter } from './event-lines.ts';
 import { makeItfWriter } from './itf.ts';
 
-export { EXPORT_FORMATS, type ExportFormat, type ExportId } from './formats.ts';
+export { EXPORT_FORMATS, type ExportId } from './formats.ts';
 
 export interface ExportOptions {
   /** Duration of virtual time covered by each row of the metrics CSV. */

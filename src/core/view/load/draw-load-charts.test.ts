@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { findTextCollisions, textsOf } from '../../print/figure-testing.ts';
 import { THEME_COLORS } from '../drawing/colors.ts';
@@ -39,9 +39,9 @@ it.each([
   expect(listMarkLabels([0, 0.1, 0.2, 0.3], width)).toEqual([label]);
 });
 
-it('puts exactly one label above each line, inside the chart and clear of the others', () => {
+it('puts exactly one label above each line, inside the chart and clear of the others', async () => {
   const times = fc.uniqueArray(fc.integer({ min: 1, max: 1000 }), { maxLength: 12 });
-  fc.assert(
+  await fc.assert(
     fc.property(times, fc.integer({ min: 200, max: 900 }), (ats, right) => {
       const axis = { from: 0, to: 1000, left: 39, right, fontSize: 10, colors: THEME_COLORS.light };
       const marks = ats.toSorted((a, b) => a - b).map((at, i) => ({ at, wordings: WORDINGS[i % WORDINGS.length]! }));

@@ -1,5 +1,5 @@
 // A lesson exported from a run with bookmarks must reproduce that run, whatever its inputs.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { eachByTier } from '../../../base/tier-testing.ts';
 import { propertySeeds } from '../../../base/seed-testing.ts';
@@ -104,7 +104,7 @@ describe('exporting a run as a lesson', () => {
     });
   });
 
-  it('names its engine and keeps all user text as text', { tags: ['slow'] }, () => {
+  it('names its engine and keeps all user text as text', { tags: ['slow'] }, async () => {
     const { header, journal } = runFuzzSeed(1);
     const pieces = [
       ...'\\`*_[]()<>!#|~&-+=:.•–{}$%aß多1',
@@ -128,7 +128,7 @@ describe('exporting a run as a lesson', () => {
       .map((parts) => parts.join('').replace(/ +/g, ' ').trim())
       .filter((text) => text !== '');
     const run = runWithBookmarks(header, journal, [1, 2]);
-    fc.assert(
+    await fc.assert(
       fc.property(texts, (text) => {
         const question = { ask: text, answers: [true, false].map((right) => ({ text, right })), why: text };
         const written = convertRunToLessonText({

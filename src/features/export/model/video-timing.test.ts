@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   CaptionScheduler,
@@ -19,8 +19,8 @@ const plan = fc.record({
 });
 
 describe('video timing', () => {
-  it('starts at the start time, ends at the end time, and is monotonic', () => {
-    fc.assert(
+  it('starts at the start time, ends at the end time, and is monotonic', async () => {
+    await fc.assert(
       fc.property(plan, ({ from, length, speed, fps }) => {
         const p = { from, to: from + length, speed, fps };
         const last = countAnimatedFrames(p) - 1;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { jsonChecksum } from '../../../base/json.ts';
 import { isBackupFile, MAX_BACKUP_BYTES, readBackup, writeBackup, type BackupFileContents } from './backup-file.ts';
@@ -37,7 +37,7 @@ it('reports why a backup was rejected', async () => {
 
 it('returns only intact entries of a corrupted file, and counts the others', { tags: ['slow'] }, async () => {
   await fc.assert(
-    fc.asyncProperty(fc.nat(TEXT.length), fc.nat(5), fc.string({ maxLength: 3 }), async (at, removed, inserted) => {
+    fc.property(fc.nat(TEXT.length), fc.nat(5), fc.string({ maxLength: 3 }), async (at, removed, inserted) => {
       const result = await read(TEXT.slice(0, at) + inserted + TEXT.slice(at + removed));
       if (!result.ok) return;
       const { runs, items, damaged } = result.value;

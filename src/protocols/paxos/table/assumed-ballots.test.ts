@@ -1,5 +1,5 @@
 // Checks the ballots that the reader assumes against the solver.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { samplesByTier } from '../../../base/tier-testing.ts';
 import { NAMES, WRITERS } from '../../../addons/tables/model/text/formats-testing.ts';
@@ -63,9 +63,9 @@ for (const { size, tags } of samplesByTier({ slow: 20, soak: 100 }))
   it(
     `reads values in any format as a possible table, in which exactly the values of a majority are chosen (${size} tables)`,
     { tags },
-    () => {
+    async () => {
       const slot = fc.array(fc.constantFrom('-', 'put', 'y'), { minLength: 3, maxLength: 3 });
-      fc.assert(
+      await fc.assert(
         fc.property(
           fc.array(slot, { minLength: 1, maxLength: 4 }),
           fc.constantFrom(...Object.values(WRITERS)),
@@ -93,25 +93,32 @@ for (const { size, tags } of samplesByTier({ slow: 20, soak: 100 }))
   );
 
 for (const { size, tags, expectsVariety } of samplesByTier({ slow: 25, soak: 150 }))
-  it(`keeps a table possible and its values chosen if ∞ replaces ballots of chosen values (${size} tables)`, { tags }, () => {
+  it(`keeps a table possible and its values chosen if ∞ replaces ballots of chosen values (${size} tables)`, { tags }, async () => {
     let tablesRead = 0;
-    fc.assert(
-      fc.property(fc.nat(), fc.constantFrom(3, 5), fc.boolean(), fc.infiniteStream(fc.boolean()), (seed, nodes, hasPromises, marks) => {
-        const original = randomPossibleTable(seed, { nodes, slots: 3, ballots: 4, hasOwners: seed % 2 === 0 });
-        const cells = tableToGrid(original).cells.map(([promised, ...log], i) => [
-          `S${i + 1}`,
-          hasPromises ? promised! : '',
-          ...log.map((cell, s) => (isChosen(original, i + 1, s + 1) && marks.next().value ? cell.replace(/^\S+/, '∞') : cell)),
-        ]);
-        const text = WRITERS.csv([['Node', 'Promised', '1', '2', '3'], ...cells]).join('\n');
-        const read = readTableText(text, 'multi-paxos');
-        if (!read.ok) return void expect(read.error, text).toContain('in place of ∞');
-        if (read.value.assumesBallots) tablesRead++;
-        const table = tableFromText(text);
-        expect(solver.decide(table, { kind: 'possible' }).verdict, text).toBe('yes');
-        for (const [i, row] of cells.entries())
-          for (const [s, cell] of row.slice(2).entries()) if (cell.startsWith('∞')) expect(isChosen(table, i + 1, s + 1), text).toBe(true);
-      }),
+    await fc.assert(
+      fc.property(
+        fc.nat(),
+        fc.constantFrom(3, 5),
+        fc.boolean(),
+        fc.iterator(fc.boolean(), { minLength: Infinity }),
+        (seed, nodes, hasPromises, marks) => {
+          const original = randomPossibleTable(seed, { nodes, slots: 3, ballots: 4, hasOwners: seed % 2 === 0 });
+          const cells = tableToGrid(original).cells.map(([promised, ...log], i) => [
+            `S${i + 1}`,
+            hasPromises ? promised! : '',
+            ...log.map((cell, s) => (isChosen(original, i + 1, s + 1) && marks.next().value ? cell.replace(/^\S+/, '∞') : cell)),
+          ]);
+          const text = WRITERS.csv([['Node', 'Promised', '1', '2', '3'], ...cells]).join('\n');
+          const read = readTableText(text, 'multi-paxos');
+          if (!read.ok) return void expect(read.error, text).toContain('in place of ∞');
+          if (read.value.assumesBallots) tablesRead++;
+          const table = tableFromText(text);
+          expect(solver.decide(table, { kind: 'possible' }).verdict, text).toBe('yes');
+          for (const [i, row] of cells.entries())
+            for (const [s, cell] of row.slice(2).entries())
+              if (cell.startsWith('∞')) expect(isChosen(table, i + 1, s + 1), text).toBe(true);
+        },
+      ),
       { numRuns: size },
     );
     if (expectsVariety) expect(tablesRead).toBeGreaterThan(size / 5);

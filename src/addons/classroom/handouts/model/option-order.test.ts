@@ -1,5 +1,5 @@
 // A question has one order of options and one key in every output, whatever is edited elsewhere in its lesson.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { toLatex } from '../../../../core/print/to-latex.ts';
 import { lessonToBookmarks } from '../../lessons/model/lesson-to-bookmarks.ts';
@@ -77,7 +77,7 @@ const editsOf = (draft: LessonDraft): fc.Arbitrary<LessonDraft> =>
       steps: kept.map((step, i) => (i === at ? { ...step, title: stepTitle } : step)).toSpliced(at, 0, added),
     }));
 
-it('keeps the order and the key of every untouched question, in all outputs', () => {
+it('keeps the order and the key of every untouched question, in all outputs', async () => {
   const versions = lessons.chain((draft) => fc.tuple(fc.constant(draft), editsOf(draft)));
   const property = fc.property(versions, ([draft, edited]) => {
     const [before, after] = [lessonOf(writeLesson(draft)), lessonOf(writeLesson(edited))];
@@ -96,7 +96,7 @@ it('keeps the order and the key of every untouched question, in all outputs', ()
     };
     for (const [name, text] of Object.entries(outputs)) expect(optionsIn(text), name).toEqual(shown);
   });
-  fc.assert(property, { numRuns: 10 });
+  await fc.assert(property, { numRuns: 10 });
 });
 
 const STEP: StepDraft = { id: 1, title: 'Who', optionCount: 5, right: 0, field: '' };

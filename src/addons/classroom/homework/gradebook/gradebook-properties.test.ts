@@ -1,6 +1,6 @@
 // Writes random gradebooks as Moodle and Canvas export them and spreadsheets save them, and compares the filled file cell by cell.
 import { dsvFormat } from 'd3-dsv';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { UserFacingError } from '../../../../runtime/host/rejected-error.ts';
 import { breakdownHtml, encode, fill, load, submission } from './gradebook-testing.ts';
@@ -169,7 +169,7 @@ function writeExport({ separator, lineEnd, encoding, language, options }: Export
 
 it('fills in every export as written, or names what it cannot know', { tags: ['slow'] }, () =>
   fc.assert(
-    fc.asyncProperty(exports, async (source) => {
+    fc.property(exports, async (source) => {
       const { rows, inputs } = buildExport(source);
       const gradebook = await load(writeExport(source, rows, 0), codePageOf(source));
       const choices = source.format === 'moodle-gradebook' ? { maxGrade: source.max } : {};
@@ -190,7 +190,7 @@ it('reads or refuses a damaged file, and filling in nothing changes nothing', ()
   const insertion = fc.constantFrom('', '"', ',', ';', ':', '\n', '\r', '1', '(x)', '\0', 'student,answer points\n');
   const damages = fc.array(fc.tuple(fc.nat(), fc.nat(30), insertion), { minLength: 1, maxLength: 3 });
   return fc.assert(
-    fc.asyncProperty(exports, damages, async (source, edits) => {
+    fc.property(exports, damages, async (source, edits) => {
       const { rows, inputs } = buildExport(source);
       const bytes = [...writeExport(source, rows, 0)];
       for (const [at, length, text] of edits) bytes.splice(at % bytes.length, length, ...encode(text));

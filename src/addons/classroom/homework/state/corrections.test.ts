@@ -1,6 +1,6 @@
 // @module-tag slow
 // Edits assignments at random as the editor does, and checks that whatever an edit does not touch is unchanged.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { drainGenerator } from '../../../../core/history/searching.ts';
 import { parseAssignment, pointsOfGoal, printAssignment, type HomeworkAssignment } from '../../../../core/scenario/assignment.ts';
@@ -80,7 +80,7 @@ it.each([
   useAssignmentDraft.setState(useAssignmentDraft.getInitialState());
   startAssignmentDraft(startOf(original));
 
-  const property = fc.asyncProperty(fc.shuffledSubarray([...EDITS], { maxLength: 5 }), async (edits) => {
+  const property = fc.property(fc.shuffledSubarray([...EDITS], { maxLength: 5 }), async (edits) => {
     // The variant check may find other arrangements for the edited task.
     const opened: AssignmentDraft = { ...useAssignmentDraft.getState(), checkedVariants: 'nodes:321' };
     const draft = edits.reduce((edited, { apply }) => ({ ...edited, ...apply(edited) }), opened);

@@ -1,5 +1,5 @@
 // Tests reading submissions in the layouts that learning platforms, operating systems and students produce.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { deflateSync, strToU8, zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { samplesByTier } from '../../../../base/tier-testing.ts';
@@ -248,7 +248,7 @@ describe('properties', () => {
   for (const { size, tags } of samplesByTier({ slow: 50, soak: 200 }))
     it(`every file is listed once, every student has a row, and no two students are merged (${size} classes)`, { tags }, () =>
       fc.assert(
-        fc.asyncProperty(classes, async ({ people, layout, root, wrapper, separator }) => {
+        fc.property(classes, async ({ people, layout, root, wrapper, separator }) => {
           const submitted = people.flatMap(({ name, files }, id) =>
             files.map((file) => ({ id, path: wrapper + layout(name, id, file), content: CONTENTS[file]!(name) })),
           );
@@ -286,7 +286,7 @@ describe('properties', () => {
   for (const { size, tags } of samplesByTier({ slow: 75, soak: 300 }))
     it(`returns text or an error message for a corrupted file (${size} files)`, { tags }, () =>
       fc.assert(
-        fc.asyncProperty(fc.constantFrom(...samples), changes, async (sample, edits) => {
+        fc.property(fc.constantFrom(...samples), changes, async (sample, edits) => {
           const files = await read({ 'a.html': edits.reduce((bytes, [at, byte]) => bytes.with(at % bytes.length, byte), sample) });
           expect(files.length).toBeGreaterThan(0);
           for (const { text, refusal } of files) {

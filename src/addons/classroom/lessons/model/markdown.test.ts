@@ -1,6 +1,6 @@
 // Ordinary Markdown in a lesson: structure, comments, front matter, the Engine field, warnings and limits.
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { is } from 'valibot';
 import { declaredEngineVersion } from '../../../../core/scenario/engine-line.ts';
@@ -200,7 +200,7 @@ describe('any input', () => {
     expect(proseOf(`${'*'.repeat(20_000)}a${'*'.repeat(20_000)}`)).toBe('a'),
   );
 
-  it('is parsed and rendered without throwing, and messages name existing lines', { tags: ['slow'] }, () => {
+  it('is parsed and rendered without throwing, and messages name existing lines', { tags: ['slow'] }, async () => {
     const pieces = [
       ...'\n\n\n\n\t `*_[]|\\>a\0',
       '\n\n',
@@ -227,7 +227,7 @@ describe('any input', () => {
       '- Engine: 4',
       QUESTION,
     ];
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.constantFrom('', '---\n', '# T\n', START, START + QUESTION),
         fc.array(fc.constantFrom(...pieces), { maxLength: 30, size: 'max' }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkLesson } from './check-lesson.ts';
 import { LESSONS } from './index.ts';
@@ -163,8 +163,8 @@ describe('arbitrary text', () => {
     fc.constantFrom('# ', '## ', '### Predict: ', '- [x]', '- [ ] ', '> ', '```', '- Look at ', '- Goal: ', '<!--'),
   );
 
-  it('parses without throwing, and every error refers to an existing line', { tags: ['slow'] }, () => {
-    fc.assert(
+  it('parses without throwing, and every error refers to an existing line', { tags: ['slow'] }, async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat(lines.length), anyLine), { maxLength: 6 }), fc.boolean(), (changes, removes) => {
         const text = [...lines];
         for (const [at, line] of changes) text.splice(at, removes ? 1 : 0, line);

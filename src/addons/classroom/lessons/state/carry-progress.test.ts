@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { samplesByTier } from '../../../../base/tier-testing.ts';
 import { parseLesson } from '../model/parse-lesson.ts';
@@ -41,8 +41,8 @@ it('leaves a lesson done if a question changes in the optional steps that the st
 });
 
 for (const { size, tags } of samplesByTier({ slow: 20, soak: 1_000 }))
-  it(`changes only what ${size} random edits touch`, { tags }, () => {
-    fc.assert(
+  it(`changes only what ${size} random edits touch`, { tags }, async () => {
+    await fc.assert(
       fc.property(editedLessons, ({ before, after, answers, reached, done }) => {
         const [old, lesson] = [before, after].map((draft) => parseLesson(printDraft(draft)).lesson!);
         const { progress, reopenedStops } = carryProgress(old!, lesson!, { stop: reached, answers, done });

@@ -1,5 +1,5 @@
 // For tests: random lessons, a student's progress in them, and random edits that record which questions they change.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 interface QuestionDraft {
   readonly ask: string;

@@ -1,6 +1,6 @@
 // Each case in testdata/diagrams.txt has a heading with its right result.
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { samplesByTier } from '../../../../base/tier-testing.ts';
 import { openSteppedScenario } from '../../../../core/steps/testing.ts';
@@ -154,7 +154,7 @@ it('refuses more messages than its limit', { tags: ['slow'] }, () => {
 });
 
 for (const { size, tags } of samplesByTier({ slow: 40, soak: 400 }))
-  it(`refuses or answers any edited diagram (${size} diagrams)`, { tags }, () => {
+  it(`refuses or answers any edited diagram (${size} diagrams)`, { tags }, async () => {
     const split = (text: string): string[] => text.split(/(\w+|\n)/);
     const pieces = CASES.flatMap(({ text }) => [...split(text), ...text.split('\n').map((line) => `\n${line}\n`)]);
     const edits = fc.array(fc.tuple(fc.nat(), fc.constantFrom(...new Set(pieces), '999999999', '"', '\ue000')), { maxLength: 3 });
@@ -162,5 +162,5 @@ for (const { size, tags } of samplesByTier({ slow: 40, soak: 400 }))
       const edited = changes.reduce((parts, [index, piece]) => parts.with(index % parts.length, piece), split(text)).join('');
       if (readAnySequence(edited).ok) expect(judgeDiagram(edited).reason).not.toMatch(/undefined|NaN/);
     });
-    fc.assert(property, { numRuns: size });
+    await fc.assert(property, { numRuns: size });
   });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { eachByTier, samplesByTier } from '../../../../base/tier-testing.ts';
 import { loadMermaid, type MermaidSequence } from '../../../../core/trace/exports/mermaid-testing.ts';
@@ -88,12 +88,12 @@ for (const { size, tags, expectsVariety } of samplesByTier({ slow: 40, soak: 2_0
       validCount++;
       expect(outlineBySynod(text)).toEqual(outlineByMermaid(parsed.db));
     };
-    await fc.assert(fc.asyncProperty(concat('sequenceDiagram', separator, statements(2)), compare), { numRuns: size });
+    await fc.assert(fc.property(concat('sequenceDiagram', separator, statements(2)), compare), { numRuns: size });
     if (expectsVariety) expect(validCount).toBeGreaterThan(0.8 * size);
   });
 
 for (const { size, tags } of samplesByTier({ slow: 100, soak: 500 }))
-  it(`reads or refuses any mixture of Mermaid’s tokens (${size} texts)`, { tags }, () => {
+  it(`reads or refuses any mixture of Mermaid’s tokens (${size} texts)`, { tags }, async () => {
     const token = fc.oneof(
       name,
       arrowHead,
@@ -104,7 +104,7 @@ for (const { size, tags } of samplesByTier({ slow: 100, soak: 500 }))
     const check = (tokens: string[]): void => {
       expect(() => readSequence(`sequenceDiagram\n${tokens.join('')}`)).not.toThrow();
     };
-    fc.assert(fc.property(fc.array(token), check), { numRuns: size });
+    await fc.assert(fc.property(fc.array(token), check), { numRuns: size });
   });
 
 /** P2 must propose X. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { samplesByTier } from '../../../../base/tier-testing.ts';
 import { VALUE_PATTERN } from '../../../../consensus/index.ts';
@@ -246,7 +246,7 @@ describe('refusals', () => {
 });
 
 for (const { size, tags, expectsVariety } of samplesByTier({ slow: 150, soak: 1000 }))
-  it(`refuses any text, or reads it as a well-formed sequence that accounts for every arrow (${size} texts)`, { tags }, () => {
+  it(`refuses any text, or reads it as a well-formed sequence that accounts for every arrow (${size} texts)`, { tags }, async () => {
     const pick = (words: string): fc.Arbitrary<string> => fc.constantFrom(...words.split('|'));
     const name = pick('P|Q|A|B|Acceptors|Client|Learner|S1|S2');
     const token = fc.oneof(
@@ -290,7 +290,7 @@ for (const { size, tags, expectsVariety } of samplesByTier({ slow: 150, soak: 10
       const accounted = [...explained, ...[...events, ...ignoredLines].map((source) => source.line)];
       lines.forEach((parts, i) => parts.length === 5 && expect(accounted).toContain(i + 1));
     };
-    fc.assert(fc.property(fc.array(line, { maxLength: 10 }), check), { numRuns: size });
+    await fc.assert(fc.property(fc.array(line, { maxLength: 10 }), check), { numRuns: size });
     if (expectsVariety) expect(readCount).toBeGreaterThan(0.3 * size);
   });
 

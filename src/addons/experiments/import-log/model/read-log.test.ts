@@ -1,5 +1,5 @@
 // Tests each layout of a ShiViz log, custom expressions, several executions, and that the diagram has one arrow per message.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { looksLikeVectorClockLog } from '../../../../core/trace/external-log.ts';
 import { toSvg } from '../../../../core/view/drawing/to-svg.ts';
@@ -112,10 +112,10 @@ describe('a log', () => {
     expect(read(lines(501, (n) => `=== ${n} ===\nx`)).log).toMatchObject({ error: expect.stringContaining('more than 500 executions') });
   });
 
-  it('gives a causal order or an error after any damage', { tags: ['slow'] }, () => {
+  it('gives a causal order or an error after any damage', { tags: ['slow'] }, async () => {
     const fragment = fc.constantFrom(...'{}"\\:,\n 0129', '=== a ===\n', '-1', '"__proto__":1,', '');
     const edits = fc.array(fc.tuple(fc.nat(300), fc.nat(3), fragment), { minLength: 1, maxLength: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...Object.values(LAYOUTS)), edits, (lines, changes) => {
         const { log } = read(changes.reduce((t, [at, length, insert]) => t.slice(0, at) + insert + t.slice(at + length), lines.join('\n')));
         if (!log.ok) return;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { samplesByTier } from '../../../../base/tier-testing.ts';
 import { loadAndSetUpScenario } from '../../../../core/scenario/open-scenario.ts';
@@ -163,7 +163,7 @@ it.each([
 });
 
 for (const { size, tags } of samplesByTier({ slow: 100, soak: 400 }))
-  it(`reads every line that lists messages, or refuses the text (${size} texts)`, { tags }, () => {
+  it(`reads every line that lists messages, or refuses the text (${size} texts)`, { tags }, async () => {
     const names = [
       'S#',
       'acc-#',
@@ -178,7 +178,7 @@ for (const { size, tags } of samplesByTier({ slow: 100, soak: 400 }))
       '(#)',
     ];
     const row = fc.tuple(fc.constantFrom(...names), fc.subarray(['p1', 'a1A', 'P 2', 'accept(2, A)'], { minLength: 1 }));
-    fc.assert(
+    await fc.assert(
       fc.property(row, fc.nat(2), fc.constantFrom(' ', ',', '\t', ' | ', ' & '), ([name, events], position, separator) => {
         const rows = [0, 1, 2].map((i) => (i === position ? [name.replace('#', String(i + 1)), ...events] : [`S${i + 1}`, 'p1', 'a1A']));
         const text = rows.map((cells) => cells.join(separator)).join('\n');
@@ -204,7 +204,7 @@ it('names the acceptors as typed', () => {
 });
 
 for (const { size, tags } of samplesByTier({ slow: 30, soak: 400 }))
-  it(`answers any edit of a valid text or refuses it in one sentence, and reads its own output (${size} texts)`, { tags }, () => {
+  it(`answers any edit of a valid text or refuses it in one sentence, and reads its own output (${size} texts)`, { tags }, async () => {
     const pieces = fc.oneof(
       fc.constantFrom(
         ...'p a d v 0 1 2 . , : ? ( ) A S2 ✗ crash reboot (rejected) Promise(9,7,K) Nack ← | = n1 no-op'.split(' '),
@@ -214,7 +214,7 @@ for (const { size, tags } of samplesByTier({ slow: 30, soak: 400 }))
       fc.string({ unit: 'grapheme', maxLength: 3 }),
     );
     const { text: example } = TABLE_EXAMPLES.find(({ title }) => title.includes('messages'))!;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat(example.length), fc.nat(2), pieces), { maxLength: 5 }), (edits) => {
         const text = edits.reduce((all, [at, removed, piece]) => all.slice(0, at) + piece + all.slice(at + removed), example);
         const messages = readMessageRows(text);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { eachByTier, samplesByTier } from '../../../../base/tier-testing.ts';
 import { NAMES, WRITERS } from './formats-testing.ts';
@@ -16,8 +16,8 @@ const tables = fc.record({
 });
 
 for (const { size, tags } of samplesByTier({ slow: 80, soak: 600 }))
-  it(`refuses any table in which only some rows have values without ballots (${size} tables)`, { tags }, () => {
-    fc.assert(
+  it(`refuses any table in which only some rows have values without ballots (${size} tables)`, { tags }, async () => {
+    await fc.assert(
       fc.property(tables, ({ format, names, corner, entry, values, rowsWithoutBallots, protocol }) => {
         const headings = corner === null ? [] : [[corner, '1', '2', '3', '4']];
         const rows = names.map((name, i) => [name, ...(rowsWithoutBallots.includes(i) ? values : [entry, entry, entry])]);

@@ -1,5 +1,5 @@
 // Writes random tables of logs in the styles that the reader accepts.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Ballot } from '../../../../consensus/ballot.ts';
 import type { LogTable, TableEntry } from '../../../../core/table/log-table.ts';
 

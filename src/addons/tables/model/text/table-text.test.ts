@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { samplesByTier } from '../../../../base/tier-testing.ts';
 import { NO_BALLOT } from '../../../../consensus/ballot.ts';
@@ -278,8 +278,8 @@ it('lists the lines that it ignores', () => {
 });
 
 for (const { size, tags } of samplesByTier({ slow: 100, soak: 400 }))
-  it(`reads a table in any accepted style as written, or refuses it with a line (${size} tables)`, { tags }, () => {
-    fc.assert(
+  it(`reads a table in any accepted style as written, or refuses it with a line (${size} tables)`, { tags }, async () => {
+    await fc.assert(
       fc.property(tableStyles, (style) => {
         const { text, table, names, hasUnknownMarkup } = writeTable(style);
         const read = readTableText(text, table.protocol);
@@ -300,9 +300,9 @@ for (const { size, tags } of samplesByTier({ slow: 100, soak: 400 }))
   });
 
 for (const { size, tags } of samplesByTier({ slow: 60, soak: 400 }))
-  it(`returns a grid or a sentence for a damaged table (${size} tables)`, { tags }, () => {
+  it(`returns a grid or a sentence for a damaged table (${size} tables)`, { tags }, async () => {
     const damage = fc.tuple(fc.nat(), fc.nat(8), fc.constantFrom('', ...'{}[]()"\'\\$&|*,=:%\n\t0'));
-    fc.assert(
+    await fc.assert(
       fc.property(tableStyles, fc.array(damage, { minLength: 1, maxLength: 4 }), (style, changes) => {
         const text = changes.reduce(
           (damaged, [at, length, inserted]) =>
@@ -401,8 +401,8 @@ const tables: fc.Arbitrary<LogTable> = fc.oneof(
 );
 
 for (const { size, tags } of samplesByTier({ slow: 30, soak: 150 }))
-  it(`reads back any table that was printed as Markdown or as a scenario (${size} tables)`, { tags }, () => {
-    fc.assert(
+  it(`reads back any table that was printed as Markdown or as a scenario (${size} tables)`, { tags }, async () => {
+    await fc.assert(
       fc.property(tables, (table) => {
         expect(tableFromText(printMarkdownTable(table))).toEqual(table);
         expect(scenarioToTable(tableToScenario(table))).toEqual({ ok: true, value: table });
@@ -412,7 +412,7 @@ for (const { size, tags } of samplesByTier({ slow: 30, soak: 150 }))
   });
 
 for (const { size, tags } of samplesByTier({ slow: 200, soak: 1500 }))
-  it(`returns a rectangular grid or a sentence for any text (${size} texts)`, { tags }, () => {
+  it(`returns a rectangular grid or a sentence for any text (${size} texts)`, { tags }, async () => {
     const words = [
       'n1',
       'S2',
@@ -438,7 +438,7 @@ for (const { size, tags } of samplesByTier({ slow: 200, soak: 1500 }))
       fc.oneof({ weight: 9, arbitrary: fc.constantFrom(...words, '') }, { weight: 1, arbitrary: fc.string({ maxLength: 3 }) }),
       fc.constantFrom(...separators),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece, { maxLength: 25, size: 'max' }), (pieces) => expectGridOrSentence(pieces.flat().join(''))),
       { numRuns: size },
     );
