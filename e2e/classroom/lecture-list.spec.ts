@@ -68,7 +68,7 @@ test('parts are reordered, renamed and removed, and every tab and visit shows th
     await lab.pressInNotice('The run was deleted', 'Undo');
     await expect(lectures).toContainText('3 parts');
     await lab.button(CLASS_TITLE).click();
-    await expect(page.getByRole('textbox', { name: 'Title of part 1' })).toHaveValue(CASES);
+    await expect(page.locator('.parts-open[aria-current]')).toHaveText(`1 ${CASES}`);
   });
 
   await test.step('an empty lecture cannot be presented, and can be deleted', async () => {
@@ -92,7 +92,7 @@ test.describe('on a phone', () => {
     await lab.button(`Move “${CASES}” up`).tap();
     await expect(listParts(lab)).toHaveText([CASES, CALM]);
     await listParts(lab).last().tap();
-    await expect(page.getByRole('textbox', { name: 'Title of part 2' })).toHaveValue(CALM);
+    await expect(page.locator('.parts-open[aria-current]')).toHaveText(`2 ${CALM}`);
     await lab.button('Present the lecture').tap();
     await page.getByRole('menuitem', { name: 'Present on this screen' }).tap();
     await expect(page.locator('.hall-sentence')).toBeVisible();
@@ -105,4 +105,11 @@ test('the list shows where a part starts, and all steps of an overload', async (
   const steps = await openScenarioForLecture(lab, 'Overload, group commit and lost writes');
   await addRunToLecture(lab, CLASS_TITLE, { isFirst: true });
   await expect(steps).toContainText(/becomes the leader.*Start of the part.*The queue grows/);
+
+  await test.step('a click on the open scenario keeps the run, which is a part', async () => {
+    const { id, title } = await lab.run();
+    await openScenarioForLecture(lab, title);
+    await expect(steps).toContainText('Start of the part');
+    expect((await lab.run()).id).toBe(id);
+  });
 });

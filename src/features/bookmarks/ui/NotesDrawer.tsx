@@ -34,7 +34,7 @@ export function NotesDrawer() {
 function LectureForm({ run }: { readonly run: RunViewModel }) {
   const { values, change, commit } = useRunMetadataForm(run);
   const storageStatus = useStorageStatus();
-  const part = useOpenPart();
+  const isPart = useOpenPart() !== null;
   const { readOnly } = run;
   const field = (name: keyof RunMetadataFields) => ({
     value: values[name],
@@ -44,7 +44,8 @@ function LectureForm({ run }: { readonly run: RunViewModel }) {
   });
   return (
     <>
-      <TextField label={part === null ? 'Title' : `Title of part ${part.index + 1}`} maxLength={200} {...field('title')} />
+      {/* A part is renamed in the list of parts. */}
+      {!isPart && <TextField label="Title" maxLength={200} {...field('title')} />}
       <StepSelection run={run} />
       <Section title="About this run" note={readOnly ? 'read-only in this tab' : STORAGE_NOTES[storageStatus]}>
         <TextField label="Author" maxLength={200} placeholder="Your name" {...field('author')} />

@@ -99,9 +99,9 @@ export function StepSelection({ run }: { readonly run: RunViewModel }): ReactNod
     openingEvent > 0 && items[0] !== undefined && items[0].event <= openingEvent && items.find(({ event }) => event > openingEvent);
   return (
     <>
-      <p className="kit-note">
+      <p className="kit-note notes-hint">
         {openingEvent > 0
-          ? 'The part starts where its scenario opens. Select steps to change that, or click one to show and edit it.'
+          ? 'The part starts where its scenario opens. Select steps to change that.'
           : describeSelection(subject, count, listsSteps && (count === 0 || run.lecture !== 'bookmarks'))}
       </p>
       {isDetour ? <DetourNote run={run} /> : <OtherBranchWarning />}
@@ -199,7 +199,7 @@ function StepRow({ item, isConcealed, readOnly }: StepRowProps): ReactNode {
   const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {
     // Scrolling must not move the list under the pointer.
-    if (isCurrent && !ref.current!.closest('.notes')!.matches(':hover')) scrollListTo(ref.current!);
+    if (isCurrent && !ref.current!.closest('.notes-steps')!.matches(':hover')) scrollListTo(ref.current!);
   }, [isCurrent]);
   // The checkbox responds before the engine has stored the change.
   const [requested, setRequested] = useState<boolean | null>(null);

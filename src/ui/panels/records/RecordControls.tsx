@@ -27,7 +27,7 @@ export const RecordControls = memo(function RecordControls({ layout, frame, area
       {takesInput && <RecordTargets layout={layout} frame={frame} />}
       <RecordDetails layout={layout} bottom={area.height} />
       <div className="records-footer" style={{ left: layout.x, width: layout.width, height: area.controls?.footerHeight }}>
-        <p>{storage}</p>
+        {takesInput && <p>{storage}</p>}
         {offersFaults && <CommandButton command="powerFailure" size="sm" />}
       </div>
     </>

@@ -125,7 +125,7 @@ function ScenarioRow({ scenario, current, showDescription }: ScenarioRowProps) {
       status={current ? <span className="kit-current-badge">open</span> : FEATURED_SUBJECTS.get(scenario.id)}
       isCompact={!current && !showDescription}
       isCurrent={current}
-      onOpen={() => void open()}
+      onOpen={current ? closeDrawerOnPhone : () => void open()}
     >
       {current && <OpenScenarioDetails scenario={scenario} onRestart={() => void open()} />}
     </ListCard>

@@ -43,6 +43,7 @@ async function buildLectureOfSixParts(t: PageDriver): Promise<void> {
     t.lab,
     CLASS_PARTS.map(({ scenario }) => ({ scenario })),
   );
+  await t.page.getByRole('list', { name: 'Steps of the lecture' }).waitFor();
 }
 
 export const LECTURE_SCREENSHOTS: ScreenshotSetups = {
