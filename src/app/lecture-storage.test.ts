@@ -192,6 +192,16 @@ describe('a lecture file', () => {
     });
     expect([student.listStoredLectures(), await student.titles(), student.run().title]).toEqual([[], [], 'First visit']);
   });
+
+  it('shows its progress, and stores nothing if it is canceled', async () => {
+    const file = await saveLecture('A', 'B', 'C');
+    const student = await restartBrowser();
+    const { useRunState } = await import('../ui/state/engine/run-state.ts');
+    useRunState.subscribe(({ notices }) => notices.find(({ progress }) => progress?.done === 1 && progress.total === 3)?.action!.run());
+    expect(await student.openTraceFile(new File([writeLectureFile(file)], 'week3'))).toEqual({ ok: false, error: 'Opening was canceled.' });
+    expect(useRunState.getState().notices.filter(({ progress }) => progress !== undefined)).toEqual([]);
+    expect([student.listStoredLectures(), await student.titles()]).toEqual([[], []]);
+  });
 });
 
 describe('a backup', () => {

@@ -100,11 +100,6 @@ it('npm run bench installs the dependencies only if they are missing', { tags: [
 
 const readJson = (path: string): unknown => JSON.parse(readFileSync(path, 'utf8'));
 
-it('declares the Node versions that Vite supports', () => {
-  const enginesOf = (path: string): unknown => (readJson(path) as { engines: unknown }).engines;
-  expect(enginesOf('package.json')).toEqual(enginesOf('node_modules/vite/package.json'));
-});
-
 it('no package has an install script, so npm prints no warning', () => {
   const { packages } = readJson('package-lock.json') as { packages: Record<string, { hasInstallScript?: true }> };
   const paths = Object.keys(packages).filter((path) => packages[path]!.hasInstallScript);

@@ -27,7 +27,7 @@ export function readLectureFile(text: string, name: string): Result<LectureFile>
   const json = v.safeParse(v.pipe(v.string(), v.parseJson()), text);
   if (!json.success || !v.is(HeaderSchema, json.output)) return damaged;
   if (json.output.version > VERSION) return errorResult(`${name} was made by a newer version of Synod. Update Synod and try again.`);
-  if (!v.is(BodySchema, json.output)) return damaged;
+  if (!v.is(BodySchema, json.output)) return errorResult(`${name} needs a text in "title", and a list of texts in "parts".`);
   const { title, parts } = json.output;
   if (title.length > ANNOTATION_LIMITS.title)
     return errorResult(`The title in ${name} is longer than the limit of ${ANNOTATION_LIMITS.title} characters.`);

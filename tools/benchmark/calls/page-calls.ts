@@ -43,6 +43,11 @@ async function openInput(page: Page, name: string, context: CallContext): Promis
   await page.evaluate(() => window.synod.pause());
 }
 
+const openFile = (name: string): PageAction => ({
+  prepare: (_page, context) => writeInputsOf(name, context),
+  act: (page, context) => openInput(page, name, context),
+});
+
 /** The measurement includes the dialog, which draws a preview. */
 const exportRun = (input: string, ...choices: readonly string[]): PageAction => ({
   prepare: (page, context) => openInput(page, input, context),
@@ -101,7 +106,18 @@ const MARK_ANSWERS: PageAction = {
   },
 };
 
+const PRESENT_LESSON: PageAction = {
+  prepare: (page, context) => openInput(page, 'lesson.md', context),
+  async act(page) {
+    await runCommand(page, 'Present on this screen');
+    await page.locator('.hall-sentence').waitFor();
+  },
+};
+
 const CALLS: readonly PageCall[] = [
+  { name: 'page-open-lecture', description: 'Opening a lecture of six parts', ...openFile('lecture.json') },
+  { name: 'page-open-lesson', description: 'Opening a lesson of 9 questions', ...openFile('lesson.md') },
+  { name: 'page-present-lesson', description: 'Presenting that lesson', ...PRESENT_LESSON },
   {
     name: 'page-web-page',
     description: 'The run as a web page',

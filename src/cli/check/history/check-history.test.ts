@@ -63,6 +63,11 @@ describe('notations', () => {
     expect(await check(print(entriesOf(1)))).toMatchObject({ code: 1, out: expect.stringContaining('explains read 1 by process 0') });
   });
 
+  it('compares keywords that Clojure accepts, although EDN does not', async () => {
+    expect(await check(edn(`${done('write', ':2')}; ${done('read', 'nil', ':2')}`))).toMatchObject({ code: 0 });
+    expect(await check(edn(`${done('write', ':2')}; ${done('read', 'nil', ':3')}`))).toMatchObject({ code: 1 });
+  });
+
   it('gives a verdict or a format error for any damaged file', { tags: ['slow'] }, async () => {
     const fragment = fc.constantFrom(...'{}[]()"\\;#:\n\t ,', '#_', '#{', '#inst ', 'nil', ':txn', ':key 1', ':event 1', '1e999', '\0', '');
     const edits = fc.array(fc.tuple(fc.nat(500), fc.nat(6), fragment), { minLength: 1, maxLength: 4 });

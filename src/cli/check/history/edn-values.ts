@@ -45,7 +45,11 @@ function printCanonical(value: HistoryValue): string {
       .sort()
       .join(', ')}}`;
   if (isSet(value)) return `#{${value.set.map(printCanonical).sort().join(' ')}}`;
-  return isObject(value) && 'tag' in value ? `#${value.tag} ${printCanonical(value.val)}` : toEDNString(value);
+  if (!isObject(value)) return toEDNString(value);
+  // `toEDNString` refuses names that Clojure reads and writes, such as the keyword `:2`.
+  if ('key' in value) return `:${value.key}`;
+  if ('sym' in value) return value.sym;
+  return 'tag' in value ? `#${value.tag} ${printCanonical(value.val)}` : toEDNString(value);
 }
 
 /** Encodes a value as a string, such that only equal values have equal encodings. A plain string stays as it is, so it can be appended. */

@@ -7,7 +7,7 @@ import { randomId } from '../content/content-store.ts';
 import { contentStore } from '../content/content.ts';
 import { engine } from '../engine/engine-client.ts';
 import { useRunState } from '../engine/run-state.ts';
-import { showNotice } from '../page/notices.ts';
+import { dismissNotice, showNotice } from '../page/notices.ts';
 import { runTransition } from '../playback/transitions.ts';
 import { discardRun } from '../runs/discard-run.ts';
 import { openTraceFile } from '../runs/open-file.ts';
@@ -139,13 +139,18 @@ function offerNewCopy(received: ReceivedLecture): void {
   });
 }
 
+const PROGRESS_NOTICE = 'lecture-progress';
+
 /** A part uses the unchanged run that an earlier file has stored, so a corrected lecture adds only its changed parts. */
 async function storeCopy(received: ReceivedLecture): Promise<void> {
   const { title, identities, checksum, name } = received;
   const runs = (await listRunsAndPruneSources()).filter(({ id }) => findRunSource(id) !== null);
   const [parts, added, warnings]: [string[], string[], string[]] = [[], [], []];
+  const cancellation = new AbortController();
+  const action = { label: 'Cancel', run: (): void => cancellation.abort(new Error('Opening was canceled.')) };
   try {
     for (const [index, identity] of identities.entries()) {
+      showNotice({ id: PROGRESS_NOTICE, title: `Opening ${name}`, progress: { done: index, total: identities.length }, action });
       const candidates = runs.filter((run) => run.title === identity.title && !parts.includes(run.id));
       const matches = await Promise.all(candidates.map(({ id }) => isUnchangedCopy(id, identity)));
       const existing = candidates[matches.indexOf(true)]?.id;
@@ -153,10 +158,13 @@ async function storeCopy(received: ReceivedLecture): Promise<void> {
       parts.push(id);
       if (id !== existing) added.push(id);
       if (note !== null) warnings.push(`Part ${index + 1}: ${note}`);
+      cancellation.signal.throwIfAborted();
     }
   } catch (error) {
     for (const run of added) await discardRun(run);
     throw error;
+  } finally {
+    dismissNotice(PROGRESS_NOTICE);
   }
   const id = listStoredLectures().find((lecture) => lecture.file === checksum && sameJson(lecture.parts, parts))?.id ?? randomId();
   // A lecture that was only partly replayed is no copy of its file, and the warning must appear each time.
