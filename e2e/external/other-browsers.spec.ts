@@ -9,7 +9,7 @@ import { formatDigest } from '../../src/base/digest.ts';
 import { Moment } from '../../src/core/history/moment.ts';
 import { loadAndSetUpScenario } from '../../src/core/scenario/open-scenario.ts';
 import { STORAGE_CONTRACT_CASES } from '../../src/runtime/storage/testing/contract.ts';
-import { serveFolder } from '../../src/cli/static-server.mjs';
+import { serveFolder } from '../../src/cli/static-server.ts';
 import { dropFiles } from '../support/drop-files.ts';
 import { HEALTHY_SCENARIO } from '../support/lab.ts';
 import { startSeleniumBrowser, type SeleniumBrowser } from './other-browsers.ts';

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { test as base, expect } from '@playwright/test';
-import { serveFolder } from '../../src/cli/static-server.mjs';
+import { serveFolder } from '../../src/cli/static-server.ts';
 import { APP_BASE_PATH } from '../playwright-config.ts';
 import { startSeleniumBrowser } from './other-browsers.ts';
 import { pollIgnoringErrors, SeleniumPage } from './selenium-page.ts';

@@ -6,7 +6,7 @@ import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
-import { serveFolder } from './static-server.mjs';
+import { serveFolder } from './static-server.ts';
 import { resolveDistFile } from './built-page.ts';
 import { formatBusyPortWarning } from './busy-port.ts';
 import { DEFAULT_PORT, EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';

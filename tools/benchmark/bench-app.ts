@@ -8,7 +8,7 @@ import { selectBenchParts, type BenchOptions } from './bench-options.ts';
 import type { BenchMetric } from './bench-sections.ts';
 import { withProductionBuild, withServedPage } from './bench-site.ts';
 import { findBrowser } from '../setup/browser.mjs';
-import { serveFolder } from '../../src/cli/static-server.mjs';
+import { serveFolder } from '../../src/cli/static-server.ts';
 import { benchmarkBoard } from './bench-board.ts';
 import { benchmarkLoad } from './bench-load.ts';
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { least } from 'd3-array';
 import { build } from 'vite';
-import { serveFolder } from '../../src/cli/static-server.mjs';
+import { serveFolder } from '../../src/cli/static-server.ts';
 import { BROWSER_TARGETS } from '../build/browser-support.ts';
 import { findBrowser } from '../setup/browser.mjs';
 import { countTurns, engineNanosOf, OWN_CHECKOUT, pairWithBaseline } from './bench-baseline.ts';

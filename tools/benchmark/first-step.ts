@@ -8,7 +8,7 @@ import { extname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 import type { Browser } from '@playwright/test';
-import { CONTENT_TYPES } from '../../src/cli/static-server.mjs';
+import { CONTENT_TYPES } from '../../src/cli/static-server.ts';
 
 interface Device {
   readonly viewport: { readonly width: number; readonly height: number };

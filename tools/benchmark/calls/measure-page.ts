@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Browser, Page } from '@playwright/test';
 import { max, sum } from 'd3-array';
 import type {} from '../../../src/app/console.ts';
-import { serveFolder } from '../../../src/cli/static-server.mjs';
+import { serveFolder } from '../../../src/cli/static-server.ts';
 import { findBrowser } from '../../setup/browser.mjs';
 import { withServedPage } from '../bench-site.ts';
 import type { CallContext, Cost } from './timed-call.ts';

@@ -1,10 +1,9 @@
-// Static file server for one folder, used by the local lab and the end-to-end tests. Plain JavaScript, so that Node runs it without a build
-// step.
+// Static file server for one folder, used by the local lab and the end-to-end tests.
 import { readFile } from 'node:fs/promises';
-import { createServer } from 'node:http';
+import { createServer, type Server } from 'node:http';
 import { extname, join, normalize } from 'node:path';
 
-export const CONTENT_TYPES = {
+export const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
   '.css': 'text/css; charset=utf-8',
@@ -24,20 +23,17 @@ export const CONTENT_TYPES = {
 };
 
 /** Returns a server that is not yet listening. `base` must begin and end with a slash. */
-export const serveFolder = (folder, base = '/') =>
-  createServer(async (request, response) => {
-    const relativePath = resolveRequestPath(request.url ?? '/', base);
-    try {
-      const body = relativePath === null ? null : await readFile(join(folder, relativePath));
-      if (body === null) response.writeHead(404).end();
-      else response.writeHead(200, { 'content-type': CONTENT_TYPES[extname(relativePath)] ?? 'application/octet-stream' }).end(body);
-    } catch {
-      response.writeHead(404).end();
-    }
+export const serveFolder = (folder: string, base = '/'): Server =>
+  createServer((request, response) => {
+    const refuse = (): void => void response.writeHead(404).end();
+    const path = resolveRequestPath(request.url ?? '/', base);
+    if (path === null) return refuse();
+    const headers = { 'content-type': CONTENT_TYPES[extname(path)] ?? 'application/octet-stream' };
+    readFile(join(folder, path)).then((body) => response.writeHead(200, headers).end(body), refuse);
   });
 
 /** Returns the requested path relative to the folder, or null if the URL is invalid or points outside the folder. */
-function resolveRequestPath(url, base) {
+function resolveRequestPath(url: string, base: string): string | null {
   try {
     const path = decodeURIComponent(new URL(url, 'http://localhost').pathname);
     const relativePath = normalize(path.slice(base.length) || 'index.html');
