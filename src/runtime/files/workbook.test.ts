@@ -72,7 +72,7 @@ test('the packed and unpacked sizes are checked before unpacking', async () => {
   expect(await readWorkbook(new Uint8Array(10_000_001), 'x')).toMatchObject({
     error: expect.stringContaining('10,000,000 bytes') as string,
   });
-  const bytes = Buffer.from(zipSync({ 'xl/workbook.xml': strToU8('a') }));
+  const bytes = Buffer.from(zipSync({ 'xl/workbook.xml': strToU8('a') }, { level: 0 }));
   bytes.writeUInt32LE(60_000_000, bytes.indexOf('PK\u0001\u0002') + 24);
   expect(await readWorkbook(bytes, 'x')).toMatchObject({ error: expect.stringContaining('50,000,000 unpacked bytes') as string });
 });
