@@ -1,10 +1,12 @@
 // @vitest-environment happy-dom
 // @module-tag soak
+import 'fake-indexeddb/auto';
 import { act, waitFor } from '@testing-library/react';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { findFinishingStop } from '../addons/classroom/lessons/model/lesson.ts';
 import { findLessonById, moveInLesson, openLinkedLessonStop, resumeLesson, useLesson } from '../addons/classroom/lessons/state/player.ts';
 import { listLessonPassages } from './palette/lesson-passages.ts';
+import { initContentStore } from '../ui/state/content/content.ts';
 import { useRunState } from '../ui/state/engine/run-state.ts';
 import { useUiState } from '../ui/state/ui-state.ts';
 import { closePage, renderPage } from './page-testing.tsx';
@@ -23,7 +25,10 @@ async function stepTo(stop: number): Promise<void> {
   for (let i = useLesson.getState().stop; i < stop; i++) await act(() => moveInLesson(lesson, 'next'));
 }
 
-beforeAll(() => renderPage('cluster 3 clients=0'));
+beforeAll(async () => {
+  await initContentStore();
+  await renderPage('cluster 3 clients=0');
+});
 afterAll(closePage);
 
 it('finishes a lesson only after the steps that a search result skipped', async () => {
