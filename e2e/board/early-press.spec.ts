@@ -53,10 +53,11 @@ test('a dialog that is chosen while another run opens appears for that run', asy
   await lab.open('#world=late-proposer');
   const release = await holdScripts(page, 'one-value-runs-');
   await lab.button('New cluster').click();
-  await lab.choose('Teach', 'Make an assignment');
+  await lab.choose('Teach', 'Homework');
   expect((await lab.run()).title).not.toBe('One value: 3 acceptors');
   await release();
   await expect(page).toHaveTitle(/One value: 3 acceptors/);
+  await lab.button('Make an assignment').click();
   await page.getByRole('dialog').getByLabel('Title').fill('Milk');
 });
 

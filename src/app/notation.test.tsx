@@ -191,7 +191,7 @@ it('keeps a key and the user’s words in the name of a branch', async () => {
   await act(() => engine.request('seek', { event: 5 }));
   await act(() => sendSimInput({ kind: 'command', operation: { op: 'get', key: 'n2' }, to: 5 }));
   await show({ view: 'panels', dialog: 'branches' });
-  expect(screen.getByRole('treeitem', { name: /^Send n2\? to S5\./ }).textContent).toContain('Send n2? to S5');
+  expect(screen.getByRole('treeitem', { name: /^Send n2\? to S5/ }).textContent).toContain('Send n2? to S5');
   await act(() => renameBranch(useRunState.getState().run!.branches.at(-1)!.id, 'Plan n3'));
   await settle();
   expect(screen.getByRole('treeitem', { name: /^Plan n3/ }).textContent).toContain('Plan n3');

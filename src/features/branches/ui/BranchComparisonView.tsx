@@ -122,7 +122,7 @@ function EventLine({ event, branch, mark }: { readonly event: DescribedEvent; re
       className="compared-event"
       data-mark={mark}
       data-event={event.event}
-      aria-label={`Event ${formatEventNumber(event.event)}: ${event.text} Go to this event.`}
+      aria-label={`${formatTime(event.at)} ${event.text} Go to event ${formatEventNumber(event.event)}.`}
       onClick={() => jumpToEvent(branch, event.event + 1)}
     >
       <span className="mono">{formatTime(event.at)}</span>

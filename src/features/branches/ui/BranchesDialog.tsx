@@ -212,7 +212,6 @@ function BranchRow({ row: { branch, depth }, range, selected, onSelect, onRename
       aria-level={depth + 1}
       aria-selected={selected}
       aria-current={branch.current || undefined}
-      aria-label={`${branch.name}. ${branch.current ? 'Shown. ' : ''}${branch.did === '' ? '' : `${branch.did}. `}${range}`}
       tabIndex={selected ? 0 : -1}
       data-branch={branch.id}
       onClick={() => onSelect(branch)}

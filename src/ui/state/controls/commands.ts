@@ -1,4 +1,5 @@
 // A command is one user action. The key handler, the shortcut list, tooltips, buttons and menu items all read its definition.
+import { create } from 'zustand';
 import type { LucideIcon } from 'lucide-react';
 import { featureRegistry, type CommandId, type DrawerName } from '../feature-registry.ts';
 import { isFrameRecorded, useRunState, type Permissions, type RunState } from '../engine/run-state.ts';
@@ -94,7 +95,16 @@ function executeAtOnce(id: CommandId, target?: number): void | Promise<unknown> 
 export const runCommand = (id: CommandId, target?: number): void => void executeCommand(id, target);
 
 /** Returns the fields of a command that opens a drawer. */
-export const opensDrawer = (drawer: DrawerName): Pick<AppCommand, 'drawer' | 'run'> => ({ drawer, run: () => openDrawer(drawer) });
+export const opensDrawer = (drawer: DrawerName): Pick<AppCommand, 'drawer' | 'run'> => ({
+  drawer,
+  run() {
+    openDrawer(drawer);
+    useDrawerRequests.setState((count) => count + 1);
+  },
+});
+
+/** Counts the commands that have opened a drawer, so that a drawer that was already open takes the focus too. */
+export const useDrawerRequests = create<number>()(() => 0);
 
 /** Returns the commands of a menu in their order, grouped into sections. */
 export function listMenuSections(name: MenuName): readonly (readonly CommandId[])[] {

@@ -150,7 +150,13 @@ async function storeCopy(received: ReceivedLecture): Promise<void> {
   const action = { label: 'Cancel', run: (): void => cancellation.abort(new Error('Opening was canceled.')) };
   try {
     for (const [index, identity] of identities.entries()) {
-      showNotice({ id: PROGRESS_NOTICE, title: `Opening ${name}`, text: 'Its parts are being stored.', progress: { done: index, total: identities.length }, action });
+      showNotice({
+        id: PROGRESS_NOTICE,
+        title: `Opening ${name}`,
+        text: 'Its parts are being stored.',
+        progress: { done: index, total: identities.length },
+        action,
+      });
       const candidates = runs.filter((run) => run.title === identity.title && !parts.includes(run.id));
       const matches = await Promise.all(candidates.map(({ id }) => isUnchangedCopy(id, identity)));
       const existing = candidates[matches.indexOf(true)]?.id;

@@ -128,7 +128,9 @@ function GoalCell({ row, goal, index }: { readonly row: GradeRow; readonly goal:
       type="button"
       className="grades-cell"
       data-reached={event !== null}
-      aria-label={event === null ? `${label}: not reached. Open the end of the run` : `${label}: reached. Open the run at that event`}
+      aria-label={
+        event === null ? `${label}: not reached. Open the end of the run` : `${label}: reached at ${formatTime(at!)} ms. Open the run there`
+      }
       onClick={() => void openSubmission(row.id, event === null ? null : event + 1)}
     >
       {event === null ? <X className="kit-icon" aria-hidden /> : <Check className="kit-icon" aria-hidden />}
