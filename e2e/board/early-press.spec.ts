@@ -57,7 +57,7 @@ test('a dialog that is chosen while another run opens appears for that run', asy
   expect((await lab.run()).title).not.toBe('One value: 3 acceptors');
   await release();
   await expect(page).toHaveTitle(/One value: 3 acceptors/);
-  await lab.button('Make an assignment').click();
+  await lab.button('Make an assignment…').click();
   await page.getByRole('dialog').getByLabel('Title').fill('Milk');
 });
 

@@ -33,19 +33,14 @@ export const EXTERNAL_PROGRAMS = {
   libreoffice: {
     title: 'LibreOffice Calc',
     specs: 'spreadsheet.spec.ts',
-    find: () => findOnPath(['soffice']),
+    find: () => findLibreOffice('calc'),
     ...debianPackages('libreoffice-calc-nogui'),
   },
-  // Calc and Impress share one command, so only its configuration shows that Impress is installed. Liberation Sans has the metrics of Arial.
+  // Liberation Sans has the metrics of Arial.
   impress: {
     title: 'LibreOffice Impress',
     specs: 'powerpoint.spec.ts',
-    find: () => {
-      const soffice = findOnPath(['soffice']);
-      return soffice && findOnPath(['pdftotext']) && existsSync(`${dirname(realpathSync(soffice))}/../share/registry/impress.xcd`)
-        ? soffice
-        : null;
-    },
+    find: () => findOnPath(['pdftotext']) && findLibreOffice('impress'),
     ...debianPackages('libreoffice-impress-nogui', 'fonts-liberation', 'poppler-utils'),
   },
   print: {
@@ -76,4 +71,10 @@ export function installExternalPrograms() {
     if (find() === null) install();
     return find() === null ? [`${title} was not tested because it is not installed (${source}).`] : [];
   });
+}
+
+/** Calc and Impress share one command, so only its configuration shows which of them is installed. */
+function findLibreOffice(component) {
+  const soffice = findOnPath(['soffice']);
+  return soffice && existsSync(`${dirname(realpathSync(soffice))}/../share/registry/${component}.xcd`) ? soffice : null;
 }

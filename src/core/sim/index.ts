@@ -14,6 +14,7 @@ export * from './messages/table.ts';
 export * from './config/quorums.ts';
 export * from './protocol/reader.ts';
 export * from './cluster/regions.ts';
+export { REGION_SETTINGS_HEADING } from './config/region-fields.ts';
 export * from './cluster/sim-node.ts';
 export * from './config/node-settings.ts';
 export * from './cluster/standing-loss.ts';

@@ -2,7 +2,6 @@
 // round-trip time. Within a region, or if the round trip is unknown, it takes `delayMicros`.
 import { isClient, ms, USER_CLIENT_ID, type Address, type Micros } from '../../../base/index.ts';
 import type { WorldConfig } from '../config/config.ts';
-import type { FieldDefinition } from '../config/field-spec.ts';
 
 export const CLOUD_LATENCY_SOURCE = 'Microsoft, “Azure network round-trip latency statistics”, medians of the 30 days to 2 July 2026';
 
@@ -32,12 +31,9 @@ function cloudRoundTrip(a: string, b: string): Micros | null {
 }
 
 export const ROUND_TRIP_BOUNDS_MS = { min: 0.02, max: 10_000 } as const;
-const MAX_REGIONS = 32;
 
 // Custom regions need the `site-` prefix, so that a misspelled cloud region is rejected.
-const isRegion = (name: string): boolean => isCloudRegion(name) || /^site-[a-z0-9]{1,9}$/.test(name);
-const isRegionList = (text: string): boolean => text.split(',').every((name, i) => i < MAX_REGIONS && isRegion(name));
-const REGION_LIST = `up to ${MAX_REGIONS} comma-separated regions: ${CLOUD_REGIONS.join(', ')}, or a custom name such as site-a`;
+export const isRegion = (name: string): boolean => isCloudRegion(name) || /^site-[a-z0-9]{1,9}$/.test(name);
 
 export interface RoundTrip {
   readonly a: string;
@@ -53,48 +49,13 @@ export function parseRoundTrip(text: string): RoundTrip | null {
   return fits ? { a, b, micros: ms(millis) } : null;
 }
 
-export const REGION_SETTINGS_HEADING = 'Regions';
-const SHARED = { type: 'text', part: REGION_SETTINGS_HEADING } as const;
-
-export const REGION_FIELDS = {
-  regions: {
-    ...SHARED,
-    initial: 'none',
-    fits: isRegionList,
-    expected: `none, or ${REGION_LIST}`,
-    option: 'regions',
-    label: 'Node regions',
-    description: 'The regions of n1, n2, … in order. The list repeats if there are more nodes.',
-    added: { version: 4 },
-  },
-  clientRegions: {
-    ...SHARED,
-    initial: 'same',
-    fits: isRegionList,
-    expected: `same, or ${REGION_LIST}`,
-    option: 'client-regions',
-    label: 'Client regions',
-    description: 'The regions of c1, c2, … in order. Your commands come from c1’s region. Same: use the nodes’ list.',
-    added: { version: 4 },
-  },
-  roundTrips: {
-    ...SHARED,
-    initial: 'measured',
-    fits: (text: string): boolean => text.split(',').every((item) => parseRoundTrip(item) !== null),
-    expected: `measured, or round trips of ${ROUND_TRIP_BOUNDS_MS.min}ms to ${ROUND_TRIP_BOUNDS_MS.max}ms between two regions, such as site-a:site-b:30ms,site-a:east-us:8ms`,
-    option: 'round-trips',
-    label: 'Round trips between regions',
-    description: 'Custom round-trip times, which override the measured values.',
-    added: { version: 4 },
-  },
-} as const satisfies Readonly<Record<string, FieldDefinition>>;
+/** The values of the region settings that name no region and no round trip. */
+export const UNSET_REGIONS = { regions: 'none', clientRegions: 'same', roundTrips: 'measured' } as const;
 
 /** The settings that determine link delays. */
-export type LinkDelayConfig = Pick<WorldConfig, 'delayMicros' | keyof typeof REGION_FIELDS>;
+export type LinkDelayConfig = Pick<WorldConfig, 'delayMicros' | keyof typeof UNSET_REGIONS>;
 
-const NONE = REGION_FIELDS.regions.initial;
-
-export const hasRegions = ({ regions }: LinkDelayConfig): boolean => regions !== NONE;
+export const hasRegions = ({ regions }: LinkDelayConfig): boolean => regions !== UNSET_REGIONS.regions;
 
 /** The regions of the nodes and clients, and the round-trip times between regions, parsed from the settings. */
 export interface RegionPlacement {
@@ -109,8 +70,8 @@ const placements = new WeakMap<LinkDelayConfig, RegionPlacement>();
 export function regionPlacementOf(config: LinkDelayConfig): RegionPlacement {
   const cached = placements.get(config);
   if (cached !== undefined) return cached;
-  const list = (field: keyof typeof REGION_FIELDS): readonly string[] | undefined =>
-    hasRegions(config) && config[field] !== REGION_FIELDS[field].initial ? config[field]?.split(',') : undefined;
+  const list = (field: keyof typeof UNSET_REGIONS): readonly string[] | undefined =>
+    hasRegions(config) && config[field] !== UNSET_REGIONS[field] ? config[field]?.split(',') : undefined;
   const nodes = list('regions') ?? [];
   const placement = {
     nodes,

@@ -13,7 +13,7 @@ import {
   type ConfigFieldSpec,
 } from './field-spec.ts';
 import { MAX_INITIAL_NODES, MAX_TOTAL_NODES, MAX_WINDOW } from './node-limits.ts';
-import { REGION_FIELDS } from '../cluster/regions.ts';
+import { REGION_FIELDS } from './region-fields.ts';
 import { DEFAULT_PROTOCOL, PROTOCOL_NAMES } from '../protocol/protocol-registry.ts';
 
 const CLUSTER_FIELDS = fieldGroup('cluster', {
