@@ -100,7 +100,8 @@ async function measureTurn({ page, worker }: BenchSite, params: BenchParams): Pr
   const engineParams = { rounds: Math.min(params.rounds + 1, 8), seeks: limitSamples(SEEKS, params), config: BENCH_CONFIG };
   const measureEngine = (script: string): Promise<EngineBenchResult> =>
     page.evaluate((a) => bench.engine(a.script, a.rounds, a.seeks, a.config), { ...engineParams, script });
-  const standalone = await page.evaluate((a) => bench.sections(a), params);
+  const { events, rounds, samples } = params;
+  const standalone = await page.evaluate((a) => bench.sections(a), { events, rounds, samples });
   const turn = { standalone, inMemory: await measureEngine(MEMORY_WORKER), inStore: await measureEngine(worker) };
   if (turn.inStore.kind !== 'indexeddb') throw new Error('The worker could not use IndexedDB.');
   return turn;
