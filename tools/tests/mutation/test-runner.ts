@@ -38,11 +38,12 @@ export async function startMutantTestRunner(): Promise<MutantTestRunner> {
   const baselineMicros = new Map<TestSuite, number>();
   const load = (id: string): string | null => (active && id === moduleIdOf(active) ? applyMutant(readFileSync(id, 'utf8'), active) : null);
   const vitest = await createVitest(
-    'test',
     {
       config: false,
       watch: false,
       cache: false,
+      // This cache identifies a module by its file, so it would return the original in place of the mutant.
+      fsModuleCache: false,
       pool: 'threads',
       maxWorkers: 1,
       isolate: false,
