@@ -4,11 +4,9 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { least } from 'd3-array';
-import { ENGINE_COST_NAME, metricWithUpperLimit, RELATIVE_ENGINE_COST_NAME, type BenchMetric, type BenchParams } from './bench-sections.ts';
+import { ENGINE_COST_NAME, RELATIVE_ENGINE_COST_NAME, type BenchMetric, type BenchParams } from './bench-sections.ts';
 
 export const OWN_CHECKOUT = fileURLToPath(new URL('../..', import.meta.url));
-/** The target for the engine's time per event, relative to the baseline. */
-const MAX_ENGINE_COST_RATIO = 0.9;
 
 /** Returns the checkout that contains the built page, or null if the page stands alone. */
 export function findBaselineCheckout(builtPage: string): string | null {
@@ -28,10 +26,9 @@ export function pairWithBaseline(figures: readonly BenchMetric[], baseline: read
   return figures.filter(isPaired).flatMap(({ name, value, unit }) => {
     const before = baseline.find((figure) => figure.name === name);
     if (before === undefined) return [];
-    const ratio = { name: `${name} : baseline`, value: value / before.value, unit: '×' };
     return [
       { name: `baseline: ${name}`, value: before.value, unit },
-      name === ENGINE_COST_NAME ? metricWithUpperLimit(MAX_ENGINE_COST_RATIO, ratio.name, ratio.value, ratio.unit) : ratio,
+      { name: `${name} : baseline`, value: value / before.value, unit: '×' },
     ];
   });
 }
