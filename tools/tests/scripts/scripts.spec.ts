@@ -100,10 +100,10 @@ test.describe('serving and building', () => {
     testJob(name, 'serves a page on which Next works', async (script, browser) => {
       const page = await browser.newPage({ reducedMotion: 'reduce' }); // Otherwise the story moves on by itself.
       await page.goto(await script.serve());
-      const step = page.locator('[aria-current=step]');
-      const firstStep = await step.getAttribute('title');
+      const headline = page.getByRole('region', { name: 'Explanation' }).getByRole('heading');
+      const firstStep = await headline.innerText();
       await page.getByRole('button', { name: 'Next', exact: true }).click();
-      await expect(step).not.toHaveAttribute('title', firstStep!);
+      await expect(headline).not.toHaveText(firstStep);
       await page.close();
     });
 
