@@ -49,7 +49,7 @@ export function parseRoundTrip(text: string): RoundTrip | null {
   return fits ? { a, b, micros: ms(millis) } : null;
 }
 
-/** The values of the region settings that name no region and no round trip. */
+/** The defaults of the region settings. Each is a keyword that stands in place of the setting's comma-separated list. */
 export const UNSET_REGIONS = { regions: 'none', clientRegions: 'same', roundTrips: 'measured' } as const;
 
 /** The settings that determine link delays. */

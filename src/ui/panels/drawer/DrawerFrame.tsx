@@ -10,7 +10,7 @@ import { captureFocusChain, restoreFocus } from '../../kit/focus.ts';
 import { featureRegistry, type DrawerName } from '../../state/feature-registry.ts';
 import { listDrawerTabs } from './drawer-groups.ts';
 import './drawer.css';
-import { describeRequirement, useDrawerRequests } from '../../state/controls/commands.ts';
+import { describeRequirement, useDrawerRequestCount } from '../../state/controls/commands.ts';
 import { modeSupports } from '../../../core/sim/protocol/mode.ts';
 import { useMode } from '../../state/engine/run-mode.ts';
 
@@ -61,7 +61,7 @@ export function DrawerFrame({ name, isSheet, isRestored }: DrawerFrameProps) {
 /** Moves focus into the drawer when it opens, and restores focus when it closes. */
 function useDrawerFocus(name: DrawerName, isRestored: boolean): RefObject<HTMLElement | null> {
   const ref = useRef<HTMLElement>(null);
-  const requests = useDrawerRequests();
+  const requestCount = useDrawerRequestCount();
   useLayoutEffect(() => {
     const frame = ref.current!;
     const from = captureFocusChain(frame);
@@ -71,8 +71,8 @@ function useDrawerFocus(name: DrawerName, isRestored: boolean): RefObject<HTMLEl
   }, []);
   useLayoutEffect(() => {
     // Switching drawers with the drawer's own tabs leaves focus on the tabs.
-    if ((isRestored && requests === 0) || ref.current!.contains(document.activeElement)) return;
+    if ((isRestored && requestCount === 0) || ref.current!.contains(document.activeElement)) return;
     ref.current!.querySelector<HTMLElement>('.drawer-body')!.focus();
-  }, [name, isRestored, requests]);
+  }, [name, isRestored, requestCount]);
   return ref;
 }

@@ -99,12 +99,12 @@ export const opensDrawer = (drawer: DrawerName): Pick<AppCommand, 'drawer' | 'ru
   drawer,
   run() {
     openDrawer(drawer);
-    useDrawerRequests.setState((count) => count + 1);
+    useDrawerRequestCount.setState((count) => count + 1);
   },
 });
 
 /** Counts the commands that have opened a drawer, so that a drawer that was already open takes the focus too. */
-export const useDrawerRequests = create<number>()(() => 0);
+export const useDrawerRequestCount = create<number>()(() => 0);
 
 /** Returns the commands of a menu in their order, grouped into sections. */
 export function listMenuSections(name: MenuName): readonly (readonly CommandId[])[] {
