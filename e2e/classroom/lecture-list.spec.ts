@@ -105,11 +105,4 @@ test('the list shows where a part starts, and all steps of an overload', async (
   const steps = await openScenarioForLecture(lab, 'Overload, group commit and lost writes');
   await addRunToLecture(lab, CLASS_TITLE, { isFirst: true });
   await expect(steps).toContainText(/becomes the leader.*Start of the part.*The queue grows/);
-
-  await test.step('a click on the open scenario keeps the run, which is a part', async () => {
-    const { id, title } = await lab.run();
-    await openScenarioForLecture(lab, title);
-    await expect(steps).toContainText('Start of the part');
-    expect((await lab.run()).id).toBe(id);
-  });
 });

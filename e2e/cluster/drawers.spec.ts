@@ -30,6 +30,16 @@ test('Scenarios: ten are shown, the fold has the others, and one from each group
     });
 });
 
+test('Scenarios: the open scenario’s card is plain text, and keeps the focus', async ({ lab, page }) => {
+  await lab.openPaused();
+  const drawer = await lab.openDrawer('Scenarios');
+  const title = 'A new leader finds four cases';
+  const card = drawer.locator('.kit-list-card').filter({ has: page.getByText(title, { exact: true }) });
+  await card.getByRole('button').press('Enter');
+  await expect(card.getByRole('button')).toHaveText([/Play the run/, 'Start over']);
+  await expect(card).toBeFocused();
+});
+
 test('Events: can be filtered by text, and link to their causes', { tag: ['@shared', '@ci'] }, async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   await page.keyboard.press('x');

@@ -55,7 +55,8 @@ interface ListCardProps {
   /** Shows the card as a plain row, with the description as its tooltip. */
   readonly isCompact?: boolean;
   readonly isCurrent?: boolean;
-  readonly onOpen: () => void;
+  /** Without it, the title and the description are plain text. */
+  readonly onOpen: (() => void) | undefined;
   /** Further text and actions, below the button. */
   readonly children?: ReactNode;
 }
@@ -63,27 +64,37 @@ interface ListCardProps {
 /** A list item that opens something: a scenario, a lesson, an exercise or a tool. */
 export function ListCard({ title, label, description, status, isCompact = false, isCurrent = false, onOpen, children }: ListCardProps) {
   const id = useId();
+  const text = (
+    <>
+      <span className="kit-list-card-title">
+        <span>{title}</span>
+        <span id={`${id}-status`} className="kit-list-card-status">
+          {status}
+        </span>
+      </span>
+      <span id={`${id}-description`} className="kit-sentence" hidden={isCompact || description === ''}>
+        {description}
+      </span>
+    </>
+  );
   return (
-    <li className="kit-list-card" data-current={isCurrent || undefined} data-compact={isCompact || undefined}>
-      <button
-        type="button"
-        className="kit-list-card-button"
-        aria-label={label ?? title}
-        aria-describedby={`${id}-status ${id}-description`}
-        aria-current={isCurrent}
-        title={isCompact ? description : undefined}
-        onClick={onOpen}
-      >
-        <span className="kit-list-card-title">
-          <span>{title}</span>
-          <span id={`${id}-status`} className="kit-list-card-status">
-            {status}
-          </span>
-        </span>
-        <span id={`${id}-description`} className="kit-sentence" hidden={isCompact || description === ''}>
-          {description}
-        </span>
-      </button>
+    // The card takes the focus if its button becomes plain text.
+    <li className="kit-list-card" data-current={isCurrent || undefined} data-compact={isCompact || undefined} tabIndex={-1}>
+      {onOpen === undefined ? (
+        <div className="kit-list-card-text">{text}</div>
+      ) : (
+        <button
+          type="button"
+          className="kit-list-card-button"
+          aria-label={label ?? title}
+          aria-describedby={`${id}-status ${id}-description`}
+          aria-current={isCurrent}
+          title={isCompact ? description : undefined}
+          onClick={onOpen}
+        >
+          {text}
+        </button>
+      )}
       {children}
     </li>
   );

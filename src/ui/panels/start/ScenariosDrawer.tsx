@@ -10,7 +10,7 @@ import { openDialog } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { TextField } from '../../kit/Field.tsx';
-import { closeDrawerOnPhone } from '../../kit/layout-mode.ts';
+import { closeDrawerOnPhone, useLayoutMode } from '../../kit/layout-mode.ts';
 import { ListCard, TextList } from '../../kit/Lists.tsx';
 import { Status } from '../../kit/Status.tsx';
 import {
@@ -117,6 +117,8 @@ function ScenarioRow({ scenario, current, showDescription }: ScenarioRowProps) {
     const opened = await openBuiltInScenario(scenario);
     if (opened.ok) closeDrawerOnPhone();
   };
+  // On a phone, the drawer covers the open scenario, so a tap on its card closes the drawer.
+  const showOpenScenario = useLayoutMode() === 'phone' ? closeDrawerOnPhone : undefined;
   const { title, description } = describeBuiltInScenario(scenario);
   return (
     <ListCard
@@ -125,7 +127,7 @@ function ScenarioRow({ scenario, current, showDescription }: ScenarioRowProps) {
       status={current ? <span className="kit-current-badge">open</span> : FEATURED_SUBJECTS.get(scenario.id)}
       isCompact={!current && !showDescription}
       isCurrent={current}
-      onOpen={current ? closeDrawerOnPhone : () => void open()}
+      onOpen={current ? showOpenScenario : () => void open()}
     >
       {current && <OpenScenarioDetails scenario={scenario} onRestart={() => void open()} />}
     </ListCard>
