@@ -1,27 +1,18 @@
 // Opens the page in a new profile, and returns what one action of the user has cost.
 import { join } from 'node:path';
 import type { Browser, Page } from '@playwright/test';
-import { max, sum } from 'd3-array';
+import { sum } from 'd3-array';
 import type {} from '../../../src/app/console.ts';
 import { serveFolder } from '../../../src/cli/static-server.ts';
 import { findBrowser } from '../../setup/browser.mjs';
 import { withServedPage } from '../bench-site.ts';
+import { findLongestTaskMillis, type TraceEvent } from './longest-task.ts';
 import type { CallContext, Cost } from './timed-call.ts';
 
 export interface PageAction {
   /** Brings the page to the state before the action. It is not measured. */
   readonly prepare?: (page: Page, context: CallContext) => Promise<unknown>;
   readonly act: (page: Page, context: CallContext) => Promise<unknown>;
-}
-
-/** The fields of Chromium's trace format that are read here. */
-interface TraceEvent {
-  readonly name: string;
-  readonly pid: number;
-  readonly tid: number;
-  /** The thread's CPU time in microseconds, which other processes on the machine do not prolong. */
-  readonly tdur?: number;
-  readonly args?: { readonly name?: string };
 }
 
 const EXPORT_TIMEOUT_MS = 600_000;
@@ -60,13 +51,4 @@ async function readCpuSeconds(browser: Browser): Promise<number> {
   const { processInfo } = await session.send('SystemInfo.getProcessInfo');
   await session.detach();
   return sum(processInfo, ({ cpuTime }) => cpuTime);
-}
-
-function findLongestTaskMillis(events: readonly TraceEvent[]): number {
-  const threadOf = ({ pid, tid }: TraceEvent): string => `${pid} ${tid}`;
-  const mainThreads = new Set(events.filter(({ name, args }) => name === 'thread_name' && args?.name === 'CrRendererMain').map(threadOf));
-  const tasks = events.filter((event) => event.name.endsWith('RunTask') && mainThreads.has(threadOf(event)));
-  const micros = max(tasks, ({ tdur }) => tdur);
-  if (micros === undefined) throw new Error('The trace has no task of the main thread.');
-  return micros / 1000;
 }

@@ -1,7 +1,7 @@
 // The rows for the page: its exports, and the dialogs that do the most on the main thread. Each takes a user's way through the page.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { dropFiles } from '../../../e2e/support/drop-files.ts';
 import { writeInputsOf } from './inputs.ts';
 import { measurePage, waitForDownload, type PageAction } from './measure-page.ts';
@@ -23,10 +23,13 @@ async function search(page: Page, query: string): Promise<void> {
   await page.getByRole('dialog').getByRole('combobox').fill(query);
 }
 
+const locateCommand = (page: Page, title: string): Locator =>
+  page.locator('[role=option][data-kind=Command] .palette-title').getByText(title).first();
+
 /** Search finds a command in every version, whatever its menu is. */
 async function runCommand(page: Page, title: string): Promise<void> {
   await search(page, title);
-  await page.locator('[role=option][data-kind=Command] .palette-title').getByText(title).first().click();
+  await locateCommand(page, title).click();
   await page.getByRole('dialog', { name: 'Command palette' }).waitFor({ state: 'detached' });
 }
 
@@ -35,11 +38,16 @@ async function readInput(name: string, context: CallContext): Promise<string> {
   return readFileSync(join(context.folder, name), 'utf8');
 }
 
-/** Drops a run or a lesson on the page, and waits until its run is open. */
+/** Drops a run or a lesson on the page, and waits until its run is open. Rejects with the page's error if it refuses the file. */
 async function openInput(page: Page, name: string, context: CallContext): Promise<void> {
   const before = await page.evaluate(() => window.synod.run()?.id);
   await dropFiles(page, [[name, await readInput(name, context)]]);
-  await page.waitForFunction((id) => window.synod.run()?.id !== id, before);
+  const ended = await page.waitForFunction(
+    (id) => window.synod.run()?.id !== id || document.querySelector('.kit-notice[data-tone=error]')?.textContent,
+    before,
+  );
+  const outcome = await ended.jsonValue();
+  if (typeof outcome === 'string') throw new Error(outcome);
   await page.evaluate(() => window.synod.pause());
 }
 
@@ -106,11 +114,20 @@ const MARK_ANSWERS: PageAction = {
   },
 };
 
+const PRESENT_COMMAND = 'Present on this screen';
+
+/** The search is not measured, because it has its own row. */
 const PRESENT_LESSON: PageAction = {
-  prepare: (page, context) => openInput(page, 'lesson.md', context),
+  async prepare(page, context) {
+    await openInput(page, 'lesson.md', context);
+    await search(page, PRESENT_COMMAND);
+    await locateCommand(page, PRESENT_COMMAND).waitFor();
+  },
   async act(page) {
-    await runCommand(page, 'Present on this screen');
-    await page.locator('.hall-sentence').waitFor();
+    await locateCommand(page, PRESENT_COMMAND).click();
+    // The audience view appears earlier, while the lesson's run is still being prepared.
+    await page.waitForFunction(() => window.synod.run()!.bookmarks.length > 0);
+    await page.locator('.hall-sentence', { hasText: /^Start$/ }).waitFor();
   },
 };
 

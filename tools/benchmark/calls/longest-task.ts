@@ -1,0 +1,34 @@
+// Finds the longest task of the page's main thread in a trace of Chromium.
+import { max, sort } from 'd3-array';
+
+/** The fields of Chromium's trace format that are read here. */
+export interface TraceEvent {
+  readonly name: string;
+  readonly pid: number;
+  readonly tid: number;
+  /** The start in microseconds. */
+  readonly ts: number;
+  /** The thread's CPU time in microseconds, which other processes on the machine do not prolong. */
+  readonly tdur?: number;
+  readonly args?: { readonly name?: string };
+}
+
+/** Chromium traces the promise callbacks that follow a task as a separate event. They block the thread too, so they count toward the task. */
+const MICROTASKS = 'BlinkScheduler_PerformMicrotaskCheckpoint';
+
+const threadOf = ({ pid, tid }: TraceEvent): string => `${pid} ${tid}`;
+
+export function findLongestTaskMillis(events: readonly TraceEvent[]): number {
+  const mainThreads = events.filter(({ name, args }) => name === 'thread_name' && args?.name === 'CrRendererMain').map(threadOf);
+  const micros = max(mainThreads.flatMap((thread) => listTaskMicros(events.filter((event) => threadOf(event) === thread))));
+  if (micros === undefined) throw new Error('The trace has no task of the main thread.');
+  return micros / 1000;
+}
+
+function listTaskMicros(eventsOfThread: readonly TraceEvent[]): number[] {
+  const tasks: number[] = [];
+  for (const { name, tdur = 0 } of sort(eventsOfThread, ({ ts }) => ts))
+    if (name.endsWith('RunTask')) tasks.push(tdur);
+    else if (name === MICROTASKS) tasks.push((tasks.pop() ?? 0) + tdur);
+  return tasks;
+}
