@@ -20,6 +20,7 @@ import {
 import type { ExportedFile, LectureSource, VideoExportJob } from './export-types.ts';
 import { makeGifEncoder } from './gif.ts';
 import { describePauses, listPauses, seekToPause } from './lecture-pauses.ts';
+import { PictureMerger } from './picture-merger.ts';
 import { generateTimeLapse, timeLapseSeconds } from './time-lapse.ts';
 import { compareStepPositions, type StepPosition } from '../../../core/view/board/step.ts';
 
@@ -39,12 +40,16 @@ async function startVideo(job: VideoExportJob): Promise<VideoWriter> {
   // H.264 requires an even height.
   const { canvas, context } = makeCanvas(job.width, 2 * Math.round((SLIDE_SIZE.height * scale) / 2));
   const encoder = job.as === 'gif' ? makeGifEncoder(canvas, job) : await (await import('./video.ts')).makeVideoEncoder(canvas, job);
+  const pictures = new PictureMerger((image, seconds) => {
+    paintImage(context, image, scale);
+    return encoder.add(seconds);
+  });
   return {
-    add(frame: Frame, shown: LectureSlideContent, options: BoardOptions, seconds: number): Promise<void> {
-      paintImage(context, drawLectureSlide(frame, shown, { theme: job.theme, ...options }), scale);
-      return encoder.add(seconds);
+    add: (frame, shown, options, seconds) => pictures.add(drawLectureSlide(frame, shown, { theme: job.theme, ...options }), seconds),
+    async end(note: string): Promise<ExportedFile> {
+      await pictures.flush();
+      return { file: await encoder.end(), extension: `.${job.as}`, note };
     },
-    end: async (note: string): Promise<ExportedFile> => ({ file: await encoder.end(), extension: `.${job.as}`, note }),
   };
 }
 
