@@ -1,6 +1,6 @@
 // The core path in the guided view: the student causes each lesson's fault, and finishes a lesson before its optional steps.
 import '../../src/protocols/register/all.ts';
-import { getCourseLesson } from '../../src/addons/classroom/lessons/model/course-testing.ts';
+import { getBuiltInLesson } from '../../src/addons/classroom/lessons/model/built-in-lessons.ts';
 import { stepUntilVisible } from '../support/lesson-steps.ts';
 import { expect, test } from '../support/new-user.ts';
 
@@ -22,7 +22,7 @@ for (const { id, step, target, action } of TURNS)
     await expect(caption.getByRole('heading', { name: action })).toBeFocused();
     await page.locator(target).click();
     await page.getByRole('menuitem', { name: action }).first().click();
-    await stepUntilVisible(page.getByRole('heading', { name: getCourseLesson(id).stops[step]!.title, exact: true }));
+    await stepUntilVisible(page.getByRole('heading', { name: getBuiltInLesson(id).stops[step]!.title, exact: true }));
     await expect(lab.button('Back to the lesson')).toHaveCount(0);
   });
 

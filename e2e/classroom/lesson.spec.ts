@@ -1,21 +1,21 @@
 // Completes the first three lessons, "The leader dies" (with off-script actions), and "The phantom write", which violates an invariant on
 // purpose.
 import '../../src/protocols/register/all.ts';
-import { getCourseLesson } from '../../src/addons/classroom/lessons/model/course-testing.ts';
-import { LESSONS, inlineToPlainText, type Lesson, type LessonQuestion } from '../../src/addons/classroom/lessons/model/index.ts';
+import { getBuiltInLesson } from '../../src/addons/classroom/lessons/model/built-in-lessons.ts';
+import { listBuiltInLessons, inlineToPlainText, type Lesson, type LessonQuestion } from '../../src/addons/classroom/lessons/model/index.ts';
 import { simulateToLessonStop } from '../../src/addons/classroom/lessons/model/testing.ts';
 import { expect, test, type LabPage } from '../support/lab.ts';
 import { beginLesson, answerLessonStop, stepUntilVisible } from '../support/lesson-steps.ts';
 import type { Locator } from '@playwright/test';
 
-const lesson = getCourseLesson('leader-dies');
+const lesson = getBuiltInLesson('leader-dies');
 
-const phantom = getCourseLesson('phantom');
+const phantom = getBuiltInLesson('phantom');
 
 /** This lesson's steps wait for conditions that hold only briefly (`candidacy` and `election`). */
-const stability = getCourseLesson('stability');
+const stability = getBuiltInLesson('stability');
 
-const FIRST_THREE = LESSONS.slice(0, 3);
+const FIRST_THREE = listBuiltInLessons().slice(0, 3);
 
 test('a beginner takes the first three lessons and is asked missed questions again', async ({ lab, page }) => {
   await lab.open();
@@ -31,8 +31,8 @@ test('a beginner takes the first three lessons and is asked missed questions aga
       await expect(player).toContainText(`You answered ${right ? questionCount : 0} of ${questionCount} correctly.`);
       if (n === 1) await answerReviewQuestions(player, [missed, false], [FIRST_THREE[0]!.reviewQuestions![1]!, true]);
       if (n === 2) await answerReviewQuestions(player, [missed, true], [FIRST_THREE[1]!.reviewQuestions![0]!, true]);
-      await expect(player.getByRole('button', { name: `Next: ${LESSONS[n + 1]!.title}` })).toBeInViewport();
-      if (n < 2) await player.getByRole('button', { name: `Next: ${LESSONS[n + 1]!.title}` }).click();
+      await expect(player.getByRole('button', { name: `Next: ${listBuiltInLessons()[n + 1]!.title}` })).toBeInViewport();
+      if (n < 2) await player.getByRole('button', { name: `Next: ${listBuiltInLessons()[n + 1]!.title}` }).click();
     });
   await player.getByRole('button', { name: 'Explore this cluster' }).click();
   await expect(player).toHaveCount(0);

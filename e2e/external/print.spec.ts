@@ -11,7 +11,7 @@ import { toLatex } from '../../src/core/print/to-latex.ts';
 import { drawRunFigure } from '../../src/core/print/run-figure.ts';
 import { toTikz } from '../../src/core/print/to-tikz.ts';
 import { listWorksheetQuestions } from '../../src/addons/classroom/handouts/model/worksheet.ts';
-import { LESSONS } from '../../src/addons/classroom/lessons/model/index.ts';
+import { listBuiltInLessons } from '../../src/addons/classroom/lessons/model/index.ts';
 import { writeDocumentPdf } from '../../src/runtime/pdf/document-pdf.ts';
 import { makeRunCursor } from '../../src/runtime/traces/run-walker.ts';
 import { compileLatex, readPdfPages } from './print-tools.ts';
@@ -132,7 +132,11 @@ for (const format of ['pdf', 'latex'])
     test(`worksheets as ${format} on ${paper} have several whole questions on a page, in order`, () => {
       const pages = readWorksheetPages(format, ['--paper', paper]);
       const numbers = pages.map((page) => Array.from(page.matchAll(/Question (\d+)/g), ([, number]) => Number(number)));
-      expect(numbers.flat()).toEqual(LESSONS.flatMap(listWorksheetQuestions).map(({ number }) => number));
+      expect(numbers.flat()).toEqual(
+        listBuiltInLessons()
+          .flatMap(listWorksheetQuestions)
+          .map(({ number }) => number),
+      );
       expect(pages.map((page) => page.split('Reason:').length - 1)).toEqual(numbers.map((onPage) => onPage.length));
       const isLastOfLesson = (page: number): boolean => (numbers[page + 1]?.[0] ?? 1) === 1;
       expect(numbers.filter((onPage, page) => onPage.length < 2 && !isLastOfLesson(page))).toEqual([]);

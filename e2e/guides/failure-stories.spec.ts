@@ -1,6 +1,6 @@
 import '../../src/protocols/register/all.ts';
 import { readFile } from 'node:fs/promises';
-import { getCourseLesson } from '../../src/addons/classroom/lessons/model/course-testing.ts';
+import { getBuiltInLesson } from '../../src/addons/classroom/lessons/model/built-in-lessons.ts';
 import { dropFiles } from '../support/drop-files.ts';
 import { waitForFirstLessonStop } from '../support/lesson-steps.ts';
 import { expect, test } from '../support/new-user.ts';
@@ -29,5 +29,5 @@ test('the phantom write is shown as a failure, with its fix, as a test scenario 
   await expect(status).toContainText('Broken on purpose');
 
   await page.goto('#lesson=phantom');
-  await waitForFirstLessonStop(lab, getCourseLesson('phantom'));
+  await waitForFirstLessonStop(lab, getBuiltInLesson('phantom'));
 });

@@ -3,13 +3,13 @@ import '../../src/protocols/register/all.ts';
 import { titleToUrlSlug } from '../../src/base/slug.ts';
 import { BUILT_IN_SCENARIOS } from '../../src/core/scenario/built-in-scenarios.ts';
 import { BUILT_IN_ASSIGNMENTS } from '../../src/addons/classroom/homework/model/assignments.ts';
-import { getCourseLesson } from '../../src/addons/classroom/lessons/model/course-testing.ts';
+import { getBuiltInLesson } from '../../src/addons/classroom/lessons/model/built-in-lessons.ts';
 import { inlineToPlainText } from '../../src/addons/classroom/lessons/model/index.ts';
 import { expect, HEALTHY_SCENARIO, LabPage, test } from '../support/lab.ts';
 import { beginLesson, stepUntilVisible } from '../support/lesson-steps.ts';
 import type { Locator, Page } from '@playwright/test';
 
-const lesson = getCourseLesson('leader-dies');
+const lesson = getBuiltInLesson('leader-dies');
 
 const stepHeading = (page: Page, index: number): Locator =>
   page.locator('[data-part="lesson"]').getByRole('heading', { name: inlineToPlainText(lesson.stops[index]!.title) });

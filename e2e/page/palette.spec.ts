@@ -1,11 +1,11 @@
 // The command palette and the user guide.
 import '../../src/protocols/register/all.ts';
-import { getCourseLesson } from '../../src/addons/classroom/lessons/model/course-testing.ts';
+import { getBuiltInLesson } from '../../src/addons/classroom/lessons/model/built-in-lessons.ts';
 import { findAxeViolations } from '../../tools/tests/axe.ts';
 import { waitForStablePage } from '../../tools/tests/screenshots/settle.ts';
 import { HEALTHY_SCENARIO, expect, test, type LabPage } from '../support/lab.ts';
 
-const LESSON_TITLE = getCourseLesson('ballots').title;
+const LESSON_TITLE = getBuiltInLesson('ballots').title;
 
 async function choose({ page }: LabPage, query: string): Promise<void> {
   await page.keyboard.press('Control+k');

@@ -1,6 +1,6 @@
 // Screen reader support: roles, names, focus and announcements, by keyboard alone.
 import '../../src/protocols/register/all.ts';
-import { LESSONS, inlineToPlainText, type Lesson, type LessonQuestion } from '../../src/addons/classroom/lessons/model/index.ts';
+import { listBuiltInLessons, inlineToPlainText, type Lesson, type LessonQuestion } from '../../src/addons/classroom/lessons/model/index.ts';
 import { turnOf } from '../../src/addons/classroom/lessons/model/lesson.ts';
 import { KeyboardPageDriver } from '../support/keyboard-user.ts';
 import { HEALTHY_SCENARIO, expect, test, type LabPage } from '../support/lab.ts';
@@ -13,7 +13,7 @@ test('a blind student finishes the first three lessons', async ({ lab, page }) =
   await lab.openPaused();
   const user = new KeyboardPageDriver(lab);
   await user.press(page.getByRole('button', { name: 'Start lesson 1' }));
-  for (const [n, lesson] of LESSONS.slice(0, 3).entries())
+  for (const [n, lesson] of listBuiltInLessons().slice(0, 3).entries())
     await test.step(lesson.title, async () => {
       for (const i of lesson.stops.keys()) await takeStop(page, user, lesson, i);
       const end = page.getByRole('region', { name: 'End of the lesson' });

@@ -1,6 +1,6 @@
 // Uses the page while an imitated browser translator replaces its text nodes. The imitation translates to uppercase.
 import '../../src/protocols/register/all.ts';
-import { getCourseLesson } from '../../src/addons/classroom/lessons/model/course-testing.ts';
+import { getBuiltInLesson } from '../../src/addons/classroom/lessons/model/built-in-lessons.ts';
 import { inlineToPlainText } from '../../src/addons/classroom/lessons/model/index.ts';
 import { translatePage } from '../../src/ui/jsx/translator-testing.ts';
 import { expect, test } from '../support/lab.ts';
@@ -36,7 +36,7 @@ test('a translated page keeps working, and its text stays current', { tag: '@ci'
   await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
   await expect(lab.leaderStatus()).not.toContainText(/n1/i);
 
-  const lesson = getCourseLesson('leader-dies');
+  const lesson = getBuiltInLesson('leader-dies');
   await page.evaluate((id) => (location.hash = `#lesson=${id}`), lesson.id);
   const player = page.locator('[data-part="lesson"]');
   await player.locator('.answer').first().click();

@@ -12,7 +12,7 @@ import type { BrowserContext } from '@playwright/test';
 import { formatDigest } from '../../src/base/digest.ts';
 import { Moment } from '../../src/core/history/moment.ts';
 import type { Run } from '../../src/core/history/run.ts';
-import { LESSONS, scenarioUpToLessonStop } from '../../src/addons/classroom/lessons/model/index.ts';
+import { listBuiltInLessons, scenarioUpToLessonStop } from '../../src/addons/classroom/lessons/model/index.ts';
 import { loadAndSetUpScenario } from '../../src/core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../src/core/scenario/built-in-scenarios.ts';
 import type { InputJournalEntry, RunHeader } from '../../src/core/sim/inputs.ts';
@@ -58,7 +58,8 @@ function recordScenario(text: string, untilMicros: number): RecordedTrace {
   return generate(makeRunAnnotations(title), header, journal, (m) => m.event >= startEvent && m.at >= untilMicros);
 }
 
-const recordLesson = (): RecordedTrace => recordScenario(scenarioUpToLessonStop(LESSONS[0]!, LESSONS[0]!.stops.length - 1), 0);
+const recordLesson = (): RecordedTrace =>
+  recordScenario(scenarioUpToLessonStop(listBuiltInLessons()[0]!, listBuiltInLessons()[0]!.stops.length - 1), 0);
 const world = (): RecordedTrace => recordScenario(BUILT_IN_SCENARIOS.find((w) => w.id === 'lossy')!.text, 3_000_000);
 
 function recordRandomRun(): RecordedTrace {

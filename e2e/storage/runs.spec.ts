@@ -2,11 +2,11 @@
 import '../../src/protocols/register/all.ts';
 import { readFile } from 'node:fs/promises';
 import { chromium } from '@playwright/test';
-import { getCourseLesson } from '../../src/addons/classroom/lessons/model/course-testing.ts';
+import { getBuiltInLesson } from '../../src/addons/classroom/lessons/model/built-in-lessons.ts';
 import { HEALTHY_SCENARIO, expect, LabPage, test, watchErrors } from '../support/lab.ts';
 import { APP_PORT, APP_BASE_PATH, CHROMIUM_OPTIONS } from '../playwright-config.ts';
 
-const stability = getCourseLesson('stability');
+const stability = getBuiltInLesson('stability');
 
 const OTHER_SCENARIO = HEALTHY_SCENARIO.replace('A calm cluster', 'Homework').replace('seed=3', 'seed=4');
 

@@ -2,7 +2,7 @@
 import '../../src/protocols/register/all.ts';
 import { readFile } from 'node:fs/promises';
 import type { Locator } from '@playwright/test';
-import { getCourseLesson } from '../../src/addons/classroom/lessons/model/course-testing.ts';
+import { getBuiltInLesson } from '../../src/addons/classroom/lessons/model/built-in-lessons.ts';
 import { dropFiles } from '../support/drop-files.ts';
 import { HEALTHY_SCENARIO, expect, LabPage, test } from '../support/lab.ts';
 import { beginLesson, answerLessonStop } from '../support/lesson-steps.ts';
@@ -49,7 +49,7 @@ test('a lesson and notes survive dropped files and a closed tab, and move to ano
 });
 
 test('restarting a lesson keeps a run with notes, and clearing the answers can be undone', async ({ lab }) => {
-  const lesson = getCourseLesson('one-log');
+  const lesson = getBuiltInLesson('one-log');
   const player = await beginLesson(lab, lesson);
   await answerLessonStop(player, lesson, 0, true);
   await expect(player).toContainText('step 2 of');

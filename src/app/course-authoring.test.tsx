@@ -13,7 +13,7 @@ import { engine } from '../ui/state/engine/engine-client.ts';
 import { chooseNotation } from '../ui/state/page/notation.ts';
 import { openTraceFile } from '../ui/state/runs/open-file.ts';
 import { chooseMenuEntry, closePage, currentFrame, openScenario, renderPage, runUntil, settle } from './page-testing.tsx';
-import { LESSONS } from '../addons/classroom/lessons/model/index.ts';
+import { listBuiltInLessons } from '../addons/classroom/lessons/model/index.ts';
 import { lastLessonStopInRun } from '../addons/classroom/lessons/model/stop-scenario.ts';
 import { findPresentedRun, openPresentedStop } from '../addons/classroom/lecture/state/lesson-lecture.ts';
 import { useRunState } from '../ui/state/engine/run-state.ts';
@@ -78,7 +78,7 @@ it('the lesson editor saves the notation, and declares it when the author types 
 });
 
 it('a presented lesson continues in the same lesson after its run is renamed', async () => {
-  const lesson = LESSONS.find((each) => lastLessonStopInRun(each, 0) < each.stops.length - 1)!;
+  const lesson = listBuiltInLessons().find((each) => lastLessonStopInRun(each, 0) < each.stops.length - 1)!;
   await openScenario('cluster 3');
   await act(() => openPresentedStop({ lesson, stop: 0 }, []));
   const run = useRunState.getState().run!;

@@ -4,7 +4,7 @@
 import { act, fireEvent, screen } from '@testing-library/react';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { endLecture, startLecture } from '../addons/classroom/lecture/state/lecture.ts';
-import { LESSONS } from '../addons/classroom/lessons/model/index.ts';
+import { listBuiltInLessons } from '../addons/classroom/lessons/model/index.ts';
 import { openLessonStop } from '../addons/classroom/lessons/state/player.ts';
 import { parseFragment } from '../base/index.ts';
 import { eachByTier } from '../base/tier-testing.ts';
@@ -179,7 +179,7 @@ describe('a presented lesson', () => {
   eachByTier(
     it,
     { slow: ([id]) => id === 'side-by-side' },
-    LESSONS.map((lesson) => [lesson.id, lesson] as const),
+    listBuiltInLessons().map((lesson) => [lesson.id, lesson] as const),
   )('shows every question of %s to the class', async (_, lesson) => {
     await act(() => openLessonStop(lesson, 0));
     await act(() => startLecture('one', null));

@@ -5,8 +5,9 @@ import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/re
 import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
 import { setCurrentNotation } from '../base/index.ts';
 import { COURSE_NOTATION } from '../base/notation/testing.ts';
-import { COURSE_QUESTIONS, findLessonsForQuestion, LESSONS } from '../addons/classroom/lessons/model/index.ts';
+import { COURSE_QUESTIONS, findLessonsForQuestion, getBuiltInLesson, listBuiltInLessons } from '../addons/classroom/lessons/model/index.ts';
 import { searchPalette } from './palette/search-palette.ts';
+import { loadCommandPalette } from './palette/CommandPalette.tsx';
 import { listPaletteEntries } from './palette/palette-entries.ts';
 import { featureRegistry } from '../ui/state/feature-registry.ts';
 import { endRunScope } from '../ui/state/runs/run-scope.ts';
@@ -113,13 +114,13 @@ describe('the palette’s entries', () => {
     ['do more nodes make it faster', 'phase-one', 'larger'],
     ['cluster size', 'phase-one', 'larger'],
   ])('for “%s” have the lesson %s at its step %s among the first five', (query, id, stopId) => {
-    const step = LESSONS.find((lesson) => lesson.id === id)!.stops.findIndex((stop) => stop.id === stopId) + 1;
+    const step = getBuiltInLesson(id).stops.findIndex((stop) => stop.id === stopId) + 1;
     const results = searchPalette(ENTRIES, query).results.slice(0, 5);
     expect(results.find(({ entry }) => entry.kind === 'Lesson' && entry.id === id)?.location).toContain(`Step ${step}:`);
   });
 
   it.each(COURSE_QUESTIONS)('for $ask have a lesson that teaches it among the first two', (question) => {
-    const lessons = findLessonsForQuestion(question, LESSONS).map(({ id }) => `Lesson ${id}`);
+    const lessons = findLessonsForQuestion(question, listBuiltInLessons()).map(({ id }) => `Lesson ${id}`);
     expect(findFirst(2, question.ask).filter((found) => lessons.includes(found))).not.toEqual([]);
   });
 
@@ -173,8 +174,20 @@ describe('the palette', { timeout: 60_000 }, () => {
     uninstall();
     const field = await screen.findByRole('combobox', {}, LOADING);
     fireEvent.change(field, { target: { value: query } });
+    await waitFor(() => expect(screen.queryByText('Searching…')).toBeNull(), LOADING);
     return field;
   }
+
+  it('runs the best match if Enter is pressed before the index is complete', async () => {
+    const Palette = await loadCommandPalette();
+    const { unmount } = render(<Palette />);
+    const field = screen.getByRole('combobox');
+    fireEvent.change(field, { target: { value: 'My runs' } });
+    expect([screen.queryByRole('option'), screen.queryByText('No results')]).toEqual([null, null]);
+    fireEvent.keyDown(field, { key: 'Enter' });
+    unmount();
+    await waitFor(() => expect(useUiState.getState().drawer).toBe('runs'));
+  });
 
   it('moves the active option with the arrow keys, and wraps around', async () => {
     const field = await searchFor('livelock');

@@ -1,6 +1,7 @@
 // Every position at which Next stops, including the substeps, can be left and found again.
 import { expect, it } from 'vitest';
 import { lessonToBookmarks } from '../addons/classroom/lessons/model/lesson-to-bookmarks.ts';
+import { drainGenerator } from '../core/history/searching.ts';
 import { parseLesson } from '../addons/classroom/lessons/model/parse-lesson.ts';
 import { formatFragment, makeRandomStream, parseFragment, pickRandom, randomBelow } from '../base/index.ts';
 import { propertySeeds } from '../base/seed-testing.ts';
@@ -53,5 +54,7 @@ eachByTier(
   for (const step of steps) await page.request('put-bookmark', { bookmark: makeStepBookmark(page.run.branches[0]!.id, step) });
   const file = { name: 'The lecture', text: (await page.request('save')).text };
   expect(readTraceOrThrow(file).run.bookmarks.map(positionOfStop)).toEqual(positions);
-  expect(lessonToBookmarks(parseLesson(traceToLessonText(file)).lesson!, 0).bookmarks.map(positionOfStop)).toEqual(positions);
+  expect(drainGenerator(lessonToBookmarks(parseLesson(traceToLessonText(file)).lesson!, 0)).bookmarks.map(positionOfStop)).toEqual(
+    positions,
+  );
 });

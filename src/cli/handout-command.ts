@@ -8,7 +8,7 @@ import { buildWorksheetDocument } from '../addons/classroom/handouts/model/works
 import type { Lesson } from '../addons/classroom/lessons/model/lesson.ts';
 import { parseLesson } from '../addons/classroom/lessons/model/parse-lesson.ts';
 import { describeVisibleNote } from '../addons/classroom/lessons/model/student-lesson.ts';
-import { LESSON_TEXTS } from '../addons/classroom/lessons/model/texts.ts';
+import { BUILT_IN_LESSON_IDS, findBuiltInLesson, listBuiltInLessons } from '../addons/classroom/lessons/model/built-in-lessons.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { UsageError } from './arguments.ts';
 import { EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';
@@ -28,7 +28,7 @@ export async function handoutCommand({ files, format, paper, onePerPage, out }: 
     const warning = handout.id === 'worksheet' ? findWorksheetWarning(loaded.at(-1)!) : null;
     if (warning !== null) printStderr(`${name}: warning: ${warning}`);
   }
-  const lessons = lessonNames.length === 0 ? await loadCourse() : loaded;
+  const lessons = lessonNames.length === 0 ? listBuiltInLessons() : loaded;
   if (format === 'pdf' || format === 'latex') {
     const document = { ...drainGenerator(buildWorksheetDocument(lessons, { onePerPage })), paper };
     await writeOutput(out, [format === 'latex' ? toLatex(document) : await (await import('./pdf.ts')).createDocumentPdf(document)]);
@@ -36,15 +36,11 @@ export async function handoutCommand({ files, format, paper, onePerPage, out }: 
   return EXIT_CODES.success;
 }
 
-/** Importing the course parses all of its lessons. */
-const loadCourse = async (): Promise<readonly Lesson[]> => (await import('../addons/classroom/lessons/model/index.ts')).LESSONS;
-
 async function loadLessonByName(name: string, isForStudents: boolean): Promise<Lesson> {
-  if (LESSON_TEXTS.has(name)) return (await loadCourse()).find((l) => l.id === name)!;
+  const builtIn = findBuiltInLesson(name);
+  if (builtIn !== undefined) return builtIn;
   if (name !== '-' && !existsSync(name))
-    throw new UserFacingError(
-      `${name} is not a lesson; expected a lesson file, or one of ${(await loadCourse()).map((l) => l.id).join(', ')}.`,
-    );
+    throw new UserFacingError(`${name} is not a lesson; expected a lesson file, or one of ${BUILT_IN_LESSON_IDS.join(', ')}.`);
   const text = readInputText(name);
   const read = parseLesson(text);
   if (read.lesson === null) rejectWrongKind(name, text, ['lesson']);

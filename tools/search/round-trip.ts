@@ -9,7 +9,7 @@ import { drainGenerator } from '../../src/core/history/searching.ts';
 import type { Run } from '../../src/core/history/run.ts';
 import type { TimelineObserver } from '../../src/core/history/timeline-options.ts';
 import { Timeline } from '../../src/core/history/timeline.ts';
-import { LESSONS, lastLessonStopPerRun, scenarioUpToLessonStop } from '../../src/addons/classroom/lessons/model/index.ts';
+import { listBuiltInLessons, lastLessonStopPerRun, scenarioUpToLessonStop } from '../../src/addons/classroom/lessons/model/index.ts';
 import { loadAndSetUpScenario } from '../../src/core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../src/core/scenario/built-in-scenarios.ts';
 import type { InputJournalEntry, RunHeader } from '../../src/core/sim/inputs.ts';
@@ -49,7 +49,7 @@ export const ROUND_TRIP_SCENARIOS: readonly {
     name: `world ${w.id}`,
     scenario: w.text,
   })),
-  ...LESSONS.flatMap((l) =>
+  ...listBuiltInLessons().flatMap((l) =>
     lastLessonStopPerRun(l).map((last, run) => ({
       name: `lesson ${l.title}${run === 0 ? '' : `, run ${run + 1}`}`,
       scenario: scenarioUpToLessonStop(l, last),

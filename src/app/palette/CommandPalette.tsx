@@ -17,13 +17,16 @@ import { listPaletteEntries, type PaletteEntry } from './palette-entries.ts';
 import { searchPalette, startIndexing, type PaletteResult, type PaletteResults } from './search-palette.ts';
 import { hideTooltip } from '../../ui/kit/Tooltip.tsx';
 import { notateForOtherRun } from '../../ui/state/page/other-run-notation.ts';
+import { loadBuiltInLessons } from '../../addons/classroom/lessons/state/load-built-in-lessons.ts';
 import '../../ui/kit/dialog.css';
 import './palette.css';
 
 const PAGE_SIZE = 6;
 const MOVE_BY_KEY: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1, PageDown: PAGE_SIZE, PageUp: -PAGE_SIZE };
 
-export function CommandPalette(): ReactNode {
+export const loadCommandPalette = (): Promise<typeof CommandPalette> => loadBuiltInLessons().then(() => CommandPalette);
+
+function CommandPalette(): ReactNode {
   useEffect(hideTooltip, []);
   const [returnFocus] = useState(() => captureFocusChain(document.body));
   const chosen = useRef<PaletteResult | null>(null);
@@ -56,21 +59,25 @@ function PaletteSearch({ onChoose }: { readonly onChoose: (result: PaletteResult
   const course = useCourse((state) => state.course);
   useEffect(() => void (announcedCourse !== null && course === null && loadCourse()), [course]);
   const entries = useMemo(() => listPaletteEntries(course), [course]);
-  useEffect(() => startIndexing(entries), [entries]);
+  const [isIndexed, setIndexed] = useState(false);
+  useEffect(() => startIndexing(entries, () => setIndexed(true)), [entries]);
   const [{ query, activeIndex }, setSearch] = useState({ query: '', activeIndex: 0 });
-  const matches = useMemo(() => searchPalette(entries, query), [entries, query]);
-  const { results } = matches;
+  const isWaiting = !isIndexed && query !== '';
+  const matches = useMemo(() => (isWaiting ? null : searchPalette(entries, query)), [entries, query, isWaiting]);
+  const results = matches?.results ?? [];
   const active = results[activeIndex];
   const optionIdOf = ({ entry }: PaletteResult): string => `${listId}-${entry.kind}-${entry.id}`;
   const activeId = active === undefined ? '' : optionIdOf(active);
   useEffect(() => {
     document.getElementById(activeId)?.scrollIntoView({ block: 'nearest' });
   }, [activeId, query]);
+  // A key that selects a result does not wait for the index.
+  const findResults = (): readonly PaletteResult[] => (matches ?? searchPalette(entries, query)).results;
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.nativeEvent.isComposing) return;
     const move = MOVE_BY_KEY[event.key];
-    if (move !== undefined) setSearch({ query, activeIndex: moveIndex(activeIndex, move, results.length) });
-    else if (event.key === 'Enter' && active !== undefined) onChoose(active);
+    if (move !== undefined) setSearch({ query, activeIndex: moveIndex(activeIndex, move, findResults().length) });
+    else if (event.key === 'Enter' && activeIndex < findResults().length) onChoose(findResults()[activeIndex]!);
     else if (event.key === 'k' && (event.ctrlKey || event.metaKey)) closeDialog();
     else return;
     event.preventDefault();
@@ -116,11 +123,11 @@ function PaletteSearch({ onChoose }: { readonly onChoose: (result: PaletteResult
           </li>
         ))}
       </ul>
-      {active === undefined && (
+      {matches?.matchCount === 0 && (
         <EmptyState title="No results" text="Try other words, or a question such as “What happens if the leader crashes?”" />
       )}
       <footer className="palette-footer">
-        <Status skipInitial>{describeResults(matches)}</Status>
+        <Status skipInitial>{matches === null ? 'Searching…' : describeResults(matches)}</Status>
         <span className="palette-keys">↑ ↓ to select · Enter to open · Esc to close</span>
       </footer>
     </>

@@ -6,7 +6,7 @@ import { lazyComponent } from '../../ui/state/page/lazy-component.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
 
 export const paletteManifest: Feature<{ dialogs: 'palette'; commands: 'palette' }> = {
-  dialogs: { palette: lazyComponent(async () => (await import('./CommandPalette.tsx')).CommandPalette) },
+  dialogs: { palette: lazyComponent(async () => (await import('./CommandPalette.tsx')).loadCommandPalette()) },
   commands: {
     palette: {
       label: 'Search',

@@ -87,11 +87,12 @@ function toResult(entry: PaletteEntry, { passageIndex, stemScores }: SearchHit):
   return { entry, location: passage?.label ?? entry.location, snippet, stemScores, run: passage?.run ?? entry.run };
 }
 
-/** Indexes the entries in short tasks, so that the first key press does not have to. Returns a function that stops. */
-export function startIndexing(entries: readonly PaletteEntry[]): () => void {
+/** Indexes the entries in short tasks, which a search would do in one long task. Returns a function that stops. */
+export function startIndexing(entries: readonly PaletteEntry[], onIndexed: () => void): () => void {
   const index = getIndex(entries);
   const indexMore = (): void => {
     if (index.indexMore()) timer = setTimeout(indexMore);
+    else onIndexed();
   };
   let timer = setTimeout(indexMore);
   return () => clearTimeout(timer);

@@ -261,7 +261,8 @@ const requestSchema = v.variant('type', [
   withFields('display-notation', { notation: notationSchema }),
   // Replaces the run's notation. An empty line removes it.
   withFields('notation', { notation: notationSchema }),
-  withFields('lecture', { lecture: lectureSchema }),
+  // Sets which steps the lecture shows. `bookmarks` are added first, and are stored in the same transaction.
+  withFields('lecture', { lecture: lectureSchema, bookmarks: v.optional(v.array(bookmarkSchema)) }),
   // Makes the selected steps of the current branch the lecture.
   withoutFields('move-lecture'),
   // Adds a bookmark, or replaces the bookmark at that step.

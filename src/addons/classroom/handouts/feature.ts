@@ -4,7 +4,7 @@ import { lazyComponent } from '../../../ui/state/page/lazy-component.ts';
 import { openDialogAfterTransitions } from '../../../ui/state/runs/run-scope.ts';
 
 export const handoutsManifest: Feature<{ dialogs: 'handouts'; commands: 'handouts' }> = {
-  dialogs: { handouts: lazyComponent(async () => (await import('./ui/HandoutsDialog.tsx')).HandoutsDialog) },
+  dialogs: { handouts: lazyComponent(async () => (await import('./ui/HandoutsDialog.tsx')).loadHandoutsDialog()) },
   commands: {
     handouts: {
       label: 'Exams and handouts…',

@@ -20,7 +20,7 @@ export const learnManifest: Feature<{
   drawers: {
     lessons: {
       title: 'Learning path',
-      Content: lazyComponent(async () => (await import('./ui/PathDrawer.tsx')).PathDrawer),
+      Content: lazyComponent(async () => (await import('./ui/PathDrawer.tsx')).loadPathDrawer()),
       formerName: 'homework',
     },
   },

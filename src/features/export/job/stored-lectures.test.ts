@@ -7,6 +7,7 @@ import { listPauses, seekToPause } from './lecture-pauses.ts';
 import { traceToLessonText } from './lesson.ts';
 import { exportLectureSlides } from './slides-job.ts';
 import { lessonToBookmarks } from '../../../addons/classroom/lessons/model/lesson-to-bookmarks.ts';
+import { drainGenerator } from '../../../core/history/searching.ts';
 import { parseLesson } from '../../../addons/classroom/lessons/model/parse-lesson.ts';
 import { loadRuleSandbox } from '../../../runtime/sandbox/load-sandbox.ts';
 import { readTraceOrThrow } from '../../../runtime/traces/open-source.ts';
@@ -55,7 +56,7 @@ describe.each([...RELEASED_LECTURES, STALE_LECTURE])('$name', ({ name, trace, le
       ...(!generatedTitle && { title }),
       ...(question && { question: { ask: question.ask } }),
     }));
-    const present = (text: string): unknown => lessonToBookmarks(parseLesson(text).lesson!, 0).bookmarks;
+    const present = (text: string): unknown => drainGenerator(lessonToBookmarks(parseLesson(text).lesson!, 0)).bookmarks;
     expect(present(lesson)).toMatchObject(expected.map((stop, i) => ({ ...stop, event: lessonEvents[i] })));
     expect(present(traceToLessonText(file))).toMatchObject(expected);
   });
@@ -91,7 +92,10 @@ describe('a lecture from before substeps', () => {
   ];
 
   it('shows the whole step at each bookmark and at each stop of its lesson', () => {
-    for (const stops of [bookmarks, lessonToBookmarks(parseLesson(lesson).lesson!, 0).bookmarks.map((stop) => ({ ...stop, branch: 0 }))]) {
+    for (const stops of [
+      bookmarks,
+      drainGenerator(lessonToBookmarks(parseLesson(lesson).lesson!, 0)).bookmarks.map((stop) => ({ ...stop, branch: 0 })),
+    ]) {
       const cursor = makeRunCursor(file);
       const shown = listPauses({ bookmarks: stops }, cursor, 'teacher').map(
         (pause) => seekToPause(cursor, pause, ignoreProgress).board!.step!,

@@ -158,7 +158,11 @@ export const actionHandlers = {
 
   notation: (context, { notation }) => annotate(context, { notation }),
 
-  lecture: (context, { lecture }) => editLecture(context, ({ annotations }) => void (annotations.lecture = lecture)),
+  lecture: (context, { lecture, bookmarks = [] }) =>
+    editLecture(context, (timeline) => {
+      for (const bookmark of bookmarks) unwrapOrReject(timeline.putBookmark(bookmark));
+      timeline.annotations.lecture = lecture;
+    }),
 
   'move-lecture': (context) => editLecture(context, ({ annotations }) => void (annotations.lectureEnd = undefined)),
 

@@ -1,7 +1,7 @@
 // Screenshot states for creating, solving and grading assignments.
 import { expect, type Locator } from '@playwright/test';
 import { dropFiles } from '../../../../e2e/support/drop-files.ts';
-import { LESSONS } from '../../../../src/addons/classroom/lessons/model/index.ts';
+import { listBuiltInLessons } from '../../../../src/addons/classroom/lessons/model/index.ts';
 import { BUILT_IN_ASSIGNMENTS } from '../../../../src/addons/classroom/homework/model/assignments.ts';
 import { writeAnswersFile } from '../../../../src/addons/classroom/lessons/state/answers.ts';
 import { makeTestSubmission } from '../../../../src/addons/classroom/homework/job/submission-testing.ts';
@@ -50,7 +50,7 @@ async function gradeSampleClass(t: PageDriver): Promise<Locator> {
     const name = `${author}_${4711 + i}_assignsubmission_file_${author}.synod.json`;
     return [name, makeTestSubmission(ASSIGNMENT, lines, { author, answer, student })] as const;
   });
-  const lesson = LESSONS.find((l) => l.stops.some((s) => s.question !== null))!;
+  const lesson = listBuiltInLessons().find((l) => l.stops.some((s) => s.question !== null))!;
   const answers = STUDENTS.map(([author], i) => {
     const given = lesson.stops.flatMap(({ question }) =>
       question === null

@@ -1,15 +1,20 @@
 // Screenshot states for each phase of the lesson player, and for the first stop of the first lesson in each course part.
 import { expect, type Locator } from '@playwright/test';
-import { COURSE_UNITS, LESSONS, inlineToPlainText, optionDisplayOrder } from '../../../../src/addons/classroom/lessons/model/index.ts';
+import {
+  COURSE_UNITS,
+  listBuiltInLessons,
+  inlineToPlainText,
+  optionDisplayOrder,
+} from '../../../../src/addons/classroom/lessons/model/index.ts';
 import { leaveAnsweredStop, stepUntilVisible } from '../../../../e2e/support/lesson-steps.ts';
 import type { ScreenshotSetups, PageDriver } from '../page-driver.ts';
 
 /** A lesson that has both kinds of question and a task. */
-const SAMPLE_LESSON = LESSONS.find((l) => l.id === 'leader-dies')!;
+const SAMPLE_LESSON = listBuiltInLessons().find((l) => l.id === 'leader-dies')!;
 
 async function beginLesson(t: PageDriver, id: string): Promise<Locator> {
   await t.open();
-  const lesson = LESSONS.find((l) => l.id === id)!;
+  const lesson = listBuiltInLessons().find((l) => l.id === id)!;
   const drawer = await t.drawer(1);
   await drawer.locator('.path-more > summary').click();
   await drawer.getByRole('button', { name: `Start ${lesson.title}`, exact: true }).click();
@@ -55,9 +60,9 @@ async function answerAtOnce(t: PageDriver, isCorrect: boolean): Promise<void> {
 }
 
 const FIRST_STOPS: ScreenshotSetups = Object.fromEntries(
-  COURSE_UNITS.flatMap((p) => p.lessons.slice(0, 1)).map((l) => [
-    `lesson-first-${l.id}`,
-    async (t: PageDriver) => void (await beginLesson(t, l.id)),
+  COURSE_UNITS.map(({ lessonIds }) => lessonIds[0]!).map((id) => [
+    `lesson-first-${id}`,
+    async (t: PageDriver) => void (await beginLesson(t, id)),
   ]),
 );
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { withNotation } from '../../../../base/index.ts';
-import { LESSONS } from '../../lessons/model/index.ts';
+import { listBuiltInLessons } from '../../lessons/model/index.ts';
 import { rightAnswerOf, type Lesson } from '../../lessons/model/lesson.ts';
 import { simulateToLessonStop } from '../../lessons/model/testing.ts';
 import { toSvg } from '../../../../core/view/drawing/to-svg.ts';
@@ -9,7 +9,7 @@ import { drawQuestionFigure, generateLessonFrames } from './worksheet.ts';
 import { HANDOUT_FORMATS } from './handouts.ts';
 import { renderInlineHtml, toBase64 } from './markup.ts';
 
-const lesson = LESSONS.find((l) => l.id === 'gaps') ?? LESSONS[0]!;
+const lesson = listBuiltInLessons().find((l) => l.id === 'gaps') ?? listBuiltInLessons()[0]!;
 const renderHandout = (id: string): string => [...HANDOUT_FORMATS.find((h) => h.id === id)!.make([lesson])].join('');
 const questions = lesson.stops.flatMap((s) => (s.question === null ? [] : [s.question]));
 
@@ -23,7 +23,7 @@ it('captures a frame at each step of the lesson', { tags: ['slow'] }, () => {
 });
 
 it('draws the figure of a question without the caption and the global view', { tags: ['slow'] }, () => {
-  const failover = LESSONS.find((l) => l.id === 'leader-dies')!;
+  const failover = listBuiltInLessons().find((l) => l.id === 'leader-dies')!;
   const index = failover.stops.findIndex((stop) => stop.id === 'gap');
   const step = { ...failover.stops[index]!, worksheet: { details: [] } };
   const frame = [...generateLessonFrames(failover)][index]!;
@@ -40,7 +40,7 @@ it('draws a figure in the course’s notation, unless the lesson’s text has th
     const question = { step: { ...source.stops[0]!, worksheet: { details: [] } }, text: [], ask: 'Why?' };
     return toSvg(withNotation({ names: 'S1' }, () => drawQuestionFigure(source, question, frame!, 'both')!));
   };
-  for (const builtIn of LESSONS) expect(draw(builtIn), builtIn.id).not.toContain('S1');
+  for (const builtIn of listBuiltInLessons()) expect(draw(builtIn), builtIn.id).not.toContain('S1');
   const own = draw({ ...lesson, stops: [{ ...lesson.stops[0]!, prose: ['S1 leads.'], question: null }] });
   expect(own).toContain('S1');
   expect(own).not.toMatch(/\bn1\b/);

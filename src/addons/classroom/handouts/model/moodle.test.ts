@@ -1,7 +1,7 @@
 // Checks the export against the requirements of Moodle's importer (question/format/xml/format.php, question/format.php and
 // question/type/multichoice in Moodle's source).
 import { beforeAll, describe, expect, it } from 'vitest';
-import { LESSONS } from '../../lessons/model/index.ts';
+import { listBuiltInLessons } from '../../lessons/model/index.ts';
 import { generateMoodleXml } from './moodle.ts';
 import { parseXml, type XmlElement } from './xml-testing.ts';
 
@@ -23,13 +23,13 @@ const FORMATS = ['moodle_auto_format', 'html', 'plain_text', 'wiki_like', 'markd
 const NUMBERING = ['abc', 'ABCD', '123', 'iii', 'IIII', 'none'];
 
 beforeAll(() => {
-  file = [...generateMoodleXml(LESSONS)].join('');
+  file = [...generateMoodleXml(listBuiltInLessons())].join('');
   questions = parseXml(file).children;
 });
 
 describe('Moodle export', () => {
   it('replaces angle brackets in names, from which Moodle would strip tags', { tags: ['slow'] }, () => {
-    const xml = [...generateMoodleXml([{ ...LESSONS[0]!, title: 'x<y and y>z' }])].join('');
+    const xml = [...generateMoodleXml([{ ...listBuiltInLessons()[0]!, title: 'x<y and y>z' }])].join('');
     expect(xml).toContain('Synod/x‹y and y›z</text></category>');
     expect(xml).toContain('<name><text>x‹y and y›z: ');
   });
@@ -42,10 +42,13 @@ describe('Moodle export', () => {
   });
 
   it('contains every question, with one category per lesson', () => {
-    const lessonQuestions = LESSONS.flatMap((l) => [...l.stops.filter((s) => s.question !== null), ...(l.reviewQuestions ?? [])]);
+    const lessonQuestions = listBuiltInLessons().flatMap((l) => [
+      ...l.stops.filter((s) => s.question !== null),
+      ...(l.reviewQuestions ?? []),
+    ]);
     expect(questions.filter((q) => q.attributes['type'] === 'multichoice').length).toBe(lessonQuestions.length);
     const categories = questions.filter((q) => q.attributes['type'] === 'category');
-    expect(categories.length).toBe(LESSONS.length);
+    expect(categories.length).toBe(listBuiltInLessons().length);
     for (const c of categories) {
       expect(textOf(onlyChild(c, 'category'))).toMatch(/^\$course\$\/top\/Synod\/([^/]|\/\/)+$/);
       expect(FORMATS).toContain(onlyChild(c, 'info').attributes['format']);
@@ -85,7 +88,9 @@ describe('Moodle export', () => {
 
   it('embeds each image and references it from the question text', () => {
     const shown = questions.filter((q) => q.attributes['type'] === 'multichoice' && textOf(onlyChild(q, 'questiontext')).includes('<img'));
-    const illustrated = LESSONS.flatMap((l) => l.stops).filter((s) => s.question !== null && s.worksheet?.mode !== 'no figure');
+    const illustrated = listBuiltInLessons()
+      .flatMap((l) => l.stops)
+      .filter((s) => s.question !== null && s.worksheet?.mode !== 'no figure');
     expect(shown.length).toBe(illustrated.length);
     for (const q of shown) {
       const text = onlyChild(q, 'questiontext');

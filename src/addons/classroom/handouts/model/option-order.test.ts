@@ -3,6 +3,7 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { toLatex } from '../../../../core/print/to-latex.ts';
 import { lessonToBookmarks } from '../../lessons/model/lesson-to-bookmarks.ts';
+import { drainGenerator } from '../../../../core/history/searching.ts';
 import type { Lesson } from '../../lessons/model/lesson.ts';
 import { listDisplayedOptions } from '../../lessons/model/option-order.ts';
 import { parseLesson } from '../../lessons/model/parse-lesson.ts';
@@ -89,7 +90,7 @@ it('keeps the order and the key of every untouched question, in all outputs', as
     }
     const outputs = {
       studentCopy: playerOptionsOf(lessonOf(toStudentLesson(writeLesson(edited)))).join(),
-      projector: JSON.stringify(lessonToBookmarks(after, 0).bookmarks.map(({ question }) => question!.answers)),
+      projector: JSON.stringify(drainGenerator(lessonToBookmarks(after, 0)).bookmarks.map(({ question }) => question!.answers)),
       html: [...generateWorksheetHtml([after], { onePerPage: false })].join(''),
       latex: renderLatex(after),
       moodle: [...generateMoodleXml([after])].join(''),

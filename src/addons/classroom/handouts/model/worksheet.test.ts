@@ -1,8 +1,8 @@
 // Checks that worksheets print their questions in order and print no answers.
 import { describe, expect, it } from 'vitest';
 import { toLatex } from '../../../../core/print/to-latex.ts';
-import { getCourseLesson } from '../../lessons/model/course-testing.ts';
-import { inlineToPlainText, LESSONS, type Lesson } from '../../lessons/model/index.ts';
+import { getBuiltInLesson } from '../../lessons/model/built-in-lessons.ts';
+import { inlineToPlainText, listBuiltInLessons, type Lesson } from '../../lessons/model/index.ts';
 import { parseLesson } from '../../lessons/model/parse-lesson.ts';
 import { generateMoodleXml } from './moodle.ts';
 import { generateTeacherNotes } from './teacher-notes.ts';
@@ -86,7 +86,7 @@ describe('a teacher’s own lesson', () => {
 
 const statementsOf = ({ text, ask }: WorksheetQuestion): string => [...text, ask].map(inlineToPlainText).join(' ');
 
-describe.each(LESSONS.map((lesson) => [lesson.id, lesson] as const))('the worksheet of %s', (_, lesson) => {
+describe.each(listBuiltInLessons().map((lesson) => [lesson.id, lesson] as const))('the worksheet of %s', (_, lesson) => {
   const questions = listWorksheetQuestions(lesson);
 
   it('has a worksheet field for every question, and omits at most two questions', () => {
@@ -131,7 +131,7 @@ it.each([
   ['membership', 'open', /catch|up to date/],
   ['stale-checkpoint', 'chosen', /x=1 and y=2/],
 ])('in %s, only the question of the step %s mentions %s', (lessonId, stepId, answer) => {
-  const mentions = listWorksheetQuestions(getCourseLesson(lessonId)).filter((question) =>
+  const mentions = listWorksheetQuestions(getBuiltInLesson(lessonId)).filter((question) =>
     answer.test([statementsOf(question), ...question.options.map((option) => option.text)].join(' ')),
   );
   expect(mentions.map(({ step }) => step.id)).toEqual([stepId]);

@@ -8,13 +8,16 @@ import { ExamActions, ExamForm } from '../../exam/ui/ExamForm.tsx';
 import { Button } from '../../../../ui/kit/Button.tsx';
 import { useState } from 'react';
 import { Status } from '../../../../ui/kit/Status.tsx';
-import { LESSONS } from '../../lessons/model/index.ts';
+import { listBuiltInLessons } from '../../lessons/model/index.ts';
 import { HANDOUT_FORMATS } from '../model/handouts.ts';
 import { findWorksheetWarning } from '../model/worksheet.ts';
 import { useLessonHandout, ALL_LESSONS, CAN_CREATE_PDF, type LessonHandoutState } from './use-lesson-handout.ts';
 import { useOtherRunNotation } from '../../../../ui/state/page/other-run-notation.ts';
+import { loadBuiltInLessons } from '../../lessons/state/load-built-in-lessons.ts';
 
 const MATERIALS = { exam: 'Generated exam', lessons: 'Lesson handouts' };
+
+export const loadHandoutsDialog = (): Promise<typeof HandoutsDialog> => loadBuiltInLessons().then(() => HandoutsDialog);
 
 export function HandoutsDialog() {
   useOtherRunNotation();
@@ -57,7 +60,7 @@ function LessonHandoutForm({ state }: Props) {
         options={[
           { value: ALL_LESSONS, label: 'All built-in lessons' },
           ...userLessons.map(({ id, title }) => ({ value: id, label: `My lesson: ${title}` })),
-          ...LESSONS.map(({ id, title }) => ({ value: id, label: title })),
+          ...listBuiltInLessons().map(({ id, title }) => ({ value: id, label: title })),
         ]}
         onChange={(lessonId) => update({ lessonId })}
       />

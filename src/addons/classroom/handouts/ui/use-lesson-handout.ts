@@ -6,7 +6,7 @@ import { titleToFileName } from '../../../../base/index.ts';
 import { LatestJobController } from '../../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import { standalonePageData } from '../../../../ui/state/sharing/standalone.ts';
-import { LESSONS, type Lesson } from '../../lessons/model/index.ts';
+import { listBuiltInLessons, type Lesson } from '../../lessons/model/index.ts';
 import { describeVisibleNote } from '../../lessons/model/student-lesson.ts';
 import { parseUserLesson } from '../../lessons/state/parse-user-lesson.ts';
 import { findUserLesson, useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
@@ -40,7 +40,7 @@ export interface LessonHandoutState {
 export function useLessonHandout(): LessonHandoutState {
   const openLessonId = useUiState((state) => state.lesson);
   const userLessons = useUserLessons((state) => state.lessons).flatMap(({ id }) => parseUserLesson(id)?.lesson ?? []);
-  const findLesson = (id: string): Lesson | undefined => [...userLessons, ...LESSONS].find((lesson) => lesson.id === id);
+  const findLesson = (id: string): Lesson | undefined => [...userLessons, ...listBuiltInLessons()].find((lesson) => lesson.id === id);
   const [settings, setSettings] = useState<HandoutSettings>({
     handoutId: 'worksheet',
     lessonId: findLesson(openLessonId)?.id ?? ALL_LESSONS,
@@ -55,7 +55,7 @@ export function useLessonHandout(): LessonHandoutState {
 
   const handout = HANDOUT_FORMATS.find(({ id }) => id === settings.handoutId)!;
   const lesson = findLesson(settings.lessonId);
-  const selectedLessons = lesson === undefined ? LESSONS : [lesson];
+  const selectedLessons = lesson === undefined ? listBuiltInLessons() : [lesson];
   const isUserLesson = lesson !== undefined && userLessons.includes(lesson);
   const fileName = isUserLesson ? titleToFileName(lesson.title) : (lesson?.id ?? ALL_LESSONS);
 

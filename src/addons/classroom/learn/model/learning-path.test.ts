@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { BUILT_IN_ASSIGNMENTS } from '../../homework/model/assignments.ts';
-import { estimateLessonMinutes, LESSONS } from '../../lessons/model/index.ts';
+import { estimateLessonMinutes, listBuiltInLessons } from '../../lessons/model/index.ts';
 import { turnOf, withoutOptionalStops } from '../../lessons/model/lesson.ts';
 import { PRACTICE_LEVELS } from '../../practice/model/exercise.ts';
 import { CORE_ITEMS, findUnfinishedItem, PATH_ITEMS, type PathItem } from './learning-path.ts';
@@ -9,14 +9,19 @@ const idsOf = (kind: PathItem['kind']): string[] => PATH_ITEMS.filter((item) => 
 const finished = (items: readonly PathItem[]) => Object.fromEntries(items.map(({ id }) => [id, { done: true }]));
 
 it('contains each lesson, exercise level and assignment once, and keeps the order of levels', () => {
-  expect(idsOf('Lesson').sort()).toEqual(LESSONS.map(({ id }) => id).sort());
+  expect(idsOf('Lesson').sort()).toEqual(
+    listBuiltInLessons()
+      .map(({ id }) => id)
+      .sort(),
+  );
   expect(idsOf('Exercise')).toEqual(PRACTICE_LEVELS.map(({ id }) => `exercise:${id}`));
   expect(idsOf('Assignment').sort()).toEqual(BUILT_IN_ASSIGNMENTS.map(({ id }) => `assignment:${id}`).sort());
 });
 
 it('lists each lesson after its prerequisites', () => {
   const ids = idsOf('Lesson');
-  for (const { id, buildsOn = [] } of LESSONS) expect(ids.slice(0, ids.indexOf(id)), id).toEqual(expect.arrayContaining([...buildsOn]));
+  for (const { id, buildsOn = [] } of listBuiltInLessons())
+    expect(ids.slice(0, ids.indexOf(id)), id).toEqual(expect.arrayContaining([...buildsOn]));
 });
 
 const CORE_LESSONS = CORE_ITEMS.filter((item) => item.kind === 'Lesson');

@@ -1,7 +1,7 @@
 // The learning path: a core of short lessons and Build Paxos, and then the other lessons, exercises and assignments by topic.
 import { assert } from '../../../../base/index.ts';
 import { BUILT_IN_ASSIGNMENTS, builtInAssignmentInNotation, type BuiltInAssignment } from '../../homework/model/assignments.ts';
-import { COURSE_UNITS, type Lesson } from '../../lessons/model/index.ts';
+import { COURSE_UNITS, getBuiltInLesson, type Lesson } from '../../lessons/model/index.ts';
 import { PRACTICE_LEVELS, type PracticeLevel } from '../../practice/model/exercise.ts';
 import { LADDER_ID } from '../../../build-paxos/model/ladder/levels.ts';
 
@@ -106,10 +106,25 @@ export const lessonToPathItem = (lesson: Lesson): PathItem => ({
   lesson,
 });
 
+/** The getters parse the lesson only when its content is read. */
+const builtInLessonItem = (id: string): PathItem => ({
+  kind: 'Lesson',
+  id,
+  get title(): string {
+    return getBuiltInLesson(id).title;
+  },
+  get description(): string {
+    return getBuiltInLesson(id).about;
+  },
+  get lesson(): Lesson {
+    return getBuiltInLesson(id);
+  },
+});
+
 const ALL_UNITS: readonly PathUnit[] = [
-  ...COURSE_UNITS.map(({ title, lessons }) => ({
+  ...COURSE_UNITS.map(({ title, lessonIds }) => ({
     title,
-    items: lessons.flatMap((lesson) => [lessonToPathItem(lesson), ...(PRACTICE_AFTER[lesson.id] ?? []).map(getPracticeItem)]),
+    items: lessonIds.flatMap((id) => [builtInLessonItem(id), ...(PRACTICE_AFTER[id] ?? []).map(getPracticeItem)]),
   })),
   { title: 'Advanced practice', items: FINAL_PRACTICE.map(getPracticeItem) },
 ];

@@ -12,7 +12,7 @@ import { Section } from '../../../../ui/kit/Panel.tsx';
 import { copyShareLink } from '../../../../ui/state/sharing/share.ts';
 import { useUiState, type UiState } from '../../../../ui/state/ui-state.ts';
 import { useAssignmentBookmark, useIsAssignmentPanelOpen } from '../../homework/state/active-assignment.ts';
-import { COURSE_QUESTIONS, estimateLessonMinutes, findLessonsForQuestion, LESSONS } from '../../lessons/model/index.ts';
+import { COURSE_QUESTIONS, estimateLessonMinutes, findLessonsForQuestion, listBuiltInLessons } from '../../lessons/model/index.ts';
 import { withoutOptionalStops } from '../../lessons/model/lesson.ts';
 import { openLessonEditor } from '../../lessons/state/authoring.ts';
 import { deleteUserLesson } from '../../lessons/state/lesson-edits.ts';
@@ -50,18 +50,22 @@ import { openPathItem, showAssignment } from '../state/path-progress.ts';
 import { belongsToCourse } from '../state/course-origin.ts';
 import { useIsEntryDone } from '../state/entry-done.ts';
 import { notateForOtherRun } from '../../../../ui/state/page/other-run-notation.ts';
+import { loadBuiltInLessons } from '../../lessons/state/load-built-in-lessons.ts';
 import '../../lessons/ui/lesson.css';
 import './path.css';
 
-const OTHER_LESSONS = LESSONS.filter((lesson) => !COURSE_QUESTIONS.some((question) => lesson.teaches.includes(question.id)));
-
-const UNITS_BY_QUESTION: readonly PathUnit[] = [
-  ...COURSE_QUESTIONS.map((question, i) => ({ title: `${i + 1}. ${question.ask}`, lessons: findLessonsForQuestion(question, LESSONS) })),
-  { title: 'Other topics', lessons: OTHER_LESSONS },
-].map(({ title, lessons }) => ({ title, items: lessons.map(lessonToPathItem) }));
+function listUnitsByQuestion(): readonly PathUnit[] {
+  const all = listBuiltInLessons();
+  return [
+    ...COURSE_QUESTIONS.map((question, i) => ({ title: `${i + 1}. ${question.ask}`, lessons: findLessonsForQuestion(question, all) })),
+    { title: 'Other topics', lessons: all.filter((lesson) => !COURSE_QUESTIONS.some(({ id }) => lesson.teaches.includes(id))) },
+  ].map(({ title, lessons }) => ({ title, items: lessons.map(lessonToPathItem) }));
+}
 
 const countDone = (progress: UiState['lessons'], items: readonly PathItem[]): number =>
   items.filter(({ id }) => progress[id]?.done === true).length;
+
+export const loadPathDrawer = (): Promise<typeof PathDrawer> => loadBuiltInLessons().then(() => PathDrawer);
 
 export function PathDrawer() {
   const progress = useUiState((c) => c.lessons);
@@ -115,7 +119,7 @@ function MoreItems() {
       </summary>
       <div className="path">
         <Segmented label="Order" bare value={order} onChange={setOrder} options={{ path: 'In order', questions: 'By question' }} />
-        {(order === 'path' ? MORE_UNITS : UNITS_BY_QUESTION).map(({ title, items }) => (
+        {(order === 'path' ? MORE_UNITS : listUnitsByQuestion()).map(({ title, items }) => (
           <Section key={title} title={title} note={order === 'path' ? `${countDone(progress, items)} of ${items.length}` : undefined}>
             <PathCards items={items} />
           </Section>
@@ -140,7 +144,7 @@ function ReopenAssignment() {
 function MissedQuestions() {
   const recalled = useUiState((c) => c.recalled);
   const [cards, setCards] = useState<readonly ReviewQuestionCard[]>([]);
-  const missed = findMissedReviewQuestions(LESSONS, recalled);
+  const missed = findMissedReviewQuestions(listBuiltInLessons(), recalled);
   if (cards.length > 0) return <ReviewQuestions cards={cards} onDone={() => setCards([])} />;
   if (missed.length === 0) return null;
   return (
@@ -235,7 +239,7 @@ function UserLessonCard({ stored: { id, copy } }: { readonly stored: UserLesson 
   const lesson = parseUserLesson(id)?.lesson ?? null;
   const title = lesson?.title ?? 'Lesson with errors';
   const progress = useUiState((c) => c.lessons);
-  const prerequisites = LESSONS.filter((l) => lesson?.buildsOn?.includes(l.id) === true && progress[l.id]?.done !== true);
+  const prerequisites = listBuiltInLessons().filter((l) => lesson?.buildsOn?.includes(l.id) === true && progress[l.id]?.done !== true);
   const details = (
     <div className="kit-stack-tight path-details">
       <BlockMarkdown blocks={lesson?.intro ?? []} />

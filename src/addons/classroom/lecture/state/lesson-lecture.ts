@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { openStoredRun } from '../../../../ui/state/runs/open-run.ts';
 import { lessonToBookmarks, type PresentedStops } from '../../lessons/model/lesson-to-bookmarks.ts';
-import { LESSONS } from '../../lessons/model/index.ts';
+import { findBuiltInLesson, listBuiltInLessons } from '../../lessons/model/index.ts';
 import type { Lesson } from '../../lessons/model/lesson.ts';
 import { firstLessonStopInRun, lastLessonStopInRun, lessonRunScenarios } from '../../lessons/model/stop-scenario.ts';
 import type { RunViewModel } from '../../../../runtime/host/protocol.ts';
@@ -13,6 +13,7 @@ import { openLessonRun, parseUserLesson } from '../../lessons/state/parse-user-l
 import { useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { readLocalJson, writeLocalJson } from '../../../../ui/state/persistence/local-storage.ts';
+import { sleep } from '../../../../runtime/host/sleep.ts';
 import { loadCodeForText } from '../../../../runtime/engines/load-old-runs.ts';
 
 /** A lesson's stop, by its index. */
@@ -26,7 +27,7 @@ export interface PresentedRun extends PresentedStops, Pick<RunViewModel, 'id' | 
   readonly lesson: Lesson;
 }
 
-const findLesson = (id: string): Lesson | null => LESSONS.find((l) => l.id === id) ?? parseUserLesson(id)?.lesson ?? null;
+const findLesson = (id: string): Lesson | null => findBuiltInLesson(id) ?? parseUserLesson(id)?.lesson ?? null;
 
 const PRESENTED_RUNS_KEY = 'synod presented lesson runs';
 const MAX_PRESENTED_RUNS = 100;
@@ -61,7 +62,7 @@ export function findPresentedRun(run: RunViewModel): PresentedRun | null {
 /** A run from a file, or from release 0.3.0 or earlier, has only its title and bookmarks to identify its lesson. */
 function inferPresentedRun({ id, session, title, bookmarks }: RunViewModel): PresentedRun | null {
   const own = useUserLessons.getState().lessons.flatMap((each) => parseUserLesson(each.id)?.lesson ?? []);
-  const lesson = [...LESSONS, ...own].find((l) => l.title === title);
+  const lesson = [...listBuiltInLessons(), ...own].find((l) => l.title === title);
   const shown = lesson?.stops.flatMap((stop, i) => (bookmarks.some((b) => b.title === stop.title) ? i : [])) ?? [];
   if (lesson === undefined || shown.length === 0) return null;
   // The stops between the last bookmark and this one are in that bookmark's notes.
@@ -69,17 +70,24 @@ function inferPresentedRun({ id, session, title, bookmarks }: RunViewModel): Pre
   return { id, session, lesson, first: shown[0]!, last: (next === -1 ? lesson.stops.length : next) - 1 };
 }
 
+/** Runs each step of `work` in a task of its own, so that the page keeps responding. */
+async function finishInTurns<T>(work: Generator<void, T>): Promise<T> {
+  for (let step = work.next(); ; step = work.next()) {
+    if (step.done === true) return step.value;
+    await sleep(0);
+  }
+}
+
 /** Opens a new run that presents the lesson stop. Resolves to null on failure. */
 async function openLessonAsLecture({ lesson, stop }: LessonPlace): Promise<PresentedRun | null> {
   return requestOrShowError('Could not present the lesson', async () => {
     await loadCodeForText(lessonRunScenarios(lesson));
-    const { bookmarks, first, last } = lessonToBookmarks(lesson, stop);
+    const { bookmarks, first, last } = await finishInTurns(lessonToBookmarks(lesson, stop));
     if (!(await openLessonRun(lesson, last)).ok) return null;
     const { id, session } = useRunState.getState().run!;
     const presented = { session, lessonId: lesson.id, stop: first, last };
     writeLocalJson(PRESENTED_RUNS_KEY, [...readPresentedRuns(), presented].slice(-MAX_PRESENTED_RUNS));
-    for (const bookmark of bookmarks) await engine.request('put-bookmark', { bookmark: { branch: FIRST_BRANCH, ...bookmark } });
-    await engine.request('lecture', { lecture: 'steps' });
+    await engine.request('lecture', { lecture: 'steps', bookmarks: bookmarks.map((bookmark) => ({ branch: FIRST_BRANCH, ...bookmark })) });
     return { id, session, lesson, first, last };
   });
 }

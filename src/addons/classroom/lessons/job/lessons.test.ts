@@ -3,7 +3,7 @@
 // exactly, so that advancing to a step and returning to it give the same run.
 import { describe, expect, it } from 'vitest';
 import { eachByTier } from '../../../../base/tier-testing.ts';
-import { LESSONS, lastLessonStopPerRun, scenarioUpToLessonStop, type Lesson, type LessonStop } from '../model/index.ts';
+import { listBuiltInLessons, lastLessonStopPerRun, scenarioUpToLessonStop, type Lesson, type LessonStop } from '../model/index.ts';
 import { HostTestPage } from '../../../../runtime/host/testing.ts';
 
 async function advanceToStop(page: HostTestPage, stop: LessonStop, speed: number | null): Promise<void> {
@@ -34,7 +34,7 @@ async function takeLesson(lesson: Lesson, paced: boolean): Promise<void> {
 eachByTier(
   describe,
   { slow: (_, index) => index % 4 === 0 },
-  LESSONS.map((l, i) => [l.title, l, i] as const),
+  listBuiltInLessons().map((l, i) => [l.title, l, i] as const),
 )('%s', (_title, lesson, index) => {
   it(
     'gives the same run whether a stop is reached by paced playback or opened directly',

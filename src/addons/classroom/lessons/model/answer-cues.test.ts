@@ -1,11 +1,10 @@
 // A student who knows nothing about Paxos must not be able to pick the correct options from their wording.
 import { expect, it } from 'vitest';
-import { LESSONS, inlineToPlainText } from './index.ts';
+import { listBuiltInLessons, inlineToPlainText } from './index.ts';
 
-const QUESTIONS = LESSONS.flatMap(({ stops, reviewQuestions = [] }) => [
-  ...stops.flatMap((stop) => stop.question ?? []),
-  ...reviewQuestions,
-]).map(({ options }) => options.map(({ text, right }) => ({ text: inlineToPlainText(text), right })));
+const QUESTIONS = listBuiltInLessons()
+  .flatMap(({ stops, reviewQuestions = [] }) => [...stops.flatMap((stop) => stop.question ?? []), ...reviewQuestions])
+  .map(({ options }) => options.map(({ text, right }) => ({ text: inlineToPlainText(text), right })));
 
 type Options = (typeof QUESTIONS)[number];
 

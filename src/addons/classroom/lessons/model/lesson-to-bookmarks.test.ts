@@ -3,20 +3,21 @@ import { describe, expect, it } from 'vitest';
 import { eachByTier } from '../../../../base/tier-testing.ts';
 import { ANNOTATION_LIMITS } from '../../../../core/history/run-annotations.ts';
 import { lessonToBookmarks } from './lesson-to-bookmarks.ts';
-import { LESSONS } from './index.ts';
+import { drainGenerator } from '../../../../core/history/searching.ts';
+import { listBuiltInLessons } from './index.ts';
 import { inlineToPlainText } from '../../../../core/markdown/markup.ts';
 
 describe('converting a lesson to a lecture', () => {
   eachByTier(
     it,
     { quick: 1, slow: 'all' },
-    LESSONS.map((l) => [l.id, l] as const),
+    listBuiltInLessons().map((l) => [l.id, l] as const),
   )('%s', (_, lesson) => {
     for (let stop = 0; stop < lesson.stops.length;) {
-      const { bookmarks, first, last } = lessonToBookmarks(lesson, stop);
+      const { bookmarks, first, last } = drainGenerator(lessonToBookmarks(lesson, stop));
       const stops = lesson.stops.slice(stop, last + 1);
       expect(first).toBe(stop);
-      expect(lessonToBookmarks(lesson, last)).toEqual({ bookmarks, first, last });
+      expect(drainGenerator(lessonToBookmarks(lesson, last))).toEqual({ bookmarks, first, last });
       const asked = (items: readonly { title: string; question?: unknown }[]): string[] =>
         items.filter(({ question }) => question).map(({ title }) => title);
       expect(asked(bookmarks), 'every question has a bookmark').toEqual(asked(stops).map(inlineToPlainText));

@@ -28,11 +28,15 @@ type StopBookmark = Omit<Bookmark, 'branch'>;
 
 /**
  * Returns the bookmarks of the run that presents lesson stop `stop`. A position can have only one bookmark. So a further stop there goes
- * into the speaker notes, or, if it has a question, starts another run.
+ * into the speaker notes, or, if it has a question, starts another run. Executes the run, and yields at each stop.
  */
-export function lessonToBookmarks(lesson: Lesson, stop: number): LessonBookmarks {
+export function* lessonToBookmarks(lesson: Lesson, stop: number): Generator<void, LessonBookmarks> {
   const start = firstLessonStopInRun(lesson, stop);
-  const events = Array.from(visitLessonStops(lesson, start, lastLessonStopInRun(lesson, stop)), ({ runner }) => runner.events);
+  const events: number[] = [];
+  for (const { runner } of visitLessonStops(lesson, start, lastLessonStopInRun(lesson, stop))) {
+    events.push(runner.events);
+    yield;
+  }
   let first = start;
   let bookmarks: StopBookmark[] = [];
   for (const [i, event] of events.entries()) {

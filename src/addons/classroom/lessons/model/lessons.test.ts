@@ -8,7 +8,7 @@ import { glossaryOf } from '../../../../protocols/glossary.ts';
 import { turnOf } from './lesson.ts';
 import {
   findLessonsForQuestion,
-  LESSONS,
+  listBuiltInLessons,
   estimateLessonMinutes,
   COURSE_QUESTIONS,
   inlineToPlainText,
@@ -33,7 +33,7 @@ function playToStop(runner: ScenarioRunner, stop: LessonStop): void {
   if (stop.until !== null) expect(runner.runUntil(condition(stop.until), null)).toBeNull();
 }
 
-describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, lesson: Lesson) => {
+describe.each(listBuiltInLessons().map((l) => [l.title, l] as const))('%s', (_title, lesson: Lesson) => {
   it('starts each run without actions and has unique stop IDs', () => {
     const first = lesson.stops.filter((s, i) => i === 0 || s.scenario !== undefined);
     for (const s of first) expect([s.id, s.actions, s.until]).toEqual([s.id, [], null]);
@@ -136,7 +136,9 @@ describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, lesson: 
 
 describe('the course', () => {
   const findDefinitions = (term: string): string[] =>
-    LESSONS.flatMap(({ stops }) => stops.flatMap((s) => s.prose.filter((block) => block.includes(`*${term}*`)).map(inlineToPlainText)));
+    listBuiltInLessons().flatMap(({ stops }) =>
+      stops.flatMap((s) => s.prose.filter((block) => block.includes(`*${term}*`)).map(inlineToPlainText)),
+    );
 
   it('defines a gap in the words of the glossary', () => {
     const { definition } = glossaryOf('multi-paxos').find(({ term }) => term === 'gap')!;
@@ -151,10 +153,10 @@ describe('the course', () => {
 
   it('covers all twenty course questions', () => {
     expect(COURSE_QUESTIONS).toHaveLength(20);
-    expect(COURSE_QUESTIONS.filter((q) => findLessonsForQuestion(q, LESSONS).length === 0)).toEqual([]);
+    expect(COURSE_QUESTIONS.filter((q) => findLessonsForQuestion(q, listBuiltInLessons()).length === 0)).toEqual([]);
   });
 
-  const rightPositionsByLesson = LESSONS.map((lesson) => [
+  const rightPositionsByLesson = listBuiltInLessons().map((lesson) => [
     ...lesson.stops.flatMap(({ question }) =>
       question === null ? [] : [optionDisplayOrder(question).findIndex((option) => question.options[option]!.right)],
     ),
@@ -175,25 +177,36 @@ describe('the course', () => {
   });
 
   it('lists only earlier lessons as prerequisites, and at least one except in the first lesson', () => {
-    LESSONS.forEach((lesson, i) => {
-      const before = LESSONS.slice(0, i).map((l) => l.id);
+    listBuiltInLessons().forEach((lesson, i) => {
+      const before = listBuiltInLessons()
+        .slice(0, i)
+        .map((l) => l.id);
       expect([lesson.id, (lesson.buildsOn ?? []).filter((id) => !before.includes(id))]).toEqual([lesson.id, []]);
       expect([lesson.id, (lesson.buildsOn ?? []).length > 0]).toEqual([lesson.id, i > 0]);
     });
   });
 
   it('shuffles the options of every question', () => {
-    const questions = LESSONS.flatMap(({ stops, reviewQuestions = [] }) => [...stops.flatMap((s) => s.question ?? []), ...reviewQuestions]);
+    const questions = listBuiltInLessons().flatMap(({ stops, reviewQuestions = [] }) => [
+      ...stops.flatMap((s) => s.question ?? []),
+      ...reviewQuestions,
+    ]);
     expect(questions.filter(({ keepsOrder }) => keepsOrder)).toEqual([]);
   });
 
   it("estimates a lesson's duration from its text", () => {
-    const { stops, ...rest } = LESSONS[0]!;
-    expect(estimateLessonMinutes(LESSONS[0]!)).toBeGreaterThan(stops.length / 2);
-    expect(estimateLessonMinutes({ ...rest, stops: [...stops, ...stops] })).toBeGreaterThan(1.8 * estimateLessonMinutes(LESSONS[0]!));
+    const { stops, ...rest } = listBuiltInLessons()[0]!;
+    expect(estimateLessonMinutes(listBuiltInLessons()[0]!)).toBeGreaterThan(stops.length / 2);
+    expect(estimateLessonMinutes({ ...rest, stops: [...stops, ...stops] })).toBeGreaterThan(
+      1.8 * estimateLessonMinutes(listBuiltInLessons()[0]!),
+    );
   });
 
   it('refers only to existing course questions', () => {
-    expect(LESSONS.flatMap((l) => l.teaches).filter((t) => !COURSE_QUESTIONS.some((q) => q.id === t))).toEqual([]);
+    expect(
+      listBuiltInLessons()
+        .flatMap((l) => l.teaches)
+        .filter((t) => !COURSE_QUESTIONS.some((q) => q.id === t)),
+    ).toEqual([]);
   });
 });

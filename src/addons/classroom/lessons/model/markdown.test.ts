@@ -7,6 +7,7 @@ import { declaredEngineVersion } from '../../../../core/scenario/engine-line.ts'
 import { looksLikeLesson } from '../../../../core/syntax/detect-format.ts';
 import { bookmarkSchema } from '../../../../core/trace/schema.ts';
 import { lessonToBookmarks } from './lesson-to-bookmarks.ts';
+import { drainGenerator } from '../../../../core/history/searching.ts';
 import { withEngineVersionField } from './engine-field.ts';
 import { extractExampleLesson } from './guide.ts';
 import { rightAnswerOf, type Lesson } from './lesson.ts';
@@ -77,7 +78,7 @@ describe('structure', () => {
 
   it('gives a lecture plain text that fits its bookmarks', () => {
     const body = `**Bold** <!-- note -->\n\n| a | b |\n|-|-|\n| 1 | 2 |\n\n${'1. item\n'.repeat(300)}\n${QUESTION.replace('One', 'long '.repeat(30))}  > - more`;
-    const [bookmark] = lessonToBookmarks(lessonOf(START + body), 0).bookmarks;
+    const [bookmark] = drainGenerator(lessonToBookmarks(lessonOf(START + body), 0)).bookmarks;
     expect(bookmark!.text).toMatch(/^Bold\n\na \| b\n1 \| 2\n\n1\. item\n2\. item[^]*item$/);
     expect(is(bookmarkSchema, { branch: 1, ...bookmark })).toBe(true);
   });

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkLesson } from './check-lesson.ts';
-import { LESSONS } from './index.ts';
+import { listBuiltInLessons } from './index.ts';
 import { parseLesson } from './parse-lesson.ts';
 import { scenarioUpToLessonStop } from './stop-scenario.ts';
 import { LESSON_TEXTS } from './texts.ts';
@@ -148,9 +148,9 @@ describe('parseLesson', () => {
 });
 
 describe('every lesson of the course', () => {
-  it.each(LESSONS.map((l) => l.id))('%s has no errors, and is the same without the checks', (id) => {
+  it.each(listBuiltInLessons().map((l) => l.id))('%s has no errors, and is the same without the checks', (id) => {
     const read = parseLesson(LESSON_TEXTS.get(id)!);
-    expect(LESSONS.find((l) => l.id === id)).toEqual(read.lesson);
+    expect(listBuiltInLessons().find((l) => l.id === id)).toEqual(read.lesson);
     expect([...read.errors, ...read.warnings]).toEqual([]);
   });
 });

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { openSteppedScenario } from '../../../../core/steps/testing.ts';
-import { getCourseLesson } from './course-testing.ts';
+import { getBuiltInLesson } from './built-in-lessons.ts';
 import { choosePassageSteps } from './passage-steps.ts';
 import { scenarioUpToLessonStop } from './stop-scenario.ts';
 import { toMarker } from '../../../../core/steps/display/project-board.ts';
 
 it('shows a power failure before its consequences, although they fill the limit', { tags: ['slow'] }, () => {
-  const lesson = getCourseLesson('checkpoints');
+  const lesson = getBuiltInLesson('checkpoints');
   const [before, run] = [4, 5].map((stop) => openSteppedScenario(scenarioUpToLessonStop(lesson, stop)));
   const steps = choosePassageSteps([...run!.index.between(before!.start + 1, run!.start)].map(toMarker), false);
   expect(steps[0]!.label).toBe('Power failure');
@@ -14,7 +14,7 @@ it('shows a power failure before its consequences, although they fill the limit'
 });
 
 it('does not let a promise displace the adoption of values', { tags: ['slow'] }, () => {
-  const [before, run] = [1, 2].map((stop) => openSteppedScenario(scenarioUpToLessonStop(getCourseLesson('retries'), stop)));
+  const [before, run] = [1, 2].map((stop) => openSteppedScenario(scenarioUpToLessonStop(getBuiltInLesson('retries'), stop)));
   const steps = [...run!.index.between(before!.start + 1, run!.start)].map(toMarker);
   expect(steps.map(({ kind }) => kind)).toContain('promise');
   expect(choosePassageSteps(steps, false).map(({ kind }) => kind)).toContain('adopt');

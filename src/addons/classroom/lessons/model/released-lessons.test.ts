@@ -6,7 +6,7 @@ import { eachByTier } from '../../../../base/tier-testing.ts';
 import { digestText, formatDigest } from '../../../../base/digest.ts';
 import { runCli } from '../../../../cli/testing.ts';
 import { renderInlineHtml, renderBlocksHtml } from '../../handouts/model/markup.ts';
-import { getCourseLesson } from './course-testing.ts';
+import { getBuiltInLesson } from './built-in-lessons.ts';
 import type { LessonQuestion } from './lesson.ts';
 import { parseLesson } from './parse-lesson.ts';
 import { hasStopsLeft, scoreLesson } from '../state/progress.ts';
@@ -99,7 +99,7 @@ const POSITIONS = JSON.parse(readFileSync(new URL('testdata/positions.json', imp
 // Stored progress and `#lesson=ID&step=N` refer to stops, options and review questions by position.
 it.each(Object.entries(POSITIONS))('the course keeps the positions of %s', (id, released) => {
   const verdictsOf = (question: LessonQuestion | null): string => question?.options.map(({ right }) => (right ? 'x' : '-')).join('') ?? '';
-  const { stops, reviewQuestions = [] } = getCourseLesson(id);
+  const { stops, reviewQuestions = [] } = getBuiltInLesson(id);
   expect({
     stops: stops.slice(0, released.stops.length).map((stop) => `${stop.id} ${verdictsOf(stop.question)}`.trim()),
     review: reviewQuestions.slice(0, released.review.length).map(verdictsOf),
@@ -112,7 +112,7 @@ eachByTier(
   Object.keys(RELEASED),
 )('a student who has finished %s keeps the score, and continues with any added stops', (name) => {
   const released = parseLesson(read(name)).lesson!;
-  const current = getCourseLesson(released.id);
+  const current = getBuiltInLesson(released.id);
   const answers = Object.fromEntries(released.stops.map(({ question }, i) => [i, question?.options.findIndex(({ right }) => right) ?? 0]));
   const progress = { stop: released.stops.length - 1, answers, done: true };
   expect(scoreLesson(current, progress)).toEqual(scoreLesson(released, progress));

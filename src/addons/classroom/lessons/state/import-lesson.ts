@@ -5,7 +5,7 @@ import { findUserLesson, useUserLessons } from '../../../../ui/state/content/use
 import { showNotice } from '../../../../ui/state/page/notices.ts';
 import { standalonePageData } from '../../../../ui/state/sharing/standalone.ts';
 import { closeDrawer, useUiState } from '../../../../ui/state/ui-state.ts';
-import { LESSONS, type Lesson } from '../model/index.ts';
+import { findBuiltInLesson, type Lesson } from '../model/index.ts';
 import { MAX_LESSON_LENGTH, parseLesson } from '../model/parse-lesson.ts';
 import { lessonNameFromText, openLessonEditor } from './authoring.ts';
 import { addUserLesson } from './lesson-edits.ts';
@@ -47,7 +47,7 @@ export async function importLesson(pending: QueuedLessonImport, resolveConflict:
   // Closing the editor saves its last keystrokes and stops its preview.
   flushSync(closeDrawer);
   if (pending.kind === 'course') {
-    const lesson = LESSONS.find((l) => l.id === pending.id);
+    const lesson = findBuiltInLesson(pending.id);
     if (lesson !== undefined) return openLinkedLessonStop(lesson, pending.stop);
     return showImportError(
       'Lesson not found',

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
-import { LESSONS } from '../model/index.ts';
+import { listBuiltInLessons } from '../model/index.ts';
 import type { Lesson } from '../model/lesson.ts';
 import { lessonToBookmarks } from '../model/lesson-to-bookmarks.ts';
+import { drainGenerator } from '../../../../core/history/searching.ts';
 import { parseLesson } from '../model/parse-lesson.ts';
 import { describeStopQuestion } from './lesson-sequence.ts';
 import { CONCLUSIONS } from '../../../../core/history/question-conclusions.ts';
@@ -31,15 +32,23 @@ it('keeps an item that only starts like the field as text', () => {
 });
 
 it('hides the same when the lesson is presented as a lecture', () => {
-  expect(lessonToBookmarks(lessonWith('', '- Hide: timers'), 0).bookmarks[0]!.question!.hide).toEqual(['timers']);
+  expect(drainGenerator(lessonToBookmarks(lessonWith('', '- Hide: timers'), 0)).bookmarks[0]!.question!.hide).toEqual(['timers']);
 });
 
 it('shows what the text of a built-in step describes, and hides its answer', () => {
   const hiddenAt = (lesson: string, stop: string): readonly string[] =>
-    describeStopQuestion(LESSONS.find(({ id }) => id === lesson)!.stops.find(({ id }) => id === stop)!).hidden;
+    describeStopQuestion(
+      listBuiltInLessons()
+        .find(({ id }) => id === lesson)!
+        .stops.find(({ id }) => id === stop)!,
+    ).hidden;
   expect(hiddenAt('one-log', 'wrong')).toEqual([]);
   expect(hiddenAt('majority', 'cut')).toEqual(['quorums']);
-  expect(LESSONS.flatMap(({ stops }) => stops).filter(({ hide }) => hide === undefined)).toEqual([]);
+  expect(
+    listBuiltInLessons()
+      .flatMap(({ stops }) => stops)
+      .filter(({ hide }) => hide === undefined),
+  ).toEqual([]);
 });
 
 it('hides nothing that a highlight of a built-in step points at', () => {
@@ -51,7 +60,7 @@ it('hides nothing that a highlight of a built-in step points at', () => {
     state: /memory|checkpoint/,
     quorums: /shaded/,
   };
-  for (const { title, hide, highlights } of LESSONS.flatMap(({ stops }) => stops))
+  for (const { title, hide, highlights } of listBuiltInLessons().flatMap(({ stops }) => stops))
     for (const [conclusion, pattern] of Object.entries(patterns))
       if (highlights.some(({ panel, label }) => pattern.test(`${panel}: ${label}`))) expect(hide, title).not.toContain(conclusion);
 });

@@ -7,7 +7,7 @@ import { openStoredRun, type OpenRunResult } from '../../../../ui/state/runs/ope
 import type { StepTarget } from '../../../../ui/state/playback/sequence-guide.ts';
 import { moveInSequence } from '../../../../ui/state/playback/step-playback.ts';
 import { findFinishingStop, turnOf, type Lesson } from '../model/lesson.ts';
-import { LESSONS } from '../model/index.ts';
+import { findBuiltInLesson } from '../model/index.ts';
 import { requestOrShowError, seekToEvent } from '../../../../ui/state/controls/actions.ts';
 import { selectPhoneLessonTab, selectPhoneTab, useUiState } from '../../../../ui/state/ui-state.ts';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
@@ -90,7 +90,7 @@ function toLessonState(lesson: Lesson, { stop, place, left }: LessonPosition): L
 }
 
 export function findLessonById(id: string): Lesson | null {
-  return LESSONS.find((l) => l.id === id) ?? parseUserLesson(id)?.lesson ?? null;
+  return findBuiltInLesson(id) ?? parseUserLesson(id)?.lesson ?? null;
 }
 
 // Clean up when the lesson closes, either by its button or because another run was opened.

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { getCourseLesson } from '../model/course-testing.ts';
+import { getBuiltInLesson } from '../model/built-in-lessons.ts';
 import { taskWithinStopOf } from '../model/lesson.ts';
 import { EMPTY_LESSON_PROGRESS, isFinishPending } from './progress.ts';
 
 it.each(['batching', 'sync-bottleneck', 'phase-one'])('leaves Finish pending after the last task of %s, until it is pressed', (id) => {
-  const lesson = getCourseLesson(id);
+  const lesson = getBuiltInLesson(id);
   const stop = lesson.stops.length - 1;
   const answered = { ...EMPTY_LESSON_PROGRESS, stop, answers: { [stop]: 0 } };
   expect(taskWithinStopOf(lesson.stops[stop]!)).not.toBeNull();

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import { Award, FileCheck, ArrowRight } from 'lucide-react';
 import { FeatureSlot } from '../../../../ui/kit/FeatureSlot.tsx';
 import { downloadText } from '../../../../ui/state/sharing/download.ts';
-import { LESSONS } from '../model/index.ts';
+import { listBuiltInLessons } from '../model/index.ts';
 import type { Lesson } from '../model/lesson.ts';
 import { leaveLesson, toggleDrawer, useUiState } from '../../../../ui/state/ui-state.ts';
 import type { LessonProgress } from '../../../../ui/state/content/content-items.ts';
@@ -66,7 +66,7 @@ const MAX_REVIEW_QUESTIONS = 2;
 export function LessonSummary({ lesson, progress, stop }: LessonSummaryProps & { readonly stop: number }) {
   const optionalStops = lesson.stops.length - 1 - stop;
   const { right, of } = scoreLesson(lesson, progress);
-  const [cards] = useState(() => selectReviewQuestions(LESSONS, useUiState.getState(), lesson, MAX_REVIEW_QUESTIONS));
+  const [cards] = useState(() => selectReviewQuestions(listBuiltInLessons(), useUiState.getState(), lesson, MAX_REVIEW_QUESTIONS));
   const [reviewing, setReviewing] = useState(() => cards.length > 0 && useLesson.getState().isJustFinished);
   const section = useRef<HTMLElement>(null);
   useEffect(() => focusLessonIfAllowed(section.current), []);

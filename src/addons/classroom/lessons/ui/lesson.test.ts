@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { LESSONS, optionDisplayOrder, type Lesson } from '../model/index.ts';
+import { listBuiltInLessons, optionDisplayOrder, type Lesson } from '../model/index.ts';
 import { buildHighlightCss, chooseInitialHighlight, toActiveHighlight } from './LessonHighlightStyle.tsx';
 import { rightAnswerOf } from '../model/lesson.ts';
 import {
@@ -76,7 +76,7 @@ describe('progress in a lesson', () => {
   });
 });
 
-describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, courseItem) => {
+describe.each(listBuiltInLessons().map((l) => [l.title, l] as const))('%s', (_title, courseItem) => {
   it.each([true, false])('can be completed (all answers correct: %s)', (right) => {
     let progress = EMPTY_LESSON_PROGRESS;
     const questionCount = courseItem.stops.filter((s) => s.question !== null).length;

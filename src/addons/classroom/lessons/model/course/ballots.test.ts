@@ -2,7 +2,7 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { compareBallots, formatBallot } from '../../../../../consensus/ballot.ts';
-import { getCourseLesson } from '../course-testing.ts';
+import { getBuiltInLesson } from '../built-in-lessons.ts';
 import {
   chosenEntryText,
   listInFlightMessages,
@@ -14,7 +14,7 @@ import {
 } from '../world-queries-testing.ts';
 import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 
-const ballots = getCourseLesson('ballots');
+const ballots = getBuiltInLesson('ballots');
 
 /** Time in milliseconds of the first event whose description starts with `promise`. */
 const promisedAt = (at: LessonStopState, promise: string): number =>

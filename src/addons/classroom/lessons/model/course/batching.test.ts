@@ -4,7 +4,7 @@ import { eachByTier } from '../../../../../base/tier-testing.ts';
 import { findChosenOnDisks } from '../../../../../protocols/paxos/simulation/disk-votes-testing.ts';
 import { predictCapacity } from '../../../../../core/metrics/performance-model.ts';
 import type { World } from '../../../../../core/sim/world.ts';
-import { getCourseLesson } from '../course-testing.ts';
+import { getBuiltInLesson } from '../built-in-lessons.ts';
 import {
   appliedIndexes,
   metricsBeforeConfigChange,
@@ -28,7 +28,7 @@ import {
 } from '../testing.ts';
 import type { MultiPaxos } from '../../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const batching = getCourseLesson('batching');
+const batching = getBuiltInLesson('batching');
 
 const NODES = [1, 2, 3, 4, 5];
 const runs = new Map<string, LessonStopState>();

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import type { Checkpoint } from '../../../../../protocols/paxos/algorithm/checkpoint.ts';
 import { findChosenOnDisks } from '../../../../../protocols/paxos/simulation/disk-votes-testing.ts';
 import type { World } from '../../../../../core/sim/world.ts';
-import { getCourseLesson } from '../course-testing.ts';
+import { getBuiltInLesson } from '../built-in-lessons.ts';
 import {
   appliedIndexes,
   listInFlightMessages,
@@ -19,7 +19,7 @@ import {
 import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const checkpoints = getCourseLesson('checkpoints');
+const checkpoints = getBuiltInLesson('checkpoints');
 
 /**
  * Lists a node's disk records in order, such as `identity`, `promise`, `vote 6` or `checkpoint 5`, with the suffix `unsynced` where it

@@ -21,8 +21,8 @@ import {
 } from '../world-queries-testing.ts';
 import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 
-const elections = getCourseLesson('elections');
-import { getCourseLesson } from '../course-testing.ts';
+const elections = getBuiltInLesson('elections');
+import { getBuiltInLesson } from '../built-in-lessons.ts';
 import type { MultiPaxos } from '../../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const promised = (w: World<MultiPaxos>, node: number): string => formatBallot(w.node(node).node.promised);

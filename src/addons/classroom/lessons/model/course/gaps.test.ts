@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../../consensus/ballot.ts';
 import { findChosenOnDisks } from '../../../../../protocols/paxos/simulation/disk-votes-testing.ts';
 import type { World } from '../../../../../core/sim/world.ts';
-import { getCourseLesson } from '../course-testing.ts';
+import { getBuiltInLesson } from '../built-in-lessons.ts';
 import {
   everyNode,
   appliedIndexes,
@@ -22,7 +22,7 @@ import {
 import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const gaps = getCourseLesson('gaps');
+const gaps = getBuiltInLesson('gaps');
 
 const NODES = [1, 2, 3, 4, 5];
 const voters = (w: World<MultiPaxos>, slot: number, voteText: string): number[] =>

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../../consensus/ballot.ts';
 import { formatEntry } from '../../../../../consensus/entry.ts';
 import { findChosenOnDisks } from '../../../../../protocols/paxos/simulation/disk-votes-testing.ts';
-import { getCourseLesson } from '../course-testing.ts';
+import { getBuiltInLesson } from '../built-in-lessons.ts';
 import {
   everyNode,
   appliedIndexes,
@@ -22,7 +22,7 @@ import {
 } from '../world-queries-testing.ts';
 import { simulateToLessonStop, findLessonClaimFailures, type LessonClaimCheck } from '../testing.ts';
 
-const leaderDies = getCourseLesson('leader-dies');
+const leaderDies = getBuiltInLesson('leader-dies');
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   open: {

@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { eachByTier } from '../../../../../base/tier-testing.ts';
 import { loadScenesAt } from '../../../../../core/view/load/load-testing.ts';
-import { getCourseLesson } from '../course-testing.ts';
+import { getBuiltInLesson } from '../built-in-lessons.ts';
 import { scenarioUpToLessonStop } from '../stop-scenario.ts';
 import { simulateToLessonStop } from '../testing.ts';
 
@@ -15,7 +15,7 @@ eachByTier(it, { slow: ([, stopId]) => stopId === 'pipelined' || stopId === 'sha
   ['batching', 'shared', 469],
   ['batching', 'off', 250],
 ])('the chart of %s at “%s” shows about %d commands per second', (id, stopId, perSecond) => {
-  const lesson = getCourseLesson(id);
+  const lesson = getBuiltInLesson(id);
   const stop = lesson.stops.findIndex((s) => s.id === stopId);
   const [scene] = loadScenesAt(scenarioUpToLessonStop(lesson, stop), [simulateToLessonStop(lesson, stop).world.now / 1000]);
   expect(Math.abs(scene!.load.recent!.done / perSecond - 1)).toBeLessThan(0.03);

@@ -1,7 +1,7 @@
 // Checks every statement in the lesson "Why a majority is needed" against the simulation.
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
-import { getCourseLesson } from '../course-testing.ts';
+import { getBuiltInLesson } from '../built-in-lessons.ts';
 import {
   appliedIndexes,
   chosenEntryText,
@@ -14,7 +14,7 @@ import {
 } from '../world-queries-testing.ts';
 import { simulateToLessonStop, findLessonClaimFailures, type LessonClaimCheck } from '../testing.ts';
 
-const majority = getCourseLesson('majority');
+const majority = getBuiltInLesson('majority');
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {
   'one-down': {

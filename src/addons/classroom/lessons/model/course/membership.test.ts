@@ -7,7 +7,7 @@ import { findChosenOnDisks } from '../../../../../protocols/paxos/simulation/dis
 import { membershipStatusOf } from '../../../../../protocols/paxos/simulation/paxos-reader.ts';
 import type { World } from '../../../../../core/sim/world.ts';
 import { buildViewFrame } from '../../../../../core/view/project-frame.ts';
-import { getCourseLesson } from '../course-testing.ts';
+import { getBuiltInLesson } from '../built-in-lessons.ts';
 import {
   appliedIndexes,
   countersAtLessonStop,
@@ -22,7 +22,7 @@ import {
 import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const membership = getCourseLesson('membership');
+const membership = getBuiltInLesson('membership');
 
 const indexOf = (at: LessonStopState, pattern: RegExp): number => at.eventTexts.findLastIndex((t) => pattern.test(t));
 const timeOf = (at: LessonStopState, pattern: RegExp): number => at.records[indexOf(at, pattern)]!.at;

@@ -2,7 +2,7 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
 import type { World } from '../../../../../core/sim/world.ts';
-import { getCourseLesson } from '../course-testing.ts';
+import { getBuiltInLesson } from '../built-in-lessons.ts';
 import {
   everyNode,
   chosenEntryText,
@@ -14,7 +14,7 @@ import {
 import { simulateToLessonStop, findLessonClaimFailures, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const oneLog = getCourseLesson('one-log');
+const oneLog = getBuiltInLesson('one-log');
 
 /** Returns the value of `key` in each node's state machine. */
 const prices = (w: World<MultiPaxos>, key: string): unknown[] => w.nodes.map(({ node }) => node.machine.get(key)?.value);

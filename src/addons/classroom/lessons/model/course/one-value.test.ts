@@ -2,7 +2,7 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { formatBallot, countMembersInMask, valueOfEntry } from '../../../../../consensus/index.ts';
-import { getCourseLesson } from '../course-testing.ts';
+import { getBuiltInLesson } from '../built-in-lessons.ts';
 import {
   chosenEntryText,
   listInFlightMessages,
@@ -14,7 +14,7 @@ import {
 } from '../world-queries-testing.ts';
 import { simulateToLessonStop, findLessonClaimFailures, type LessonClaimCheck, type LessonStopState } from '../testing.ts';
 
-const oneValue = getCourseLesson('one-value');
+const oneValue = getBuiltInLesson('one-value');
 
 const wantedValue = ({ world }: LessonStopState, node: number): string | null => valueOfEntry(world.node(node).node.oneValue!.wanted!);
 const countedPromises = ({ world }: LessonStopState): number[] => [...world.node(1).node.candidacy!.promises.keys()];

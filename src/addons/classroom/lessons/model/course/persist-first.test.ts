@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../../consensus/ballot.ts';
 import { findChosenOnDisks } from '../../../../../protocols/paxos/simulation/disk-votes-testing.ts';
 import type { World } from '../../../../../core/sim/world.ts';
-import { getCourseLesson } from '../course-testing.ts';
+import { getBuiltInLesson } from '../built-in-lessons.ts';
 import {
   countVotesReceived,
   chosenEntryText,
@@ -19,7 +19,7 @@ import {
 import { simulateToLessonStop, findLessonClaimFailures, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const persistFirst = getCourseLesson('persist-first');
+const persistFirst = getBuiltInLesson('persist-first');
 
 const promised = (w: World<MultiPaxos>, node: number): string => formatBallot(w.node(node).node.promised);
 /** The types of the messages that are waiting for the node's disk sync. */

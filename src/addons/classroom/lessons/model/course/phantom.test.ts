@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { findChosenOnDisks } from '../../../../../protocols/paxos/simulation/disk-votes-testing.ts';
 import type { World } from '../../../../../core/sim/world.ts';
-import { getCourseLesson } from '../course-testing.ts';
+import { getBuiltInLesson } from '../built-in-lessons.ts';
 import {
   everyNode,
   appliedIndexes,
@@ -19,7 +19,7 @@ import {
 import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const phantom = getCourseLesson('phantom');
+const phantom = getBuiltInLesson('phantom');
 
 const timeOf = (at: LessonStopState, pattern: RegExp): number => at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at;
 const isN1Isolated = (w: World<MultiPaxos>): boolean => [2, 3, 4, 5].every((n) => w.isCut(1, n) && w.isCut(n, 1));

@@ -5,7 +5,7 @@ import { compareBallots, formatBallot } from '../../../../../consensus/ballot.ts
 import type { MessageType } from '../../../../../protocols/paxos/algorithm/messages.ts';
 import type { EventRecord } from '../../../../../core/sim/events.ts';
 import type { World } from '../../../../../core/sim/world.ts';
-import { getCourseLesson } from '../course-testing.ts';
+import { getBuiltInLesson } from '../built-in-lessons.ts';
 import { chosenEntryText, isLeaderWithBallot, jsonEqual, syncedVoteTexts, hasEventText, nodeVoteText } from '../world-queries-testing.ts';
 import { rightAnswerOf } from '../lesson.ts';
 import {
@@ -17,7 +17,7 @@ import {
 } from '../testing.ts';
 import type { MultiPaxos } from '../../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const phaseOne = getCourseLesson('phase-one');
+const phaseOne = getBuiltInLesson('phase-one');
 
 /** Counts the messages of one type that a node sent to other nodes. */
 const countSent = (records: readonly EventRecord<MultiPaxos>[], type: MessageType, from: number): number =>

@@ -4,12 +4,12 @@ import { describe, expect, it } from 'vitest';
 import { checkLinearizability } from '../../../../../core/checks/linearizability/check.ts';
 import { ClientHistory } from '../../../../../core/checks/linearizability/client-history.ts';
 import type { World } from '../../../../../core/sim/world.ts';
-import { getCourseLesson } from '../course-testing.ts';
+import { getBuiltInLesson } from '../built-in-lessons.ts';
 import { everyNode, appliedIndexes, chosenEntryText, isLeaderWithBallot, jsonEqual, hasEventText } from '../world-queries-testing.ts';
 import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const race = getCourseLesson('race');
+const race = getBuiltInLesson('race');
 
 const itemX = (w: World<MultiPaxos>, node: number) => w.node(node).node.machine.get('x');
 const hasX = (w: World<MultiPaxos>, node: number, value: string, version: number): boolean => jsonEqual(itemX(w, node), { value, version });

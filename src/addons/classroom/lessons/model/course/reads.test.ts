@@ -8,7 +8,7 @@ import { holdsLease } from '../../../../../core/sim/protocol/reader.ts';
 import type { SimulatorNote } from '../../../../../core/sim/events.ts';
 import { localTime } from '../../../../../core/sim/cluster/clock.ts';
 import type { World } from '../../../../../core/sim/world.ts';
-import { getCourseLesson } from '../course-testing.ts';
+import { getBuiltInLesson } from '../built-in-lessons.ts';
 import {
   appliedIndexes,
   chosenEntryText,
@@ -23,7 +23,7 @@ import {
 import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const reads = getCourseLesson('reads');
+const reads = getBuiltInLesson('reads');
 
 type Answered = Extract<SimulatorNote<MultiPaxos>, { kind: 'answered' }>;
 const answersOf = ({ records }: LessonStopState): Answered[] =>

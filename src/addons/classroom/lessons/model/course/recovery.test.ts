@@ -7,7 +7,7 @@ import { formatBallot } from '../../../../../consensus/ballot.ts';
 import { isMember } from '../../../../../protocols/paxos/algorithm/configuration.ts';
 import { findChosenOnDisks } from '../../../../../protocols/paxos/simulation/disk-votes-testing.ts';
 import type { World } from '../../../../../core/sim/world.ts';
-import { getCourseLesson } from '../course-testing.ts';
+import { getBuiltInLesson } from '../built-in-lessons.ts';
 import {
   appliedIndexes,
   countVotesReceived,
@@ -24,7 +24,7 @@ import {
 import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const recovery = getCourseLesson('recovery');
+const recovery = getBuiltInLesson('recovery');
 
 /** Lists a node's disk records, such as `vote 4` or `checkpoint 3`, with the suffix `unsynced` or `torn` where it applies. */
 function disk(w: World<MultiPaxos>, node: number): string[] {

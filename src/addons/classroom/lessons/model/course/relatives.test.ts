@@ -17,8 +17,8 @@ import {
 } from '../world-queries-testing.ts';
 import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 
-const relatives = getCourseLesson('relatives');
-import { getCourseLesson } from '../course-testing.ts';
+const relatives = getBuiltInLesson('relatives');
+import { getBuiltInLesson } from '../built-in-lessons.ts';
 import type { MultiPaxos } from '../../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const timeOf = (at: LessonStopState, pattern: RegExp): number => at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at;

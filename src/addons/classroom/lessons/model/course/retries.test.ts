@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { findChosenOnDisks } from '../../../../../protocols/paxos/simulation/disk-votes-testing.ts';
 import type { World } from '../../../../../core/sim/world.ts';
-import { getCourseLesson } from '../course-testing.ts';
+import { getBuiltInLesson } from '../built-in-lessons.ts';
 import {
   everyNode,
   appliedIndexes,
@@ -19,7 +19,7 @@ import {
 import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const retries = getCourseLesson('retries');
+const retries = getBuiltInLesson('retries');
 
 const userSession = (w: World<MultiPaxos>) => w.sessions[0]!;
 const versions = (w: World<MultiPaxos>): unknown[] => w.nodes.map((n) => n.node.machine.get('x')?.version);

@@ -3,11 +3,11 @@
 import { describe, expect, it } from 'vitest';
 import { formatEntry } from '../../../../../consensus/entry.ts';
 import { findCurrentLeader } from '../../../../../core/sim/protocol/reader.ts';
-import { getCourseLesson } from '../course-testing.ts';
+import { getBuiltInLesson } from '../built-in-lessons.ts';
 import { chosenEntryText, isLeaderWithBallot, hasEventText } from '../world-queries-testing.ts';
 import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 
-const lesson = getCourseLesson('side-by-side');
+const lesson = getBuiltInLesson('side-by-side');
 const answered = (at: LessonStopState): boolean => hasEventText(at, /^You receive the reply to you#1 after 41 ms: x=1 is done/);
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>>> = {

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { checkpointIndexOnDisk } from '../../../../../protocols/paxos/checks/checkpoint-checker.ts';
 import { MULTI_PAXOS, type MultiPaxos } from '../../../../../protocols/paxos/simulation/multi-paxos.ts';
 import type { World } from '../../../../../core/sim/world.ts';
-import { getCourseLesson } from '../course-testing.ts';
+import { getBuiltInLesson } from '../built-in-lessons.ts';
 import {
   appliedIndexes,
   listInFlightMessages,
@@ -17,7 +17,7 @@ import {
 } from '../world-queries-testing.ts';
 import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 
-const slowFollower = getCourseLesson('slow-follower');
+const slowFollower = getBuiltInLesson('slow-follower');
 
 const floor = (w: World<MultiPaxos>, node: number): number => w.node(node).node.log.floor;
 const durableCheckpoint = (w: World<MultiPaxos>, node: number): number => checkpointIndexOnDisk(w.node(node), w.node(node).disk.durable);

@@ -19,8 +19,8 @@ import {
 } from '../world-queries-testing.ts';
 import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';
 
-const stability = getCourseLesson('stability');
-import { getCourseLesson } from '../course-testing.ts';
+const stability = getBuiltInLesson('stability');
+import { getBuiltInLesson } from '../built-in-lessons.ts';
 
 const stopAt = (id: string): LessonStopState =>
   simulateToLessonStop(

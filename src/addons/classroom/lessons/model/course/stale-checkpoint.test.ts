@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import type { Checkpoint } from '../../../../../protocols/paxos/algorithm/checkpoint.ts';
 import { findChosenOnDisks } from '../../../../../protocols/paxos/simulation/disk-votes-testing.ts';
 import type { World } from '../../../../../core/sim/world.ts';
-import { getCourseLesson } from '../course-testing.ts';
+import { getBuiltInLesson } from '../built-in-lessons.ts';
 import {
   appliedIndexes,
   chosenEntryText,
@@ -19,7 +19,7 @@ import {
 import { simulateToLessonStop, findLessonClaimFailures, type LessonClaimCheck } from '../testing.ts';
 import type { MultiPaxos } from '../../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const staleCheckpoint = getCourseLesson('stale-checkpoint');
+const staleCheckpoint = getBuiltInLesson('stale-checkpoint');
 
 /** The checkpoints on a node’s disk, synced or not. */
 function checkpointsOf(w: World<MultiPaxos>, node: number): Checkpoint[] {

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { formatAddress } from '../../../../../base/index.ts';
 import { predictCapacity } from '../../../../../core/metrics/performance-model.ts';
 import type { World } from '../../../../../core/sim/world.ts';
-import { getCourseLesson } from '../course-testing.ts';
+import { getBuiltInLesson } from '../built-in-lessons.ts';
 import {
   metricsBeforeConfigChange,
   metricsAtLessonStop,
@@ -27,7 +27,7 @@ import {
 } from '../testing.ts';
 import type { MultiPaxos } from '../../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const syncBottleneck = getCourseLesson('sync-bottleneck');
+const syncBottleneck = getBuiltInLesson('sync-bottleneck');
 
 const NODES = [1, 2, 3];
 
