@@ -1,5 +1,5 @@
 // GIF encoder. All frames share one palette derived from the theme, which avoids flicker. Only changed pixels are written for each frame.
-import { applyPalette, GIFEncoder } from 'gifenc';
+import { GIFEncoder, nearestColorIndex } from 'gifenc';
 import { mixColors, THEME_COLORS, type ImageTheme } from '../../../core/view/drawing/colors.ts';
 import type { VideoExportJob, VideoFrameEncoder } from './export-types.ts';
 
@@ -37,7 +37,7 @@ interface GifWriter {
 
 export function makeGifWriter(width: number, height: number, theme: ImageTheme): GifWriter {
   const palette = buildGifPalette(theme);
-  const solid = palette.slice(0, TRANSPARENT_INDEX);
+  const indexOf = makeColorLookup(palette.slice(0, TRANSPARENT_INDEX));
   const gif = GIFEncoder();
   let last: Uint32Array | null = null;
   let waiting: { readonly index: Uint8Array; readonly first: boolean; delay: number } | null = null;
@@ -56,15 +56,15 @@ export function makeGifWriter(width: number, height: number, theme: ImageTheme):
   return {
     add(rgba: Uint8Array | Uint8ClampedArray, seconds: number): void {
       const now = new Uint32Array(rgba.buffer, rgba.byteOffset, width * height);
-      const index = last === null ? applyPalette(rgba, solid) : indexChangedPixels(last, now, solid);
+      const index = indexChangedPixels(last, now, indexOf);
       // GIF delays are in hundredths of a second, so carry the rounding error to the next frame.
       elapsedSeconds += seconds;
       const delay = Math.round(elapsedSeconds * 100) * 10 - encodedMs;
       encodedMs += delay;
-      if (index === null && waiting !== null) waiting.delay += delay;
+      if (index === null) waiting!.delay += delay;
       else {
         write();
-        waiting = { index: index ?? new Uint8Array(now.length).fill(TRANSPARENT_INDEX), first: last === null, delay };
+        waiting = { index, first: last === null, delay };
       }
       last = now;
     },
@@ -76,13 +76,29 @@ export function makeGifWriter(width: number, height: number, theme: ImageTheme):
   };
 }
 
-/** Returns the GIF frame with its unchanged pixels made transparent, or null if no pixel changed. Only the others need a palette search. */
-function indexChangedPixels(last: Uint32Array, now: Uint32Array, palette: Rgb[]): Uint8Array | null {
-  const positions: number[] = [];
-  for (let i = 0; i < now.length; i++) if (last[i] !== now[i]) positions.push(i);
-  if (positions.length === 0) return null;
-  const pixels = new Uint32Array(positions.map((position) => now[position]!));
-  const index = new Uint8Array(now.length).fill(TRANSPARENT_INDEX);
-  applyPalette(new Uint8Array(pixels.buffer), palette).forEach((color, i) => (index[positions[i]!] = color));
+/** Returns the palette index for a pixel whose bytes are red, green, blue and alpha. */
+type ColorLookup = (pixel: number) => number;
+
+/** gifenc's `applyPalette` gives similar colors the index of whichever it meets first, which would leave a trace of erased text. */
+function makeColorLookup(palette: readonly Rgb[]): ColorLookup {
+  const indexes = new Map<number, number>();
+  return (pixel) => {
+    let index = indexes.get(pixel);
+    if (index === undefined) {
+      index = nearestColorIndex(palette, [pixel & 0xff, (pixel >> 8) & 0xff, (pixel >> 16) & 0xff]);
+      indexes.set(pixel, index);
+    }
+    return index;
+  };
+}
+
+/** Returns the GIF frame with its unchanged pixels made transparent, or null if no pixel changed. */
+function indexChangedPixels(last: Uint32Array | null, now: Uint32Array, indexOf: ColorLookup): Uint8Array | null {
+  let index: Uint8Array | null = null;
+  for (let i = 0; i < now.length; i++) {
+    if (last?.[i] === now[i]) continue;
+    index ??= new Uint8Array(now.length).fill(TRANSPARENT_INDEX);
+    index[i] = indexOf(now[i]!);
+  }
   return index;
 }

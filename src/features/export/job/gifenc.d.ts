@@ -15,5 +15,8 @@ declare module 'gifenc' {
     bytes(): Uint8Array;
   }
   export function GIFEncoder(): Encoder;
-  export function applyPalette(rgba: Uint8Array | Uint8ClampedArray, palette: readonly (readonly [number, number, number])[]): Uint8Array;
+  export function nearestColorIndex(
+    palette: readonly (readonly [number, number, number])[],
+    color: readonly [number, number, number],
+  ): number;
 }
