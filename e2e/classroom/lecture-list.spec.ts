@@ -106,3 +106,12 @@ test('the list shows where a part starts, and all steps of an overload', async (
   await addRunToLecture(lab, CLASS_TITLE, { isFirst: true });
   await expect(steps).toContainText(/becomes the leader.*Start of the part.*The queue grows/);
 });
+
+test('the list scrolls to where the scenario opens', async ({ lab }) => {
+  await lab.open();
+  const steps = await openScenarioForLecture(lab, 'A torn write at the end of the log');
+  const crash = steps.getByRole('button', { name: /^n3 crashes/ });
+  await expect(crash).toBeInViewport();
+  await addRunToLecture(lab, CLASS_TITLE, { isFirst: true });
+  await expect(crash).toBeInViewport();
+});

@@ -83,6 +83,6 @@ it('a presented lesson continues in the same lesson after its run is renamed', a
   await act(() => openPresentedStop({ lesson, stop: 0 }, []));
   const run = useRunState.getState().run!;
   const expected = { lesson, first: 0, last: lastLessonStopInRun(lesson, 0) };
-  expect(findPresentedRun({ ...run, title: 'Week 3' })).toMatchObject(expected);
-  expect(findPresentedRun({ ...run, session: 'from a file' })).toMatchObject(expected);
+  expect(await findPresentedRun({ ...run, title: 'Week 3' })).toMatchObject(expected);
+  expect(await findPresentedRun({ ...run, session: 'from a file' })).toMatchObject(expected);
 });

@@ -80,8 +80,10 @@ function drawHeader({ colors: c }: BoardScene, layout: PlacedRecords, switchWidt
     { text: 'not synced', sample: [drawEntryBox({ ...box, fontSize: size * 0.8 }, c.ink2, true)] },
   ];
   let left = x + (switchWidth === 0 ? 0 : switchWidth + gap);
-  const shapes: ImageShape[] = [textShape(left, middle + titleSize * 0.36, 'On disk', titleSize, c.ink, { weight: 600 })];
-  left += estimateTextWidth('On disk', titleSize * BOLD_WIDTH_FACTOR) + size * 0.6;
+  const widthOfTitle = (text: string): number => estimateTextWidth(text, titleSize * BOLD_WIDTH_FACTOR);
+  const title = ['On disk', 'Disk'].find((text) => left + widthOfTitle(text) <= memoryLeft) ?? '';
+  const shapes: ImageShape[] = [textShape(left, middle + titleSize * 0.36, title, titleSize, c.ink, { weight: 600 })];
+  left += widthOfTitle(title) + size * 0.6;
   for (const { text, sample } of captionHeight > 0 ? [direction] : [...key, direction]) {
     const textLeft = left + (sample.length === 0 ? 0 : box.w + size * 0.35);
     const right = textLeft + estimateTextWidth(text, size);

@@ -97,6 +97,8 @@ export function StepSelection({ run }: { readonly run: RunViewModel }): ReactNod
   const openingEvent = subject === 'part' && extent?.isSelection === false ? extent.startEvent : 0;
   const afterOpening =
     openingEvent > 0 && items[0] !== undefined && items[0].event <= openingEvent && items.find(({ event }) => event > openingEvent);
+  const introducedEvent = useRunState(({ frame }) => (frame?.openingCaption === undefined ? null : frame.event));
+  const firstAfterIntroduction = introducedEvent !== null && items.find(({ event }) => event > introducedEvent);
   return (
     <>
       <p className="kit-note notes-hint">
@@ -106,7 +108,8 @@ export function StepSelection({ run }: { readonly run: RunViewModel }): ReactNod
       </p>
       {isDetour ? <DetourNote run={run} /> : <OtherBranchWarning />}
       {items.length > 0 && (
-        <ol className="notes-steps" aria-label="Steps of the lecture">
+        // A part's list is shorter. The key makes it scroll to the displayed step again.
+        <ol key={subject} className="notes-steps" aria-label="Steps of the lecture">
           {items.map((item, i) => (
             <li key={positionKeyOf(item)}>
               {item === afterOpening && <p className="notes-group notes-end">Start of the part</p>}
@@ -116,7 +119,12 @@ export function StepSelection({ run }: { readonly run: RunViewModel }): ReactNod
               {item.step !== null && item.step.episode !== items[i - 1]?.step?.episode && (
                 <p className="notes-group">{item.step.episode}</p>
               )}
-              <StepRow item={item} isConcealed={isConcealedQuestion(concealment, item)} readOnly={run.readOnly} />
+              <StepRow
+                item={item}
+                followsIntroduction={item === firstAfterIntroduction}
+                isConcealed={isConcealedQuestion(concealment, item)}
+                readOnly={run.readOnly}
+              />
             </li>
           ))}
         </ol>
@@ -189,18 +197,21 @@ function scrollListTo(row: HTMLElement): void {
 
 interface StepRowProps {
   readonly item: ListItem;
+  /** A scenario's introduction has no row, so while it is displayed, the list scrolls to the next step. */
+  readonly followsIntroduction: boolean;
   readonly isConcealed: boolean;
   readonly readOnly: boolean;
 }
 
-function StepRow({ item, isConcealed, readOnly }: StepRowProps): ReactNode {
+function StepRow({ item, followsIntroduction, isConcealed, readOnly }: StepRowProps): ReactNode {
   const { step, stop } = item;
   const isCurrent = useRunState(({ frame }) => frame !== null && isSamePosition(displayedPositionOf(frame), item));
   const ref = useRef<HTMLDivElement>(null);
+  const isScrollTarget = isCurrent || followsIntroduction;
   useEffect(() => {
     // Scrolling must not move the list under the pointer.
-    if (isCurrent && !ref.current!.closest('.notes-steps')!.matches(':hover')) scrollListTo(ref.current!);
-  }, [isCurrent]);
+    if (isScrollTarget && !ref.current!.closest('.notes-steps')!.matches(':hover')) scrollListTo(ref.current!);
+  }, [isScrollTarget]);
   // The checkbox responds before the engine has stored the change.
   const [requested, setRequested] = useState<boolean | null>(null);
   const setSelected = async (isSelected: boolean): Promise<void> => {

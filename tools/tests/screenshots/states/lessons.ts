@@ -2,7 +2,7 @@
 import { expect, type Locator } from '@playwright/test';
 import {
   COURSE_UNITS,
-  listBuiltInLessons,
+  getBuiltInLesson,
   inlineToPlainText,
   optionDisplayOrder,
 } from '../../../../src/addons/classroom/lessons/model/index.ts';
@@ -10,11 +10,11 @@ import { leaveAnsweredStop, stepUntilVisible } from '../../../../e2e/support/les
 import type { ScreenshotSetups, PageDriver } from '../page-driver.ts';
 
 /** A lesson that has both kinds of question and a task. */
-const SAMPLE_LESSON = listBuiltInLessons().find((l) => l.id === 'leader-dies')!;
+const SAMPLE_LESSON = getBuiltInLesson('leader-dies');
 
 async function beginLesson(t: PageDriver, id: string): Promise<Locator> {
   await t.open();
-  const lesson = listBuiltInLessons().find((l) => l.id === id)!;
+  const lesson = getBuiltInLesson(id);
   const drawer = await t.drawer(1);
   await drawer.locator('.path-more > summary').click();
   await drawer.getByRole('button', { name: `Start ${lesson.title}`, exact: true }).click();

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { withNotation } from '../../../../base/index.ts';
-import { listBuiltInLessons } from '../../lessons/model/index.ts';
+import { getBuiltInLesson, listBuiltInLessons } from '../../lessons/model/index.ts';
 import { rightAnswerOf, type Lesson } from '../../lessons/model/lesson.ts';
 import { simulateToLessonStop } from '../../lessons/model/testing.ts';
 import { toSvg } from '../../../../core/view/drawing/to-svg.ts';
@@ -9,7 +9,7 @@ import { drawQuestionFigure, generateLessonFrames } from './worksheet.ts';
 import { HANDOUT_FORMATS } from './handouts.ts';
 import { renderInlineHtml, toBase64 } from './markup.ts';
 
-const lesson = listBuiltInLessons().find((l) => l.id === 'gaps') ?? listBuiltInLessons()[0]!;
+const lesson = getBuiltInLesson('gaps');
 const renderHandout = (id: string): string => [...HANDOUT_FORMATS.find((h) => h.id === id)!.make([lesson])].join('');
 const questions = lesson.stops.flatMap((s) => (s.question === null ? [] : [s.question]));
 
@@ -23,7 +23,7 @@ it('captures a frame at each step of the lesson', { tags: ['slow'] }, () => {
 });
 
 it('draws the figure of a question without the caption and the global view', { tags: ['slow'] }, () => {
-  const failover = listBuiltInLessons().find((l) => l.id === 'leader-dies')!;
+  const failover = getBuiltInLesson('leader-dies');
   const index = failover.stops.findIndex((stop) => stop.id === 'gap');
   const step = { ...failover.stops[index]!, worksheet: { details: [] } };
   const frame = [...generateLessonFrames(failover)][index]!;

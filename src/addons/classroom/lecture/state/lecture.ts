@@ -159,7 +159,7 @@ function updateGuide(): void {
 async function recognizeLessonRun(): Promise<void> {
   const { run } = useRunState.getState();
   if (run === null || run.bookmarks.length === 0) return;
-  const presented = (await import('./lesson-lecture.ts')).findPresentedRun(run);
+  const presented = await (await import('./lesson-lecture.ts')).findPresentedRun(run);
   if (presented !== null && useUiState.getState().lecture !== 'off') addLessonRun(presented);
 }
 

@@ -9,6 +9,7 @@ import type { RunViewModel } from '../../../../runtime/host/protocol.ts';
 import { requestOrShowError } from '../../../../ui/state/controls/actions.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
+import { loadBuiltInLessons } from '../../lessons/state/load-built-in-lessons.ts';
 import { openLessonRun, parseUserLesson } from '../../lessons/state/parse-user-lesson.ts';
 import { useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
@@ -48,10 +49,10 @@ export function getActiveLessonStop(): LessonPlace | null {
 }
 
 /** Recognizes a run that was made from a lesson earlier, such as before a reload. */
-export function findPresentedRun(run: RunViewModel): PresentedRun | null {
+export async function findPresentedRun(run: RunViewModel): Promise<PresentedRun | null> {
   const { id, session } = run;
   const presented = readPresentedRuns().find((each) => each.session === session);
-  if (presented === undefined) return inferPresentedRun(run);
+  if (presented === undefined) return loadBuiltInLessons().then(() => inferPresentedRun(run));
   const { lessonId, stop, last } = presented;
   const lesson = findLesson(lessonId);
   if (lesson?.stops[last ?? stop] === undefined) return null;

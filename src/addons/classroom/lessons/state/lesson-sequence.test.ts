@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { listBuiltInLessons } from '../model/index.ts';
+import { getBuiltInLesson, listBuiltInLessons } from '../model/index.ts';
 import type { Lesson } from '../model/lesson.ts';
 import { lessonToBookmarks } from '../model/lesson-to-bookmarks.ts';
 import { drainGenerator } from '../../../../core/history/searching.ts';
@@ -37,11 +37,7 @@ it('hides the same when the lesson is presented as a lecture', () => {
 
 it('shows what the text of a built-in step describes, and hides its answer', () => {
   const hiddenAt = (lesson: string, stop: string): readonly string[] =>
-    describeStopQuestion(
-      listBuiltInLessons()
-        .find(({ id }) => id === lesson)!
-        .stops.find(({ id }) => id === stop)!,
-    ).hidden;
+    describeStopQuestion(getBuiltInLesson(lesson).stops.find(({ id }) => id === stop)!).hidden;
   expect(hiddenAt('one-log', 'wrong')).toEqual([]);
   expect(hiddenAt('majority', 'cut')).toEqual(['quorums']);
   expect(

@@ -1,7 +1,7 @@
 // Checks the measurements in the Multi-Paxos and Raft comparison table against hand-counted runs of the real engine.
 import { describe, expect, it } from 'vitest';
 import { computeRecentMetrics, makeRunCounters, updateRunCounters } from '../../../../core/metrics/counters.ts';
-import { listBuiltInLessons } from '../../../classroom/lessons/model/index.ts';
+import { getBuiltInLesson } from '../../../classroom/lessons/model/index.ts';
 import { simulateToLessonStop } from '../../../classroom/lessons/model/testing.ts';
 import { DEFAULT_CONFIG } from '../../../../core/sim/config/config.ts';
 import type { EventRecord } from '../../../../core/sim/events.ts';
@@ -27,7 +27,7 @@ function measured(world: World<MultiPaxos>, records: readonly EventRecord<MultiP
 }
 
 const atEnd = (id: string, stop = -1) => {
-  const lesson = listBuiltInLessons().find((l) => l.id === id)!;
+  const lesson = getBuiltInLesson(id);
   const { world, records } = simulateToLessonStop(lesson, stop < 0 ? lesson.stops.length - 1 : stop);
   return measured(world, records);
 };
