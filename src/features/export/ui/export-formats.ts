@@ -27,7 +27,7 @@ export const EXPORT_ENTRIES: readonly ExportEntry[] = [
       { id: 'messages', title: 'Each message', sentence: 'One captioned picture for each message, in a ZIP file.' },
     ],
   },
-  { title: 'Video', formats: [{ id: 'video', sentence: 'The lecture as a video, without your private notes.' }] },
+  { title: 'Video', formats: [{ id: 'video', sentence: 'The steps as a video, without your private notes.' }] },
   { title: 'Figure for print', formats: [{ id: 'figure', sentence: 'A black-and-white figure for an exam or a paper.' }] },
   {
     title: 'Lesson',

@@ -5,7 +5,9 @@ import { useShareChoices } from '../../state/sharing/share.ts';
 import { renameOpenLecture } from '../../state/sharing/shared-lecture.ts';
 import { TitleField } from './ShareFields.tsx';
 
-export function LectureOrPartField({ part: { lecture, index } }: { readonly part: OpenPart }) {
+export const describeSinglePart = ({ lecture, index }: OpenPart): string => `Only part ${index + 1} of ${lecture.parts.length}.`;
+
+export function LectureOrPartField({ part }: { readonly part: OpenPart }) {
   const isRunAlone = useShareChoices((s) => s.isRunAlone);
   return (
     <Segmented
@@ -13,7 +15,7 @@ export function LectureOrPartField({ part: { lecture, index } }: { readonly part
       label="What to share"
       value={isRunAlone ? 'part' : 'whole'}
       options={{ whole: 'Whole lecture', part: 'This part' }}
-      sentence={isRunAlone ? `Only part ${index + 1} of ${lecture.parts.length}.` : undefined}
+      sentence={isRunAlone ? describeSinglePart(part) : undefined}
       onChange={(chosen) => useShareChoices.setState({ isRunAlone: chosen === 'part' })}
     />
   );
