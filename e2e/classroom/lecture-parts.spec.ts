@@ -96,6 +96,32 @@ for (const source of ['link', 'web page', 'course']) {
     await expect(lab.button('Part 3 of 3')).toBeVisible();
   });
 
+  test(`a reload continues the presentation of a ${source} on one screen, and shows no private note`, async ({ lab, page, open }) => {
+    await open(source);
+    await lab.command('Present on this screen');
+    const caption = page.locator('.hall-sentence');
+    await expect(caption).toHaveText('Step 1.1');
+    await press(page, 'PageDown', 2);
+    await expect(caption).toHaveText('Step 2.1');
+    await expect.poll(() => page.evaluate(() => JSON.stringify(history.state))).toMatch(/n2-crashes.*event=8/);
+    await page.addInitScript(() => {
+      const findNote = () => document.body?.innerText.includes('Note 2.1') && console.error('A private note is visible.');
+      new MutationObserver(findNote).observe(document, { subtree: true, childList: true });
+    });
+
+    await page.reload();
+    await page.waitForFunction(() => window.synod?.ready());
+    await expect(caption).toHaveText('Step 2.1');
+    await expect(page.locator('.asked-why')).toHaveCount(0);
+    await press(page, 'PageDown', 3);
+    await expect(caption).toHaveText('Step 3.1');
+
+    await page.keyboard.press('Escape');
+    await expect(page).not.toHaveURL(/present/);
+    await page.reload();
+    await expect(page.getByRole('region', { name: 'Explanation' })).toBeVisible();
+  });
+
   test(`the parts of a ${source} are presented on two screens, through a reload and a closed window`, async ({ page, context, open }) => {
     await open(source);
     const [audience] = await Promise.all([page.waitForEvent('popup'), page.locator('body').press('Shift+F')]);

@@ -10,7 +10,7 @@ import type { EventFilter, StoredRecord } from '../../runtime/host/protocol.ts';
 import type { ContentItem } from './content/content-items.ts';
 import type { DialogName, DrawerName } from './feature-registry.ts';
 import { defaultView, readPreferences, savePreferences, type StoredPreferences } from './persistence/preferences.ts';
-import { isProjectorPage, startsInEmbedMode } from './sharing/standalone.ts';
+import { isProjectorPage, startsInAudienceView, startsInEmbedMode } from './sharing/standalone.ts';
 
 /** The item selected in all views. It is identified by ID, so it stays selected while stepping. */
 export type SelectedItem =
@@ -119,7 +119,7 @@ export const useUiState = create<UiState>()(
     phoneTab: 'lesson',
     diagramScale: null,
     embed: startsInEmbedMode,
-    lecture: isProjectorPage ? 'projector' : 'off',
+    lecture: isProjectorPage ? 'projector' : startsInAudienceView ? 'hall' : 'off',
     dialog: null,
     diskNode: 1,
     hiddenSheet: '',

@@ -3,6 +3,7 @@ import { runCommand } from '../../../ui/state/controls/commands.ts';
 import type { Feature } from '../../../ui/state/feature-registry.ts';
 import { lazyComponent } from '../../../ui/state/page/lazy-component.ts';
 import { showStep, useStepPlayback } from '../../../ui/state/playback/step-playback.ts';
+import { startsInAudienceView } from '../../../ui/state/sharing/standalone.ts';
 import { togglePresenterMode, useUiState } from '../../../ui/state/ui-state.ts';
 import { listenForProjector, startPresenting, toggleFullScreen } from './state/projector-window.ts';
 
@@ -48,7 +49,10 @@ export const lectureManifest: Feature<{
   },
   routes: { lecture: async () => (await import('./state/open-lecture-link.ts')).openLectureLink },
   routesWithOwnRun: ['lecture'],
-  start: listenForProjector,
+  async start() {
+    listenForProjector();
+    if (startsInAudienceView) (await import('./state/lecture.ts')).initLecture();
+  },
   guide: {
     tabLabel: 'Lecture',
     Panel: lazyComponent(async () => (await import('./ui/PresenterView.tsx')).PresenterView),

@@ -38,5 +38,9 @@ export const standalonePageData: StandalonePageData | null = typeof document ===
 export const PROJECTOR_HASH = '#projector';
 export const isProjectorPage: boolean = typeof location !== 'undefined' && location.hash === PROJECTOR_HASH;
 
-export const startsInEmbedMode: boolean =
-  standalonePageData?.embed === true || (typeof location !== 'undefined' && parseFragment(location.hash).has('embed'));
+const hasStartParam = (name: string): boolean => typeof location !== 'undefined' && parseFragment(location.hash).has(name);
+
+export const startsInEmbedMode: boolean = standalonePageData?.embed === true || hasStartParam('embed');
+
+/** A reload must return to the audience view, because the ordinary page would show the private notes to the class. */
+export const startsInAudienceView: boolean = hasStartParam('present');

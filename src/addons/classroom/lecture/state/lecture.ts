@@ -128,7 +128,7 @@ export function endLecture(): void {
   useUiState.setState({ lecture: 'off' });
 }
 
-/** Also continues a lecture in the projector window after the presenter window has closed. */
+/** Also continues a lecture after a reload, and in the projector window after the presenter window has closed. */
 export function initLecture({ isStarting = false } = {}): void {
   useLecture.setState({ ...INITIAL_LECTURE_STATE, isStarting, startedAt: Date.now() });
   watch.stop();
