@@ -154,7 +154,9 @@ function ExportForm({ frame }: { readonly frame: Frame }) {
         <section className="export-options" aria-label="Options">
           <FormatSentence format={options.format} />
           {part !== null && options.format === 'slides' && <LectureOrPartField part={part} />}
-          {part !== null && options.format !== 'slides' && <p className="kit-sentence">{describeSinglePart(part)}</p>}
+          {part !== null && part.lecture.parts.length > 1 && options.format !== 'slides' && (
+            <p className="kit-sentence">{describeSinglePart(part)}</p>
+          )}
           {deck === null ? (
             <RunExportFields settings={settings} error={error} exportImage={still} onRange={setRange} />
           ) : (
