@@ -111,10 +111,9 @@ test('the projector follows the switch, the scrolling and the selected record', 
   await expect(board).toHaveAttribute('data-view', 'both');
   await switchButton(page, 'Records').click();
   await expect(board).toHaveAttribute('data-view', 'records');
-  await expect(board).toContainText('IndexedDB');
   await page.getByRole('grid', { name: 'Records on each disk' }).press('Home');
   await recordOf(page, 1, 1).click();
-  await expect(detailsOf(audience)).toContainText('"type":"identity"');
+  await expect(detailsOf(audience)).toContainText(/as stored in IndexedDB.*"type":"identity"/s);
   await expect(audience.getByRole('button', { name: 'Power failure' })).toBeHidden();
   expect(errors).toEqual([]);
 });

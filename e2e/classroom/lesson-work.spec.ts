@@ -3,7 +3,7 @@ import { deflateRawSync } from 'node:zlib';
 import { formatFragment, makeRandomStream, nextUint32, shuffled } from '../../src/base/index.ts';
 import { propertySeeds } from '../../src/base/seed-testing.ts';
 import { dropFiles } from '../support/drop-files.ts';
-import { LabPage } from '../support/lab.ts';
+import { findPageText, LabPage } from '../support/lab.ts';
 import { stepUntilVisible } from '../support/lesson-steps.ts';
 import { expect, test as base } from '../support/new-user.ts';
 import { RESTART_FIXTURES, type RestartFixtures } from '../support/restarts.ts';
@@ -80,7 +80,7 @@ test('a finished lesson keeps its answers, and a corrected link asks the changed
   let lab = await restart(baseURL! + linkTo(TEXT));
   for (const option of ['Yes', 'Yes', 'No']) await answerNextStep(lab, option);
   await lab.button('Finish').click();
-  await expect(lab.page.getByText('You answered 2 of 3 correctly.')).toBeVisible();
+  await expect(findPageText(lab.page, 'You answered 2 of 3 correctly.')).toBeVisible();
 
   lab = await restart(`${baseURL}#world=calm`);
   await (await lab.openDrawer('Learning path')).getByRole('button', { name: 'Open Majorities' }).click();
@@ -101,8 +101,8 @@ test('a finished lesson keeps its answers, and a corrected link asks the changed
     await expectWork(lab, step, option);
   }
   await lab.button('Finish').click();
-  await expect(lab.page.getByText('You answered 1 of 3 correctly.')).toBeVisible();
-  await expect((await restart(baseURL! + linkTo(TEXT))).page.getByText('You answered 2 of 3 correctly.')).toBeVisible();
+  await expect(findPageText(lab.page, 'You answered 1 of 3 correctly.')).toBeVisible();
+  await expect(findPageText((await restart(baseURL! + linkTo(TEXT))).page, 'You answered 2 of 3 correctly.')).toBeVisible();
 });
 
 test('a saved web page continues its lesson', async ({ lab, restart, at }) => {

@@ -53,6 +53,5 @@ it('imports every module while nothing is registered', async () => {
   });
   const input = JSON.stringify(files.map((path) => path.replace(/\.tsx?$/, '')));
   const output = execFileSync(process.execPath, ['--input-type=module', '-e', IMPORT_ALL], { cwd: outDir, input, encoding: 'utf8' });
-  // The built-in lessons are parsed while they load. Their parser imports the registration itself, so they work in any order.
-  expect(JSON.parse(output)).toEqual([['addons/classroom/lessons/model/index', expect.any(String)]]);
+  expect(JSON.parse(output)).toEqual([]);
 });
