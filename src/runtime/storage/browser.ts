@@ -72,11 +72,12 @@ function openList(name: string): RunList {
   };
   return {
     all: () => withDatabase((db) => db.getAll('runs')),
-    put: (entry) => withDatabase(async (db) => void (await db.put('runs', entry))),
     update: (id, change) =>
       withDatabase(async (db) => {
         const { store, done } = db.transaction('runs', 'readwrite');
-        await Promise.all([store.get(id).then((entry) => entry && store.put({ ...entry, ...change })), done]);
+        const changed = store.get(id).then(change);
+        await Promise.all([changed.then((entry) => entry && store.put(entry)), done]);
+        return changed;
       }),
     remove: (id) => withDatabase((db) => db.delete('runs', id)),
   };

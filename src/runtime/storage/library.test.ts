@@ -73,6 +73,13 @@ describe('run library', () => {
     expect(await library.idsCreatedAfter(Date.now())).toEqual([]);
   });
 
+  it('loses neither of two simultaneous changes to an entry', async () => {
+    const library = openBrowserRunLibrary('/a/');
+    const { id } = await createRun(library, 'First');
+    await Promise.all([library.note(id, { ...facts, events: 99 }), library.rename(id, 'Homework')]);
+    expect(await library.all()).toMatchObject([{ title: 'Homework', events: 99 }]);
+  });
+
   it('renames and removes a run', async () => {
     const library = openBrowserRunLibrary('/a/');
     const { id } = await createRun(library, 'First');
@@ -81,6 +88,41 @@ describe('run library', () => {
     await library.remove(id);
     expect(await library.all()).toEqual([]);
     expect((await indexedDB.databases()).map((d) => d.name)).toEqual(['synod %2Fa%2F']);
+  });
+});
+
+describe('a change during a review of the run list', () => {
+  /** Starts a review of an untouched run, and resolves once the review has read that run. `finish` lets the review continue. */
+  async function startReview(library: RunLibrary) {
+    const { id } = await createRun(library, 'Old');
+    await library.note(id, { ...facts, title: 'Old', touched: false });
+    const [hasRead, mayContinue] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+    const read = library.read.bind(library);
+    vi.spyOn(library, 'read').mockImplementationOnce(async (run) => {
+      const stored = await read(run);
+      hasRead.resolve();
+      await mayContinue.promise;
+      return stored;
+    });
+    const reviewed = library.reviewed();
+    await hasRead.promise;
+    return { id, finish: () => (mayContinue.resolve(), reviewed) };
+  }
+
+  it('keeps the title that another tab has given the run', async () => {
+    const [library, otherTab] = [openBrowserRunLibrary('/a/'), openBrowserRunLibrary('/a/')];
+    const { id, finish } = await startReview(library);
+    await otherTab.replace(id, { ...(await otherTab.read(id))!, title: 'New' });
+    expect(await finish()).toMatchObject([{ title: 'New', custom: true }]);
+    expect(await otherTab.all()).toMatchObject([{ title: 'New', custom: true }]);
+  });
+
+  it('lists a new run, and omits a deleted one', async () => {
+    const library = openBrowserRunLibrary('/a/');
+    const { id, finish } = await startReview(library);
+    await library.remove(id);
+    await createRun(library, 'New');
+    expect(await finish()).toMatchObject([{ title: 'New' }]);
   });
 });
 

@@ -40,9 +40,8 @@ interface RunLibraryBackend {
 
 export interface RunList {
   all(): Promise<readonly StoredRunEntry[]>;
-  put(entry: StoredRunEntry): Promise<void>;
-  /** Changes an entry atomically, if it exists. */
-  update(id: string, change: Partial<StoredRunEntry>): Promise<void>;
+  /** Reads and writes an entry in one transaction, and resolves to what `change` returns. Nothing is written if that is undefined. */
+  update(id: string, change: (entry: StoredRunEntry | undefined) => StoredRunEntry | undefined): Promise<StoredRunEntry | undefined>;
   remove(id: string): Promise<void>;
 }
 
@@ -58,9 +57,8 @@ export class RunLibrary {
 
   /** Lists all runs, most recently used first. */
   async all(): Promise<readonly StoredRunEntry[]> {
-    const { list, stores } = this.platform;
-    const listed = await tryOrDefault(() => list.all(), []);
-    const found = (await tryOrDefault(stores, [])).filter((id) => !listed.some((e) => e.id === id));
+    const listed = await this.listed();
+    const found = (await tryOrDefault(this.platform.stores, [])).filter((id) => !listed.some((e) => e.id === id));
     return [...[...listed].sort((a, b) => b.used - a.used), ...[...found].sort().reverse().map(unknownRun)];
   }
 
@@ -86,15 +84,14 @@ export class RunLibrary {
   /** Updates an open run's entry and its last-used time. */
   async note(id: string, facts: Omit<StoredRunEntry, 'id' | 'begun' | 'used'>): Promise<void> {
     const now = this.platform.now();
-    await tryOrDefault(async () => {
-      const before = (await this.platform.list.all()).find((e) => e.id === id);
-      await this.platform.list.put({ ...facts, id, begun: before?.begun ?? now, used: now });
-    }, undefined);
+    await tryOrDefault(
+      () => this.platform.list.update(id, (entry) => ({ ...facts, id, begun: entry?.begun ?? now, used: now })),
+      undefined,
+    );
   }
 
   async rename(id: string, title: string): Promise<void> {
-    const entry = (await this.all()).find((e) => e.id === id);
-    if (entry !== undefined) await this.platform.list.put({ ...entry, title });
+    await this.platform.list.update(id, (entry) => ({ ...(entry ?? unknownRun(id)), title }));
   }
 
   async remove(id: string): Promise<void> {
@@ -117,28 +114,22 @@ export class RunLibrary {
     const id = acceptsId(former.id) && !taken.has(former.id) ? former.id : newId();
     taken.add(id);
     await write(id, run);
-    await list.put({
-      id,
-      begun: former.begun,
-      used: former.used,
-      bytes: former.bytes,
-      ...summaryOf(run),
-      custom: !(await isRecreatable(run)),
-    });
+    const custom = !(await isRecreatable(run));
+    await list.update(id, () => ({ id, begun: former.begun, used: former.used, bytes: former.bytes, ...summaryOf(run), custom }));
     return id;
   }
 
   /** Replaces the content of a run that no tab has open. */
   async replace(id: string, run: RunWithoutDisks): Promise<void> {
     await this.platform.write(id, run, true);
-    await this.platform.list.update(id, summaryOf(run));
+    await this.platform.list.update(id, (entry) => entry && { ...entry, ...summaryOf(run) });
   }
 
   /** Like `all`, but entries that look evictable are first checked against their stored runs, since a closed tab leaves a stale entry. */
   async reviewed(): Promise<readonly StoredRunEntry[]> {
-    const entries: StoredRunEntry[] = [];
-    for (const entry of await this.all()) entries.push(await this.review(entry));
-    return entries;
+    for (const entry of await this.listed()) await this.confirmEvictable(entry);
+    // Runs may have been added, renamed or deleted meanwhile.
+    return this.all();
   }
 
   /** Evicts the oldest runs of unchanged built-in scenarios, except those in `keep` and those open in other tabs. */
@@ -149,17 +140,24 @@ export class RunLibrary {
     for (const entry of surplus(await this.reviewed()))
       await tryOrDefault(async () => {
         // The run may change while checking whether another tab has it open, so read it again afterwards.
-        if (!(await this.isInUse(entry.id)) && looksEvictable(await this.review(entry))) await this.remove(entry.id);
+        if (!(await this.isInUse(entry.id)) && (await this.confirmEvictable(entry))) await this.remove(entry.id);
       }, undefined);
   }
 
-  private async review(entry: StoredRunEntry): Promise<StoredRunEntry> {
-    if (!looksEvictable(entry)) return entry;
+  private listed(): Promise<readonly StoredRunEntry[]> {
+    return tryOrDefault(() => this.platform.list.all(), []);
+  }
+
+  /** Whether the run is an unchanged built-in scenario. Corrects an entry that wrongly says so. */
+  private async confirmEvictable(entry: StoredRunEntry): Promise<boolean> {
+    if (!looksEvictable(entry)) return false;
     const run = await tryOrDefault(() => this.read(entry.id), null);
-    if (run !== null && (await isRecreatable(run))) return entry;
-    const change = { ...(run === null ? {} : summaryOf(run)), custom: true };
-    await tryOrDefault(() => this.platform.list.update(entry.id, change), undefined);
-    return { ...entry, ...change };
+    if (run !== null && (await isRecreatable(run))) return true;
+    const corrected = { ...entry, ...(run && summaryOf(run)), custom: true };
+    const correctIfUnchanged = (current?: StoredRunEntry): StoredRunEntry | undefined => (sameJson(current, entry) ? corrected : current);
+    const stored = await tryOrDefault(() => this.platform.list.update(entry.id, correctIfUnchanged), undefined);
+    // If the entry has changed meanwhile, `run` may be outdated too, so the check is repeated.
+    return stored !== undefined && this.confirmEvictable(stored);
   }
 }
 
@@ -190,9 +188,10 @@ export function makeMemoryRunList(): RunList {
   const entries = new Map<string, StoredRunEntry>();
   return {
     all: () => Promise.resolve([...entries.values()]),
-    put: async (entry) => void entries.set(entry.id, entry),
     update: async (id, change) => {
-      if (entries.has(id)) entries.set(id, { ...entries.get(id)!, ...change });
+      const entry = change(entries.get(id));
+      if (entry !== undefined) entries.set(id, entry);
+      return entry;
     },
     remove: async (id) => void entries.delete(id),
   };
