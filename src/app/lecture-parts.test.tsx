@@ -4,7 +4,7 @@
 import { act, fireEvent, screen } from '@testing-library/react';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { endLecture, startLecture } from '../addons/classroom/lecture/state/lecture.ts';
-import { listBuiltInLessons } from '../addons/classroom/lessons/model/index.ts';
+import { getBuiltInLesson, listBuiltInLessons } from '../addons/classroom/lessons/model/index.ts';
 import { openLessonStop } from '../addons/classroom/lessons/state/player.ts';
 import { parseFragment } from '../base/index.ts';
 import { eachByTier } from '../base/tier-testing.ts';
@@ -176,6 +176,18 @@ it('tells the class that a run is broken on purpose', async () => {
 });
 
 describe('a presented lesson', () => {
+  it('shows progress while it starts, and Cancel returns to the lesson and its run', async () => {
+    await act(() => openLessonStop(getBuiltInLesson('majority'), 0));
+    const { session } = run();
+    let started!: Promise<void>;
+    act(() => void (started = startLecture('one', null)));
+    expect(screen.getByRole('progressbar', { name: 'Preparing the first step' })).not.toBeNull();
+    fireEvent.click(screen.getByRole('button', { name: 'Cancel' }));
+    await act(() => started);
+    expect(useUiState.getState()).toMatchObject({ lecture: 'off', lesson: 'majority' });
+    expect(run().session).toBe(session);
+  });
+
   eachByTier(
     it,
     { slow: ([id]) => id === 'side-by-side' },

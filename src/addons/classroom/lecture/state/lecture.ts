@@ -49,6 +49,9 @@ export const useLecture = create<LectureState>()(() => INITIAL_LECTURE_STATE);
 
 const watch = { stop: (): void => undefined };
 
+/** Aborted when the presentation ends, which cancels the preparation of a lesson's run. */
+let presentation = new AbortController();
+
 /** `opened` is the projector window, or null if there is none or the browser blocked it. */
 export async function startLecture(where: 'two' | 'one', opened: Window | null): Promise<void> {
   const { lecture } = useUiState.getState();
@@ -74,16 +77,24 @@ async function showBeginning(): Promise<boolean> {
   const stop = lesson ? (await import('./lesson-lecture.ts')).getActiveLessonStop() : null;
   const { branch, stops } = lectureOf(run);
   const [first] = stops;
-  if (stop !== null) await continueIn({ open: () => openLessonStop(stop) }, 'start').then(leaveLesson);
+  if (stop !== null) await presentLesson(stop);
   else if (getOpenPart() !== null) await continueIn({ open: () => openPart(0) }, 'start');
   else if (first !== undefined && (run.lecture !== undefined || first.event <= frame.event)) await goToBookmark(first, branch);
   finishMotion();
   return true;
 }
 
+/** The lesson stays open if the user cancels before its run is replaced. */
+async function presentLesson(place: LessonPlace): Promise<void> {
+  const { signal } = presentation;
+  const isOpened = await continueIn({ open: () => openLessonStop(place) }, 'start');
+  if (isOpened || !signal.aborted) leaveLesson();
+}
+
 /** Opens the run that presents a lesson's stop, with a bookmark for each of its stops. */
 async function openLessonStop(place: LessonPlace): Promise<OpenRunResult> {
-  const opened = await (await import('./lesson-lecture.ts')).openPresentedStop(place, useLecture.getState().lessonRuns);
+  const { signal } = presentation;
+  const opened = await (await import('./lesson-lecture.ts')).openPresentedStop(place, useLecture.getState().lessonRuns, signal);
   if (opened === null) return { ok: false, error: 'The lesson’s run was not opened.' };
   addLessonRun(opened);
   return { ok: true };
@@ -121,6 +132,7 @@ export async function attachProjectorWindow(window: Window, place: ProjectedPlac
 }
 
 export function endLecture(): void {
+  presentation.abort();
   closeProjector();
   watch.stop();
   useLecture.setState(INITIAL_LECTURE_STATE);
@@ -130,6 +142,7 @@ export function endLecture(): void {
 
 /** Also continues a lecture after a reload, and in the projector window after the presenter window has closed. */
 export function initLecture({ isStarting = false } = {}): void {
+  presentation = new AbortController();
   useLecture.setState({ ...INITIAL_LECTURE_STATE, isStarting, startedAt: Date.now() });
   watch.stop();
   const unsubscribers = [

@@ -71,19 +71,23 @@ function inferPresentedRun({ id, session, title, bookmarks }: RunViewModel): Pre
   return { id, session, lesson, first: shown[0]!, last: (next === -1 ? lesson.stops.length : next) - 1 };
 }
 
-/** Runs each step of `work` in a task of its own, so that the page keeps responding. */
-async function finishInTurns<T>(work: Generator<void, T>): Promise<T> {
-  for (let step = work.next(); ; step = work.next()) {
-    if (step.done === true) return step.value;
+/** Runs a generator to its end, and lets the page handle input after each `yield`. Resolves to null if `signal` aborts first. */
+async function drainWithoutBlocking<T>(work: Generator<void, T>, signal?: AbortSignal): Promise<T | null> {
+  while (signal?.aborted !== true) {
+    const { done, value } = work.next();
+    if (done === true) return value;
     await sleep(0);
   }
+  return null;
 }
 
-/** Opens a new run that presents the lesson stop. Resolves to null on failure. */
-async function openLessonAsLecture({ lesson, stop }: LessonPlace): Promise<PresentedRun | null> {
+/** Opens a new run that presents the lesson stop. Resolves to null if that fails or is canceled. */
+async function openLessonAsLecture({ lesson, stop }: LessonPlace, signal?: AbortSignal): Promise<PresentedRun | null> {
   return requestOrShowError('Could not present the lesson', async () => {
     await loadCodeForText(lessonRunScenarios(lesson));
-    const { bookmarks, first, last } = await finishInTurns(lessonToBookmarks(lesson, stop));
+    const converted = await drainWithoutBlocking(lessonToBookmarks(lesson, stop), signal);
+    if (converted === null) return null;
+    const { bookmarks, first, last } = converted;
     if (!(await openLessonRun(lesson, last)).ok) return null;
     const { id, session } = useRunState.getState().run!;
     const presented = { session, lessonId: lesson.id, stop: first, last };
@@ -94,12 +98,16 @@ async function openLessonAsLecture({ lesson, stop }: LessonPlace): Promise<Prese
 }
 
 /** Reopens the run among `presented` that has the lesson stop, including the user's actions. Makes a new run if it is not stored. */
-export async function openPresentedStop(place: LessonPlace, presented: readonly PresentedRun[]): Promise<PresentedRun | null> {
+export async function openPresentedStop(
+  place: LessonPlace,
+  presented: readonly PresentedRun[],
+  signal?: AbortSignal,
+): Promise<PresentedRun | null> {
   const { lesson, stop } = place;
   const earlier = presented.findLast((run) => run.lesson === lesson && run.first <= stop && stop <= run.last);
   const canReopen = earlier !== undefined && useRunState.getState().run?.storage.kind === 'indexeddb';
   const runs = canReopen ? await engine.request('runs').catch(() => []) : [];
-  if (earlier === undefined || !runs.some(({ id }) => id === earlier.id)) return openLessonAsLecture(place);
+  if (earlier === undefined || !runs.some(({ id }) => id === earlier.id)) return openLessonAsLecture(place, signal);
   return (await openStoredRun(earlier.id, lesson.title, { forLesson: true })).ok ? earlier : null;
 }
 

@@ -34,13 +34,15 @@ import { QuestionCaption } from '../../../../ui/panels/guided/QuestionCaption.ts
 import { PartMenu } from '../../../../ui/panels/guided/PartMenu.tsx';
 import { isBrokenOnPurpose } from '../../../../core/sim/config/unsafe-config.ts';
 import { useOpenPart } from '../../../../ui/state/lecture/open-lecture.ts';
+import { StartProgress } from './StartProgress.tsx';
 import { SpeedControl } from '../../../../ui/panels/transport/SpeedControls.tsx';
 
 export function AudienceView() {
   const frame = useRunState((s) => s.frame);
   const questionRoom = useRunState(findQuestionRoom);
   const isProjector = useUiState((c) => c.lecture === 'projector');
-  const shown = useLecture((s) => s.isStarting) ? null : frame;
+  const isStarting = useLecture((s) => s.isStarting);
+  const shown = isStarting ? null : frame;
   const partHeading = usePartHeading(isProjector);
   const current = useCurrentBookmark();
   const showsRule = usePseudocodeVisibility((s) => s.isShown) && current?.isOpen !== true && shown?.board !== undefined;
@@ -51,7 +53,9 @@ export function AudienceView() {
     <main className="hall" data-question-room={questionRoom} data-projects={isProjector || undefined}>
       {partHeading !== null && <p className="hall-part">{partHeading}</p>}
       <div className="hall-caption">
-        {shown === null ? <p className="hall-sentence hall-waiting">The cluster is starting.</p> : <Caption frame={shown} slide={slide} />}
+        {isStarting && <StartProgress />}
+        {!isStarting && frame === null && <p className="hall-sentence hall-waiting">The cluster is starting.</p>}
+        {shown !== null && <Caption frame={shown} slide={slide} />}
         {shown !== null && isBrokenOnPurpose(shown.config) && (
           <p className="hall-broken">
             <Hammer aria-hidden />

@@ -16,6 +16,7 @@ import { PanelDetourButton } from '../../../../ui/panels/DetourButton.tsx';
 import type { Continuation } from '../../../../ui/state/lecture/continuation.ts';
 import { useOpenPart } from '../../../../ui/state/lecture/open-lecture.ts';
 import { Status } from '../../../../ui/kit/Status.tsx';
+import { StartProgress } from './StartProgress.tsx';
 import './lecture.css';
 
 export function PresenterView() {
@@ -36,6 +37,7 @@ export function PresenterView() {
         <IconButton icon={X} label="End the lecture" variant="quiet" size="sm" onClick={endLecture} />
       </header>
       <ProjectorStatus />
+      {lecture.isStarting && <StartProgress />}
       <div className="desk-body" tabIndex={0} role="group" aria-label="Notes and next lecture step">
         {current === null ? (
           <section>
