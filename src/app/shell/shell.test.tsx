@@ -19,7 +19,7 @@ const { broken, part } = vi.hoisted(() => {
 vi.mock('../../ui/panels/cluster/ClusterPanel.tsx', () => part('ClusterPanel'));
 vi.mock('../../ui/panels/log/LogPanel.tsx', () => part('LogPanel'));
 vi.mock('../../ui/panels/events/EventList.tsx', () => part('EventList'));
-vi.mock('../../addons/classroom/lessons/ui/LessonPlayer.tsx', () => part('LessonPlayer'));
+vi.mock('../../addons/classroom/lessons/ui/LessonPlayer.tsx', () => ({ loadLessonPlayer: async () => part('LessonPlayer').LessonPlayer }));
 vi.mock('../../ui/panels/timeline/Timeline.tsx', () => part('Timeline'));
 vi.mock('./HelpDrawer.tsx', () => part('HelpDrawer'));
 vi.mock('./KeysDialog.tsx', () => part('KeysDialog'));

@@ -46,7 +46,7 @@ export const lessonsManifest: Feature<{
   },
   guide: {
     tabLabel: 'Lesson',
-    Panel: lazyComponent(async () => (await import('./ui/LessonPlayer.tsx')).LessonPlayer),
+    Panel: lazyComponent(async () => (await import('./ui/LessonPlayer.tsx')).loadLessonPlayer()),
     Caption: lazyComponent(async () => (await import('./ui/LessonCaption.tsx')).LessonCaption),
     useIsOpen: () => useUiState((c) => c.lesson !== ''),
     close: leaveLesson,

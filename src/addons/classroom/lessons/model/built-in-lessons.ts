@@ -24,7 +24,7 @@ export const BUILT_IN_LESSON_IDS: readonly string[] = COURSE_UNITS.flatMap(({ le
 
 const parsedLessons = new Map<string, Lesson>();
 
-/** The lesson must exist. Each call returns the same object. */
+/** Parses the lesson on the first call, and caches it. Throws if the ID is unknown. */
 export function getBuiltInLesson(id: string): Lesson {
   const lesson = parsedLessons.get(id) ?? parseBuiltInLesson(LESSON_TEXTS.get(id) ?? '');
   assert(lesson?.id === id, 'the course has a lesson with this ID, in a file of that name', { id });

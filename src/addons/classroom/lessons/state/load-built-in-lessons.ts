@@ -1,8 +1,8 @@
-// Prepares a part of the page that lists or searches all built-in lessons.
+// A component that needs all built-in lessons awaits this before it renders, because parsing them in one task would block the page.
 import { sleep } from '../../../../runtime/host/sleep.ts';
 import { BUILT_IN_LESSON_IDS, getBuiltInLesson } from '../model/index.ts';
 
-/** Parses each lesson in a task of its own, so that the page keeps responding. */
+/** Parses the lessons one by one, and lets the page handle input in between. */
 export async function loadBuiltInLessons(): Promise<void> {
   for (const id of BUILT_IN_LESSON_IDS) {
     getBuiltInLesson(id);

@@ -46,6 +46,7 @@ import {
 import { useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
 import { chooseInitialHighlight, LessonHighlightStyle, toActiveHighlight } from './LessonHighlightStyle.tsx';
 import { BlockMarkdown, InlineMarkdown } from './LessonProse.tsx';
+import { loadBuiltInLessons } from '../state/load-built-in-lessons.ts';
 import { LessonSummary } from './LessonSummary.tsx';
 import { LessonTaskLine, LessonTurnLine, useIsTaskDone } from './LessonTask.tsx';
 import { PaxosRolesTable } from './PaxosRolesTable.tsx';
@@ -90,7 +91,10 @@ function LessonViolationNotice() {
   );
 }
 
-export function LessonPlayer() {
+/** The summary at a lesson's end selects review questions from all built-in lessons. */
+export const loadLessonPlayer = (): Promise<typeof LessonPlayer> => loadBuiltInLessons().then(() => LessonPlayer);
+
+function LessonPlayer() {
   const id = useUiState((c) => c.lesson);
   // Re-render when the lesson text changes, because a user's lesson can be edited while it is shown.
   useUserLessons((own) => own.lessons.find((l) => l.id === id)?.text);
