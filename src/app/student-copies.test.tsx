@@ -300,6 +300,10 @@ describe('a lecture with several parts', () => {
     expect([deck.name, await markersOf(deck)]).toEqual(['week-4-lecture.zip', []]);
     expect(useExportState.getState().status).toMatchObject({ note: expect.stringContaining('from 2 parts') as string });
 
+    await click('Video', 'radio');
+    await screen.findByText(/^Only part \d of 2\.$/);
+    await click('Slides', 'radio');
+
     await click('This part', 'radio');
     await click('Link or web page');
     await screen.findByRole('dialog', { name: 'Share this part' });

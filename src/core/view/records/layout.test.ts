@@ -58,3 +58,10 @@ eachByTier(
     expect(findPrintFaults(drawRunFigure(scene.frame, { view: 'records', answers: 'all' }))).toEqual([]);
   }
 });
+
+it('keeps the headings apart on a phone with the large text of the audience view', () => {
+  const [scene] = scenesOf(RUNS['3 nodes']!());
+  const controls = { switchWidth: 209, switchHeight: 39, footerHeight: 44 };
+  for (const width of [310, 330, 350, 380])
+    expect(findFaults(scene!, { width, height: 195, fontSize: 19, controls }), `${width} px`).toEqual([]);
+});
