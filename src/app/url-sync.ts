@@ -44,8 +44,8 @@ export function findAddressedPart(params: FragmentParams): number | undefined {
   return part === null || part === 0 ? undefined : part - 1;
 }
 
-/** The parameters that a reload reads before it renders anything. */
-function listModeParams(): Readonly<Record<'embed' | 'present', boolean>> {
+/** The URL parameters that keep embed mode and the audience view across a reload. */
+function getViewModeParams(): Readonly<Record<'embed' | 'present', boolean>> {
   const { embed, lecture } = useUiState.getState();
   return { embed, present: lecture === 'hall' };
 }
@@ -61,7 +61,7 @@ export function formatPageHash(partIndex = getOpenPart()?.index): string | null 
   const key = run.storage.kind === 'indexeddb' ? runAddressKeyOf(run.id) : null;
   // A run that is not stored has no key, but its lecture can open it again.
   const part = key === null && partIndex !== undefined ? partIndex + 1 : null;
-  return `#${formatFragment({ world, run: key, part, assignment, ...position, ...listModeParams(), ...useUrlParams.getState() })}`;
+  return `#${formatFragment({ world, run: key, part, assignment, ...position, ...getViewModeParams(), ...useUrlParams.getState() })}`;
 }
 
 /** Returns the fragment of the open exercise, editor, course item or built-in lesson, or null. It replaces the run's fragment in the address bar. */
@@ -72,7 +72,7 @@ export function formatPageAddress(): string | null {
   const build = useEditorNavigation.getState().address;
   if (build !== undefined && lecture === 'off') return `#${formatFragment({ build })}`;
   const course = useOpenCourseItem.getState().id;
-  if (course !== null && (lecture === 'off' || lesson === '')) return `#${formatFragment({ course, ...listModeParams() })}`;
+  if (course !== null && (lecture === 'off' || lesson === '')) return `#${formatFragment({ course, ...getViewModeParams() })}`;
   if (lesson === '' || isUserLessonId(lesson) || lecture !== 'off') return null;
   return `#${formatFragment({ lesson, step: (lessonAt?.stop ?? 0) + 1, embed })}`;
 }

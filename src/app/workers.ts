@@ -23,7 +23,7 @@ if (earlyWorker !== null) {
   style.setProperty('--font', '"Scaled Arial", "Scaled DejaVu", system-ui, sans-serif');
   const applyFont = (): void => void style.removeProperty('--font');
   // Applying the font before it has arrived would lay out the page once more, in a fallback font.
-  // The font has one file per alphabet. The letter selects the Latin file; the default text, a space, would load all of them.
+  // The font has one file per alphabet. Passing 'a' loads only the Latin file; without that argument, `load` fetches every file.
   const loadFont = (): void => void document.fonts.load('1em "Inter Variable"', 'a').then(applyFont, applyFont);
   for (const type of ['message', 'error']) earlyWorker.addEventListener(type, loadFont, { once: true });
 }

@@ -71,7 +71,7 @@ function PaletteSearch({ onChoose }: { readonly onChoose: (result: PaletteResult
   useEffect(() => {
     document.getElementById(activeId)?.scrollIntoView({ block: 'nearest' });
   }, [activeId, query]);
-  // A key that selects a result does not wait for the index.
+  // Enter and the arrow keys need the results at once. If the index is incomplete, `searchPalette` completes it.
   const findResults = (): readonly PaletteResult[] => (matches ?? searchPalette(entries, query)).results;
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.nativeEvent.isComposing) return;

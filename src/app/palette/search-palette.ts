@@ -87,7 +87,7 @@ function toResult(entry: PaletteEntry, { passageIndex, stemScores }: SearchHit):
   return { entry, location: passage?.label ?? entry.location, snippet, stemScores, run: passage?.run ?? entry.run };
 }
 
-/** Indexes the entries in short tasks, which a search would do in one long task. Returns a function that stops. */
+/** Builds the search index in small batches, so that the page keeps responding. Returns a function that cancels the indexing. */
 export function startIndexing(entries: readonly PaletteEntry[], onIndexed: () => void): () => void {
   const index = getIndex(entries);
   const indexMore = (): void => {

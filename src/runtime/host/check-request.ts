@@ -261,7 +261,7 @@ const requestSchema = v.variant('type', [
   withFields('display-notation', { notation: notationSchema }),
   // Replaces the run's notation. An empty line removes it.
   withFields('notation', { notation: notationSchema }),
-  // Sets which steps the lecture shows. `bookmarks` are added first, and are stored in the same transaction.
+  // Sets whether the lecture shows all steps or only the bookmarked ones. Also adds any `bookmarks`, in the same transaction.
   withFields('lecture', { lecture: lectureSchema, bookmarks: v.optional(v.array(bookmarkSchema)) }),
   // Makes the selected steps of the current branch the lecture.
   withoutFields('move-lecture'),

@@ -55,7 +55,7 @@ interface ListCardProps {
   /** Shows the card as a plain row, with the description as its tooltip. */
   readonly isCompact?: boolean;
   readonly isCurrent?: boolean;
-  /** Without it, the title and the description are plain text. */
+  /** Called on a click. If undefined, the card shows plain text instead of a button. */
   readonly onOpen: (() => void) | undefined;
   /** Further text and actions, below the button. */
   readonly children?: ReactNode;
@@ -78,7 +78,7 @@ export function ListCard({ title, label, description, status, isCompact = false,
     </>
   );
   return (
-    // The card takes the focus if its button becomes plain text.
+    // `tabIndex` lets the card receive the focus when its focused button is replaced by plain text.
     <li className="kit-list-card" data-current={isCurrent || undefined} data-compact={isCompact || undefined} tabIndex={-1}>
       {onOpen === undefined ? (
         <div className="kit-list-card-text">{text}</div>

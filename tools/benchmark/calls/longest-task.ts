@@ -1,14 +1,15 @@
 // Finds the longest task of the page's main thread in a trace of Chromium.
 import { max, sort } from 'd3-array';
 
-/** The fields of Chromium's trace format that are read here. */
+/** An event of a Chromium performance trace, with only the fields that this file uses. */
 export interface TraceEvent {
   readonly name: string;
+  /** The IDs of the process and the thread. */
   readonly pid: number;
   readonly tid: number;
   /** The start in microseconds. */
   readonly ts: number;
-  /** The thread's CPU time in microseconds, which other processes on the machine do not prolong. */
+  /** The event's CPU time in microseconds. Unlike wall time, it excludes waiting for a core. */
   readonly tdur?: number;
   readonly args?: { readonly name?: string };
 }

@@ -125,7 +125,7 @@ const PRESENT_LESSON: PageAction = {
   },
   async act(page) {
     await locateCommand(page, PRESENT_COMMAND).click();
-    // The audience view appears earlier, while the lesson's run is still being prepared.
+    // Wait for the caption of the lesson's first step, because the audience view itself appears before that step is ready.
     await page.waitForFunction(() => window.synod.run()!.bookmarks.length > 0);
     await page.locator('.hall-sentence', { hasText: /^Start$/ }).waitFor();
   },

@@ -108,7 +108,7 @@ export function StepSelection({ run }: { readonly run: RunViewModel }): ReactNod
       </p>
       {isDetour ? <DetourNote run={run} /> : <OtherBranchWarning />}
       {items.length > 0 && (
-        // A part's list is shorter. The key makes it scroll to the displayed step again.
+        // The list loses height when the run becomes a part. The key then remounts it, which scrolls the displayed step into view again.
         <ol key={subject} className="notes-steps" aria-label="Steps of the lecture">
           {items.map((item, i) => (
             <li key={positionKeyOf(item)}>

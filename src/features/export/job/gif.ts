@@ -79,7 +79,7 @@ export function makeGifWriter(width: number, height: number, theme: ImageTheme):
 /** Returns the palette index for a pixel whose bytes are red, green, blue and alpha. */
 type ColorLookup = (pixel: number) => number;
 
-/** gifenc's `applyPalette` gives similar colors the index of whichever it meets first, which would leave a trace of erased text. */
+/** Caches by exact color. gifenc's `applyPalette` caches by rounded color, so white can become light gray where text was erased. */
 function makeColorLookup(palette: readonly Rgb[]): ColorLookup {
   const indexes = new Map<number, number>();
   return (pixel) => {

@@ -1,14 +1,14 @@
-// The board stands still during parts of a motion. This file turns each series of equal video frames into one longer picture.
+// Merges consecutive identical video frames into one frame with their total duration, so that it is painted and encoded only once.
 import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
 
-type WritePicture = (image: VectorImage, seconds: number) => Promise<void>;
+type WriteFrame = (image: VectorImage, seconds: number) => Promise<void>;
 
 export class PictureMerger {
-  private readonly write: WritePicture;
-  /** The last picture, which is written once its duration is known. `json` is its shapes. */
+  private readonly write: WriteFrame;
+  /** The frame that is held back until a different one arrives. `json` is its serialized shapes, for comparison. */
   private pending: { readonly image: VectorImage; readonly json: string; seconds: number } | null = null;
 
-  constructor(write: WritePicture) {
+  constructor(write: WriteFrame) {
     this.write = write;
   }
 
@@ -21,7 +21,7 @@ export class PictureMerger {
     }
   }
 
-  /** Call this after the last picture. */
+  /** Writes the frame that is held back. Call this at the end of the video. */
   async flush(): Promise<void> {
     if (this.pending !== null) await this.write(this.pending.image, this.pending.seconds);
     this.pending = null;

@@ -5,7 +5,7 @@ import { useShareChoices } from '../../state/sharing/share.ts';
 import { renameOpenLecture } from '../../state/sharing/shared-lecture.ts';
 import { TitleField } from './ShareFields.tsx';
 
-export const describeSinglePart = ({ lecture, index }: OpenPart): string => `Only part ${index + 1} of ${lecture.parts.length}.`;
+export const formatOnlyPartNote = ({ lecture, index }: OpenPart): string => `Only part ${index + 1} of ${lecture.parts.length}.`;
 
 export function LectureOrPartField({ part }: { readonly part: OpenPart }) {
   const isRunAlone = useShareChoices((s) => s.isRunAlone);
@@ -15,7 +15,7 @@ export function LectureOrPartField({ part }: { readonly part: OpenPart }) {
       label="What to share"
       value={isRunAlone ? 'part' : 'whole'}
       options={{ whole: 'Whole lecture', part: 'This part' }}
-      sentence={isRunAlone ? describeSinglePart(part) : undefined}
+      sentence={isRunAlone ? formatOnlyPartNote(part) : undefined}
       onChange={(chosen) => useShareChoices.setState({ isRunAlone: chosen === 'part' })}
     />
   );

@@ -118,7 +118,7 @@ function ScenarioRow({ scenario, current, showDescription }: ScenarioRowProps) {
     if (opened.ok) closeDrawerOnPhone();
   };
   // On a phone, the drawer covers the open scenario, so a tap on its card closes the drawer.
-  const showOpenScenario = useLayoutMode() === 'phone' ? closeDrawerOnPhone : undefined;
+  const onOpenCurrent = useLayoutMode() === 'phone' ? closeDrawerOnPhone : undefined;
   const { title, description } = describeBuiltInScenario(scenario);
   return (
     <ListCard
@@ -127,7 +127,7 @@ function ScenarioRow({ scenario, current, showDescription }: ScenarioRowProps) {
       status={current ? <span className="kit-current-badge">open</span> : FEATURED_SUBJECTS.get(scenario.id)}
       isCompact={!current && !showDescription}
       isCurrent={current}
-      onOpen={current ? showOpenScenario : () => void open()}
+      onOpen={current ? onOpenCurrent : () => void open()}
     >
       {current && <OpenScenarioDetails scenario={scenario} onRestart={() => void open()} />}
     </ListCard>

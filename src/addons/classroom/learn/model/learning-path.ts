@@ -98,33 +98,27 @@ function getPracticeItem(id: string): PathItem {
   return item;
 }
 
-export const lessonToPathItem = (lesson: Lesson): PathItem => ({
-  kind: 'Lesson',
-  id: lesson.id,
-  title: lesson.title,
-  description: lesson.about,
-  lesson,
-});
-
-/** The getters parse the lesson only when its content is read. */
-const builtInLessonItem = (id: string): PathItem => ({
+/** The fields are getters, so that listing the path parses no built-in lesson. */
+const makeLessonItem = (id: string, getLesson: (id: string) => Lesson): PathItem => ({
   kind: 'Lesson',
   id,
   get title(): string {
-    return getBuiltInLesson(id).title;
+    return getLesson(id).title;
   },
   get description(): string {
-    return getBuiltInLesson(id).about;
+    return getLesson(id).about;
   },
   get lesson(): Lesson {
-    return getBuiltInLesson(id);
+    return getLesson(id);
   },
 });
+
+export const lessonToPathItem = (lesson: Lesson): PathItem => makeLessonItem(lesson.id, () => lesson);
 
 const ALL_UNITS: readonly PathUnit[] = [
   ...COURSE_UNITS.map(({ title, lessonIds }) => ({
     title,
-    items: lessonIds.flatMap((id) => [builtInLessonItem(id), ...(PRACTICE_AFTER[id] ?? []).map(getPracticeItem)]),
+    items: lessonIds.flatMap((id) => [makeLessonItem(id, getBuiltInLesson), ...(PRACTICE_AFTER[id] ?? []).map(getPracticeItem)]),
   })),
   { title: 'Advanced practice', items: FINAL_PRACTICE.map(getPracticeItem) },
 ];
