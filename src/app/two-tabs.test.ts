@@ -318,9 +318,10 @@ describe('user lessons', () => {
     const progress = { stop: 0, answers: { 0: 1 }, done: true };
     const tab = await reload(first, () => first.contentStore.edit(`progress/${id}`, null, progress));
     const { planLessonImport } = await import('../addons/classroom/lessons/state/lesson-identity.ts');
+    const { parseLesson } = await import('../addons/classroom/lessons/model/parse-lesson.ts');
     const corrected = text.replace('No', 'Never');
     const texts = [text.replaceAll('\n', '\r\n'), corrected, text.replace('# A', '# B'), 'No title'];
-    expect(texts.map((each) => planLessonImport(each).action)).toEqual(['open', 'ask', 'add', 'add']);
+    expect(texts.map((each) => planLessonImport(each, parseLesson(each).lesson).action)).toEqual(['open', 'ask', 'add', 'add']);
     await tab.updateUserLesson(tab.findUserLesson(id)!, { name: 'a', text: corrected, imported: true });
     const progressByText = Object.fromEntries(tab.lessons().map((own) => [own.text, tab.useUiState.getState().lessons[own.id]]));
     expect(progressByText).toEqual({ [text]: progress, [corrected]: { stop: 0, answers: {}, done: false } });

@@ -9,6 +9,7 @@ import { withEngineVersionField } from '../model/engine-field.ts';
 import { extractExampleLesson, toExampleIn } from '../model/guide.ts';
 import { errorToDiagnostic } from '../model/lesson-scenarios.ts';
 import { titleToLessonId } from '../../../../base/index.ts';
+import type { Lesson } from '../model/lesson.ts';
 import { parseLesson } from '../model/parse-lesson.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { formatLessonFragment } from './lesson-links.ts';
@@ -43,7 +44,9 @@ export function createLessonFromExample(): string {
 
 const defaultTitle = (n: number): string => (n === 1 ? 'My lesson' : `My lesson ${n}`);
 
-export const lessonNameFromText = (text: string): string => parseLesson(text).lesson?.id ?? 'without-a-title';
+export const lessonNameOf = (lesson: Lesson | null): string => lesson?.id ?? 'without-a-title';
+
+export const lessonNameFromText = (text: string): string => lessonNameOf(parseLesson(text).lesson);
 
 const listPrivateLessonContent = (text: string): readonly PrivateContent[] => (toStudentLesson(text) === text ? [] : ['comments']);
 

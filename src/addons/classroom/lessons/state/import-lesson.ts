@@ -7,7 +7,7 @@ import { standalonePageData } from '../../../../ui/state/sharing/standalone.ts';
 import { closeDrawer, useUiState } from '../../../../ui/state/ui-state.ts';
 import { findBuiltInLesson, type Lesson } from '../model/index.ts';
 import { MAX_LESSON_LENGTH, parseLesson } from '../model/parse-lesson.ts';
-import { lessonNameFromText, openLessonEditor } from './authoring.ts';
+import { lessonNameOf, openLessonEditor } from './authoring.ts';
 import { addUserLesson } from './lesson-edits.ts';
 import { planLessonImport } from './lesson-identity.ts';
 import { parseUserLesson } from './parse-user-lesson.ts';
@@ -22,9 +22,9 @@ export type ConflictChoice = 'cancel' | 'update' | 'keep-both';
 export type ResolveConflict = (source: string, namesake: Lesson) => Promise<ConflictChoice>;
 
 /** Stores the lesson and returns its ID, or null if the user canceled. */
-async function store(source: string, text: string, resolveConflict: ResolveConflict): Promise<string | null> {
-  const lesson = { name: lessonNameFromText(text), text, imported: true };
-  const plan = planLessonImport(text);
+async function store(source: string, text: string, parsed: Lesson | null, resolveConflict: ResolveConflict): Promise<string | null> {
+  const lesson = { name: lessonNameOf(parsed), text, imported: true };
+  const plan = planLessonImport(text, parsed);
   if (plan.action === 'add') return addUserLesson(lesson);
   const { action, stored } = plan;
   if (action === 'add-comments') await updateUserLesson(stored, { ...lesson, created: stored.created, copy: stored.copy });
@@ -55,10 +55,10 @@ export async function importLesson(pending: QueuedLessonImport, resolveConflict:
     );
   }
   const { name, text } = pending;
-  const { errors, warnings } = parseLesson(text);
+  const { lesson, errors, warnings } = parseLesson(text);
   if (text.length > MAX_LESSON_LENGTH) return showImportError(`${name} was not opened`, errors[0]!.message);
   const before = useUserLessons.getState().lessons;
-  const id = await store(name, text, resolveConflict);
+  const id = await store(name, text, lesson, resolveConflict);
   if (id === null) return useUiState.setState({ drawer });
   const isNewText = before.find((own) => own.id === id)?.text !== parseUserLesson(id)?.text;
   if (errors.length > 0) {

@@ -30,8 +30,8 @@ function contentOf(text: string): Lesson | string {
 }
 
 /** Lists the stored lessons with the same content, the user's own before a course's, and earlier versions last. */
-export function listSameLessons(text: string): readonly UserLesson[] {
-  const title = parseLesson(text).lesson?.title;
+export function listSameLessons(text: string, lesson = parseLesson(text).lesson): readonly UserLesson[] {
+  const title = lesson?.title;
   const rankOf = ({ copy, origin }: UserLesson): number => (copy === 'correction' ? 2 : origin === undefined ? 0 : 1);
   const namesakes = useUserLessons
     .getState()
@@ -61,14 +61,14 @@ export type LessonImportPlan =
   | { readonly action: 'add' }
   | { readonly action: 'open' | 'add-comments' | 'ask'; readonly stored: UserLesson };
 
-export function planLessonImport(text: string): LessonImportPlan {
-  const same = listSameLessons(text);
+/** `lesson` is the result of parsing `text`. */
+export function planLessonImport(text: string, lesson: Lesson | null): LessonImportPlan {
+  const same = listSameLessons(text, lesson);
   // Comments are the author's work, so a text that has others than the stored one is another version.
   const complete = same.length > 0 && hasComments(text) ? same.find((stored) => normalize(stored.text) === normalize(text)) : same[0];
   if (complete !== undefined) return { action: 'open', stored: complete };
   const studentCopy = same.find((stored) => stored.imported === true && stored.origin === undefined && !hasComments(stored.text));
   if (studentCopy !== undefined) return { action: 'add-comments', stored: studentCopy };
-  const { lesson } = parseLesson(text);
   const namesake = lesson === null ? undefined : findNamesake(lesson);
   return namesake === undefined ? { action: 'add' } : { action: 'ask', stored: namesake };
 }
