@@ -1,5 +1,6 @@
 // Writes a deck as a PowerPoint file. Import this module on demand, because it loads PptxGenJS. The standalone page is built with
 // write-pptx-unavailable.ts in its place.
+import { strFromU8 } from 'fflate';
 import PptxGenJS from 'pptxgenjs';
 import { layOutLectureSlide } from '../../../../core/view/board/draw-slide.ts';
 import { layOutTitleSlide } from '../../../../core/view/board/draw-title-slide.ts';
@@ -147,12 +148,7 @@ class PptxWriter {
   }
 }
 
-/** `String.fromCharCode` takes the bytes as arguments, whose number is limited. */
-const BYTES_PER_CALL = 8192;
-
 async function toPngDataUrl(png: Blob): Promise<string> {
-  const bytes = new Uint8Array(await png.arrayBuffer());
-  let binary = '';
-  for (let at = 0; at < bytes.length; at += BYTES_PER_CALL) binary += String.fromCharCode(...bytes.subarray(at, at + BYTES_PER_CALL));
-  return `data:image/png;base64,${btoa(binary)}`;
+  const latin1 = strFromU8(new Uint8Array(await png.arrayBuffer()), true);
+  return `data:image/png;base64,${btoa(latin1)}`;
 }
