@@ -96,17 +96,12 @@ describe('a change during a review of the run list', () => {
   async function startReview(library: RunLibrary) {
     const { id } = await createRun(library, 'Old');
     await library.note(id, { ...facts, title: 'Old', touched: false });
-    const [hasRead, mayContinue] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
-    const read = library.read.bind(library);
-    vi.spyOn(library, 'read').mockImplementationOnce(async (run) => {
-      const stored = await read(run);
-      hasRead.resolve();
-      await mayContinue.promise;
-      return stored;
-    });
+    const stored = await library.read(id);
+    let continueReview: (() => void) | undefined;
+    vi.spyOn(library, 'read').mockImplementationOnce(() => new Promise((resolve) => (continueReview = () => resolve(stored))));
     const reviewed = library.reviewed();
-    await hasRead.promise;
-    return { id, finish: () => (mayContinue.resolve(), reviewed) };
+    const resume = await vi.waitUntil(() => continueReview, { timeout: 10_000 });
+    return { id, finish: () => (resume(), reviewed) };
   }
 
   it('keeps the title that another tab has given the run', async () => {
