@@ -200,6 +200,8 @@ const slot = new LatestJobController();
 
 /** Grades reach the store in batches, because each update recomputes the whole table. */
 const BATCH_MS = 500;
+/** Rendering more changed rows at once would block the page. */
+const MAX_BATCH_SIZE = 100;
 const batch: GradedSubmission[] = [];
 const batchThrottle = makeThrottle(flushBatch, BATCH_MS);
 
@@ -247,7 +249,8 @@ function applyUpdate(update: GradingUpdate): void {
       return;
     case 'graded':
       batch.push(update.graded);
-      batchThrottle.schedule();
+      if (batch.length >= MAX_BATCH_SIZE) flushBatch();
+      else batchThrottle.schedule();
   }
 }
 

@@ -112,9 +112,13 @@ function IgnoredFilesTable({ files }: { readonly files: readonly RosterEntry[] }
 type View = 'table' | 'answers' | 'gradebook' | 'lessons' | 'files';
 
 export function GradesDialog() {
-  const grading = useGrading();
   const { items } = useContentItems();
-  const rows = buildGradeRows(grading, items);
+  return <GradeViews rows={buildGradeRows(useGrading(), items)} />;
+}
+
+/** Holds the selected view, so that changing it does not score the whole class again. */
+function GradeViews({ rows }: { readonly rows: readonly GradeRow[] }) {
+  const grading = useGrading();
   const { assignment, gradebookFile, gradebookError } = grading;
   useOtherRunNotation(assignment === null ? undefined : (assignment.notation ?? ''));
   const ignoredFiles = listIgnoredFiles(grading);
