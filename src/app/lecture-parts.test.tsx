@@ -3,11 +3,12 @@
 // Goes through a lecture with several parts, as a student and in front of a class, and through presented lessons.
 import { act, fireEvent, screen } from '@testing-library/react';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { endLecture, startLecture } from '../addons/classroom/lecture/state/lecture.ts';
+import { endLecture, startLecture, useLecture } from '../addons/classroom/lecture/state/lecture.ts';
 import { getBuiltInLesson, listBuiltInLessons } from '../addons/classroom/lessons/model/index.ts';
 import { openLessonStop } from '../addons/classroom/lessons/state/player.ts';
 import { parseFragment } from '../base/index.ts';
 import { eachByTier } from '../base/tier-testing.ts';
+import { enqueueMove } from '../ui/state/lecture/continuation.ts';
 import { inlineToPlainText } from '../core/markdown/markup.ts';
 import { BUILT_IN_SCENARIOS } from '../core/scenario/built-in-scenarios.ts';
 import type { LectureFile } from '../core/trace/lecture-file.ts';
@@ -179,13 +180,31 @@ describe('a presented lesson', () => {
   it('shows progress while it starts, and Cancel returns to the lesson and its run', async () => {
     await act(() => openLessonStop(getBuiltInLesson('majority'), 0));
     const { session } = run();
-    let started!: Promise<void>;
-    act(() => void (started = startLecture('one', null)));
-    expect(screen.getByRole('progressbar', { name: 'Preparing the first step' })).not.toBeNull();
-    fireEvent.click(screen.getByRole('button', { name: 'Cancel' }));
-    await act(() => started);
+    // An unfinished move delays the start until the audience view has loaded.
+    let finishMove!: (hasMoved: boolean) => void;
+    const move = new Promise<boolean>((resolve) => (finishMove = resolve));
+    void enqueueMove(() => move);
+    const started = startLecture('one', null);
+    await screen.findByRole('progressbar', { name: 'Preparing the first step' });
+    const cancel = screen.getByRole('button', { name: 'Cancel' });
+    // `held` is set when the preparation of the lesson's run begins.
+    const unsubscribe = useRunState.subscribe(({ held }) => held !== undefined && (unsubscribe(), fireEvent.click(cancel)));
+    finishMove(false);
+    await started;
     expect(useUiState.getState()).toMatchObject({ lecture: 'off', lesson: 'majority' });
     expect(run().session).toBe(session);
+  });
+
+  it('keeps a second start independent of a canceled one', async () => {
+    await act(() => openLessonStop(getBuiltInLesson('majority'), 0));
+    const { session } = run();
+    const canceled = startLecture('one', null);
+    endLecture();
+    const second = startLecture('one', null);
+    await canceled;
+    expect([useLecture.getState().isStarting, run().session]).toEqual([true, session]);
+    await act(() => second);
+    expect([useLecture.getState().isStarting, useUiState.getState().lesson]).toEqual([false, '']);
   });
 
   eachByTier(

@@ -61,23 +61,27 @@ export async function startLecture(where: 'two' | 'one', opened: Window | null):
   useUiState.setState({ lecture: where === 'two' ? 'desk' : 'hall', drawer: null });
   closeCaptionEditor();
   selectPhoneLessonTab();
-  if (lecture === 'off') await enqueueMove(() => showBeginning().finally(() => useLecture.setState({ isStarting: false })));
+  if (lecture !== 'off') return;
+  const { signal } = presentation;
+  await enqueueMove(() => showBeginning(signal));
+  // After Cancel, `isStarting` may already belong to the next presentation.
+  if (!signal.aborted) useLecture.setState({ isStarting: false });
 }
 
 /**
  * A lecture with parts begins with its first part, and a prepared lecture at its first bookmark. Any other run begins there or at the
  * playhead, whichever is earlier.
  */
-async function showBeginning(): Promise<boolean> {
+async function showBeginning(signal: AbortSignal): Promise<boolean> {
   useBookmarkResponses.setState({}, true);
   await pausePlayback();
   const { run, frame } = useRunState.getState();
-  if (run === null || frame === null) return false;
+  if (signal.aborted || run === null || frame === null) return false;
   const lesson = useUiState.getState().lesson !== '' && run.bookmarks.length === 0;
   const stop = lesson ? (await import('./lesson-lecture.ts')).getActiveLessonStop() : null;
   const { branch, stops } = lectureOf(run);
   const [first] = stops;
-  if (stop !== null) await presentLesson(stop);
+  if (stop !== null) await presentLesson(stop, signal);
   else if (getOpenPart() !== null) await continueIn({ open: () => openPart(0) }, 'start');
   else if (first !== undefined && (run.lecture !== undefined || first.event <= frame.event)) await goToBookmark(first, branch);
   finishMotion();
@@ -85,15 +89,13 @@ async function showBeginning(): Promise<boolean> {
 }
 
 /** The lesson stays open if the user cancels before its run is replaced. */
-async function presentLesson(place: LessonPlace): Promise<void> {
-  const { signal } = presentation;
-  const isOpened = await continueIn({ open: () => openLessonStop(place) }, 'start');
+async function presentLesson(place: LessonPlace, signal: AbortSignal): Promise<void> {
+  const isOpened = await continueIn({ open: () => openLessonStop(place, signal) }, 'start');
   if (isOpened || !signal.aborted) leaveLesson();
 }
 
 /** Opens the run that presents a lesson's stop, with a bookmark for each of its stops. */
-async function openLessonStop(place: LessonPlace): Promise<OpenRunResult> {
-  const { signal } = presentation;
+async function openLessonStop(place: LessonPlace, signal = presentation.signal): Promise<OpenRunResult> {
   const opened = await (await import('./lesson-lecture.ts')).openPresentedStop(place, useLecture.getState().lessonRuns, signal);
   if (opened === null) return { ok: false, error: 'The lesson’s run was not opened.' };
   addLessonRun(opened);
