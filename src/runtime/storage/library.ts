@@ -128,7 +128,7 @@ export class RunLibrary {
   /** Like `all`, but entries that look evictable are first checked against their stored runs, since a closed tab leaves a stale entry. */
   async reviewed(): Promise<readonly StoredRunEntry[]> {
     for (const entry of await this.listed()) await this.confirmEvictable(entry);
-    // Runs may have been added, renamed or deleted meanwhile.
+    // Read the list again, because runs may have been added, renamed or deleted during the checks.
     return this.all();
   }
 

@@ -108,7 +108,7 @@ export function StepSelection({ run }: { readonly run: RunViewModel }): ReactNod
       </p>
       {isDetour ? <DetourNote run={run} /> : <OtherBranchWarning />}
       {items.length > 0 && (
-        // The list loses height when the run becomes a part. The key then remounts it, which scrolls the displayed step into view again.
+        // Adding the run to a lecture makes this list shorter. `key` then changes, and the new list scrolls the displayed step into view.
         <ol key={subject} className="notes-steps" aria-label="Steps of the lecture">
           {items.map((item, i) => (
             <li key={positionKeyOf(item)}>

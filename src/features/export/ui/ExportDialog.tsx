@@ -54,7 +54,7 @@ import { endRangeAt, findDefaultRange, findRangeWithoutAnswers, startAtOpening, 
 import { DeckFields } from './DeckFields.tsx';
 import { useDeck } from './use-deck.ts';
 import { useOpenPart } from '../../../ui/state/lecture/open-lecture.ts';
-import { formatOnlyPartNote, LectureOrPartField } from '../../../ui/panels/share/LectureFields.tsx';
+import { formatPartialLectureNote, LectureOrPartField } from '../../../ui/panels/share/LectureFields.tsx';
 import { RunBranchField, RunTitleField } from '../../../ui/panels/share/RunFields.tsx';
 import { readExportedTrace, useExportedRun, type ExportedRun } from './use-exported-run.ts';
 import type { DiagramSource } from './load-diagram.ts';
@@ -155,7 +155,7 @@ function ExportForm({ frame }: { readonly frame: Frame }) {
           <FormatSentence format={options.format} />
           {part !== null && options.format === 'slides' && <LectureOrPartField part={part} />}
           {part !== null && part.lecture.parts.length > 1 && options.format !== 'slides' && (
-            <p className="kit-sentence">{formatOnlyPartNote(part)}</p>
+            <p className="kit-sentence">{formatPartialLectureNote(part)}</p>
           )}
           {deck === null ? (
             <RunExportFields settings={settings} error={error} exportImage={still} onRange={setRange} />

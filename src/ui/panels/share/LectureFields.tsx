@@ -5,7 +5,8 @@ import { useShareChoices } from '../../state/sharing/share.ts';
 import { renameOpenLecture } from '../../state/sharing/shared-lecture.ts';
 import { TitleField } from './ShareFields.tsx';
 
-export const formatOnlyPartNote = ({ lecture, index }: OpenPart): string => `Only part ${index + 1} of ${lecture.parts.length}.`;
+/** Tells the user that an export or a link has only the open part of the lecture. */
+export const formatPartialLectureNote = ({ lecture, index }: OpenPart): string => `Only part ${index + 1} of ${lecture.parts.length}.`;
 
 export function LectureOrPartField({ part }: { readonly part: OpenPart }) {
   const isRunAlone = useShareChoices((s) => s.isRunAlone);
@@ -15,7 +16,7 @@ export function LectureOrPartField({ part }: { readonly part: OpenPart }) {
       label="What to share"
       value={isRunAlone ? 'part' : 'whole'}
       options={{ whole: 'Whole lecture', part: 'This part' }}
-      sentence={isRunAlone ? formatOnlyPartNote(part) : undefined}
+      sentence={isRunAlone ? formatPartialLectureNote(part) : undefined}
       onChange={(chosen) => useShareChoices.setState({ isRunAlone: chosen === 'part' })}
     />
   );

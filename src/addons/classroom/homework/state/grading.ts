@@ -200,7 +200,7 @@ const slot = new LatestJobController();
 
 /** Grades reach the store in batches, because each update recomputes the whole table. */
 const BATCH_MS = 500;
-/** Rendering more changed rows at once would block the page. */
+/** A full batch is sent before `BATCH_MS` has passed, because rendering more changed rows at once would block the page. */
 const MAX_BATCH_SIZE = 100;
 const batch: GradedSubmission[] = [];
 const batchThrottle = makeThrottle(flushBatch, BATCH_MS);

@@ -116,7 +116,7 @@ export function GradesDialog() {
   return <GradeViews rows={buildGradeRows(useGrading(), items)} />;
 }
 
-/** Holds the selected view, so that changing it does not score the whole class again. */
+/** The selected tab is state of this component, so that switching tabs does not call `buildGradeRows` again. */
 function GradeViews({ rows }: { readonly rows: readonly GradeRow[] }) {
   const grading = useGrading();
   const { assignment, gradebookFile, gradebookError } = grading;

@@ -98,7 +98,7 @@ function getPracticeItem(id: string): PathItem {
   return item;
 }
 
-/** The fields are getters, so that listing the path parses no built-in lesson. */
+/** Getters delay the parsing of a built-in lesson until its title, description or content is read. */
 const makeLessonItem = (id: string, getLesson: (id: string) => Lesson): PathItem => ({
   kind: 'Lesson',
   id,

@@ -81,7 +81,7 @@ async function drainWithoutBlocking<T>(work: Generator<void, T>, signal?: AbortS
   return null;
 }
 
-/** Opens a new run that presents the lesson stop. Resolves to null if that fails or is canceled. */
+/** Opens a new run for presenting the lesson at its step number `stop`. Resolves to null if that fails or is canceled. */
 async function openLessonAsLecture({ lesson, stop }: LessonPlace, signal?: AbortSignal): Promise<PresentedRun | null> {
   return requestOrShowError('Could not present the lesson', async () => {
     await loadCodeForText(lessonRunScenarios(lesson));

@@ -29,9 +29,11 @@ function contentOf(text: string): Lesson | string {
   return lesson === null || errors.length > 0 ? normalize(text) : lesson;
 }
 
-/** Lists the stored lessons with the same content, the user's own before a course's, and earlier versions last. */
-export function listSameLessons(text: string, lesson = parseLesson(text).lesson): readonly UserLesson[] {
-  const title = lesson?.title;
+/**
+ * Lists the stored lessons with the same content, the user's own before a course's, and earlier versions last. A caller that has already
+ * parsed `text` passes its `title`, which avoids parsing it again.
+ */
+export function listSameLessons(text: string, title = parseLesson(text).lesson?.title): readonly UserLesson[] {
   const rankOf = ({ copy, origin }: UserLesson): number => (copy === 'correction' ? 2 : origin === undefined ? 0 : 1);
   const namesakes = useUserLessons
     .getState()
@@ -63,7 +65,7 @@ export type LessonImportPlan =
 
 /** `lesson` is the result of parsing `text`. */
 export function planLessonImport(text: string, lesson: Lesson | null): LessonImportPlan {
-  const same = listSameLessons(text, lesson);
+  const same = listSameLessons(text, lesson?.title);
   // Comments are the author's work, so a text that has others than the stored one is another version.
   const complete = same.length > 0 && hasComments(text) ? same.find((stored) => normalize(stored.text) === normalize(text)) : same[0];
   if (complete !== undefined) return { action: 'open', stored: complete };
