@@ -98,6 +98,11 @@ it.each<[string, (lecture: string) => string, readonly string[]]>([
   expect((await exportFile('converted.synod.json', 'html', '--notation', 'names=S1')).markers).toEqual(markers);
 });
 
+it('exports a run whose header has line and paragraph separators', async () => {
+  writeFileSync(at('course/pasted.synod.json'), makeMarkedLecture().replace('"notes":"', '"notes":"One\u2028two\u2029three '));
+  expect((await exportFile('pasted.synod.json', 'html')).markers).toEqual([]);
+});
+
 it.each(['lesson.md', 'homework.txt'])('the web page of %s has nothing private', async (name) => {
   expect(await exportFile(name, 'html')).toEqual({ markers: [], namesOmission: false });
 });

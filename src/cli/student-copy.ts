@@ -1,6 +1,7 @@
 // Decides how much of a run the CLI gives to students. The page asks the user, but a command has only the file.
 import { makeStudentCopy } from '../addons/classroom/homework/job/student-copy.ts';
 import { listPrivateContent, type CopyExtent, type PrivateContent } from '../core/scenario/student-copy.ts';
+import { parseJsonLines } from '../core/trace/read-lines.ts';
 import { isTraceText } from '../runtime/engines/trace-engine.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { readTraceOrThrow } from '../runtime/traces/open-source.ts';
@@ -12,7 +13,8 @@ const LECTURE_END_VERSION = 8;
 /** A copy ends with the lecture, unless the trace is already a student copy, for which the teacher may have chosen the rest of the run. */
 function extentOf(trace: string): CopyExtent {
   const { lecture, lectureEnd } = readTraceOrThrow({ name: 'The run', text: trace }).run;
-  const { version } = JSON.parse(/\S.*/.exec(trace)![0]) as { readonly version: number };
+  const [header] = parseJsonLines(trace);
+  const version = header!['version'] as number;
   const hasSelectionWithoutEnd = version >= LECTURE_END_VERSION && lecture !== undefined && lectureEnd === undefined;
   return hasSelectionWithoutEnd && listPrivateContent(trace, 'run').length === 0 ? 'run' : 'lecture';
 }
