@@ -38,7 +38,7 @@ export class LifelineList {
     this.dialect = dialect;
     // A declaration may follow the first use of its lifeline.
     for (const statement of statements) {
-      if (statement.kind === 'participant') this.declare(toId(statement.id), statement.alias, statement.source);
+      if (statement.kind === 'participant') this.addDeclared(toId(statement.id), statement.alias, statement.source);
       if (statement.kind === 'arrow') this.writtenIds.add(toId(statement.from)).add(toId(statement.to));
     }
   }
@@ -91,7 +91,7 @@ export class LifelineList {
     return this.lifelines.find((lifeline) => lifeline.id === id);
   }
 
-  private declare(id: string, alias: string | null, source: SourceLine): void {
+  private addDeclared(id: string, alias: string | null, source: SourceLine): void {
     const lifeline = { id, label: toPlainLabel(alias ?? id), isOnlyInNotes: false };
     const index = this.lifelines.findIndex((other) => other.id === id);
     this.writtenIds.add(id);
