@@ -1,6 +1,7 @@
 // Tests screen reader announcements with synthetic view data.
 import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { queueAnnouncement, useAnnouncements } from '../../ui/state/page/announcements.ts';
+import { useUiState } from '../../ui/state/ui-state.ts';
 import type { Frame } from '../../core/view/frame.ts';
 import type { RunViewModel } from '../../runtime/host/protocol.ts';
 import { announceRunChange, announceSelection, type AnnouncedRunState } from './announcements.ts';
@@ -157,4 +158,24 @@ it('speaks a verdict after its run has opened, and before the run’s steps', ()
   expect(announcements()).toEqual([]);
   vi.advanceTimersByTime(1_000);
   expect(announcements()).toEqual([`Level passed. Playing. Headline 1. ${SENTENCE}`]);
+});
+
+it.each([
+  ['off', true],
+  ['hall', false],
+  ['desk', false],
+] as const)('announces a private note only while no class listens: %s', (lecture, isAnnounced) => {
+  useUiState.setState({ lecture });
+  const step = { branch: 1, title: 'The caption', text: 'Ask Bob.' };
+  const bookmarks = [
+    { ...step, event: 11 },
+    { ...step, event: 12, explanation: 'Public.' },
+  ];
+  for (const { event } of bookmarks) {
+    updateState({ run: { ...run(), bookmarks } as unknown as RunViewModel, frame: frame(event, 1, 2) });
+    vi.advanceTimersByTime(10_000);
+    expect(announcements().at(-1)).toContain('The caption');
+    expect(announcements().at(-1)!.includes('Ask Bob.')).toBe(isAnnounced);
+  }
+  useUiState.setState({ lecture: 'off' });
 });

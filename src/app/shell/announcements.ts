@@ -151,7 +151,9 @@ function positionAnnouncement(): string {
   if (current === null) return `${sentence} ${selectStoryHint(useRunState.getState()) ?? ''}`;
   const { bookmark, isOpen } = current;
   if (isOpen) return `Question: ${bookmark.question!.ask}`;
-  const shownText = bookmark.assignment === undefined ? bookmark.text : notateProse(bookmark.assignment.question);
+  // The class may hear the presenter's screen reader, also with two screens.
+  const note = useUiState.getState().lecture === 'off' ? bookmark.text : '';
+  const shownText = bookmark.assignment === undefined ? note : notateProse(bookmark.assignment.question);
   if (bookmark.explanation !== undefined)
     return `Lecture step: ${captionOf(latest.state!.frame?.board?.step ?? null, bookmark)} ${shownText.trim()} ${bookmark.explanation}`;
   return `Lecture step: ${bookmark.generatedTitle ? '' : `${bookmark.title}. `}${shownText.trim()} ${sentence}`;

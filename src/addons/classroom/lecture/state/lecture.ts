@@ -10,6 +10,7 @@ import { openPart } from '../../../../ui/state/lecture/lecture-parts.ts';
 import { getOpenPart, useOpenLecture } from '../../../../ui/state/lecture/open-lecture.ts';
 import { findAdjacentPart } from '../../../../ui/state/lecture/show-part.ts';
 import type { OpenRunResult } from '../../../../ui/state/runs/open-run.ts';
+import { useAnnouncements } from '../../../../ui/state/page/announcements.ts';
 import { dismissNotice, showNotice } from '../../../../ui/state/page/notices.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { getCurrentBookmark, respondToBookmark, useBookmarkResponses } from '../../../../ui/state/lecture/open-question.ts';
@@ -145,6 +146,8 @@ export function endLecture(): void {
 /** Also continues a lecture after a reload, and in the projector window after the presenter window has closed. */
 export function initLecture({ isStarting = false } = {}): void {
   presentation = new AbortController();
+  // Earlier announcements may have private notes.
+  useAnnouncements.setState({ said: [] });
   useLecture.setState({ ...INITIAL_LECTURE_STATE, isStarting, startedAt: Date.now() });
   watch.stop();
   const unsubscribers = [
