@@ -27,24 +27,27 @@ export function scopeToRun(reset: () => void): RunScope {
   };
 }
 
-let keepsDialog = false;
+let dialogKeepers = 0;
 
-/** For opening the page's own address. A dialog that the user opens before that run has loaded belongs to no run, and stays open. */
+/** Whether a run that opens now leaves the dialogs open. */
+export const keepsDialog = (): boolean => dialogKeepers > 0;
+
+/** For a run that opens by itself, such as that of the page's address or a preview. The user's dialogs stay open. */
 export function keepDialogDuring<T>(open: () => Promise<T>): Promise<T> {
-  keepsDialog = true;
-  return open().finally(() => (keepsDialog = false));
+  dialogKeepers++;
+  return open().finally(() => dialogKeepers--);
 }
 
-/** Opens a command's dialog. A run that is still opening would close it, so the dialog waits for that run, unless the page is starting. */
+/** Opens a command's dialog. It waits for a run that is still opening, if that run would close it. */
 export async function openDialogAfterTransitions(dialog: DialogName): Promise<void> {
-  if (keepsDialog || useRunState.getState().engine !== 'ready') return openDialog(dialog);
+  if (keepsDialog() || useRunState.getState().engine !== 'ready') return openDialog(dialog);
   return afterTransitions(() => Promise.resolve(openDialog(dialog)));
 }
 
 /** `oldNotices` were visible before the new run began to open. Any later notice is about the new run and stays. */
 export function endRunScope(oldNotices: readonly PageNotice[]): void {
   // The palette stays open, because the rest of a query that is being typed would otherwise trigger letter shortcuts.
-  if (useUiState.getState().dialog !== 'palette' && !keepsDialog) closeDialog();
+  if (useUiState.getState().dialog !== 'palette' && !keepsDialog()) closeDialog();
   useUiState.setState({ selection: null, hoverCommand: '', hoverFlight: null, logFirst: null, recordAnchors: [], selectedRecord: null });
   useUrlParams.setState({}, true);
   useRunState.setState(({ notices }) => ({

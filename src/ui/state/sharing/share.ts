@@ -3,7 +3,7 @@
 import { create } from 'zustand';
 import type { EventNumber } from '../../../base/index.ts';
 import type { PrivateContent } from '../../../core/scenario/student-copy.ts';
-import { scopeToRun } from '../runs/run-scope.ts';
+import { keepsDialog, scopeToRun } from '../runs/run-scope.ts';
 import type { SharedCopy } from './shared-copy.ts';
 import { writeToClipboard } from './clipboard.ts';
 
@@ -85,7 +85,7 @@ export function openShareDialog(request: ShareRequest = {}, choices: Partial<Sha
 }
 
 export const closeShareDialog = (): void => useShareDialog.setState({ request: null });
-scopeToRun(closeShareDialog);
+scopeToRun(() => keepsDialog() || closeShareDialog());
 
 const ONLY_COPY: SharedCopy = { audience: 'students', privateContent: [] };
 

@@ -11,6 +11,7 @@ import { errorToDiagnostic } from '../model/lesson-scenarios.ts';
 import { titleToLessonId } from '../../../../base/index.ts';
 import type { Lesson } from '../model/lesson.ts';
 import { parseLesson } from '../model/parse-lesson.ts';
+import { keepDialogDuring } from '../../../../ui/state/runs/run-scope.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { formatLessonFragment } from './lesson-links.ts';
 import { saveSharedFile, type LinkedItem } from '../../../../ui/state/sharing/share.ts';
@@ -103,7 +104,7 @@ export function isLessonStopPreviewed(id: string, stop: number): boolean {
 export async function previewLessonStop(id: string, stop: number): Promise<LessonDiagnostic | null> {
   const lesson = parseUserLesson(id)?.lesson ?? null;
   if (lesson?.stops[stop] === undefined) return null;
-  const opened = await tryOpenLessonStop(lesson, stop, { isPreview: true });
+  const opened = await keepDialogDuring(() => tryOpenLessonStop(lesson, stop, { isPreview: true }));
   if (opened.ok || opened.error === '') return null;
   // Dismiss the notification, because the editor shows the error at its line.
   dismissNotice('open');

@@ -163,7 +163,7 @@ async function loadStop(lesson: Lesson, stop: number, isPreview: boolean): Promi
     useLesson.setState(before);
     return opened;
   }
-  showLesson(lesson);
+  showLesson(lesson, isPreview);
   const place = await fetchRunPosition();
   if (place !== null && number === transition.number) await showBoardStep(lesson, stop, place);
   if (number === transition.number) arriveAtStop(lesson, stop, place, { scenario, isJump });
@@ -198,13 +198,13 @@ export function adoptContinuedRun(original: RunViewModel): void {
   useLesson.setState({ place: { ...identityOf(useRunState.getState().run)!, event: place.event, isContinued: true }, passage: null });
 }
 
-function showLesson(lesson: Lesson): void {
+function showLesson(lesson: Lesson, isPreview = false): void {
   transition.speed ??= selectedSpeed();
   requestLessonFocus();
   useUiState.setState((c) => {
     c.lesson = lesson.id;
-    // Keep the editor drawer open next to its lesson.
-    if (c.drawer !== 'writing') c.drawer = null;
+    // Keep the editor drawer open next to its lesson, and any drawer that the user has opened while the preview was loading.
+    if (!isPreview && c.drawer !== 'writing') c.drawer = null;
   });
   selectPhoneLessonTab();
 }

@@ -6,6 +6,7 @@ import { estimateLessonMinutes } from '../model/index.ts';
 import { withNeededNotationLines } from '../model/notation-line.ts';
 import type { LessonParseResult } from '../model/parse-lesson.ts';
 import { closeDrawer, useUiState } from '../../../../ui/state/ui-state.ts';
+import { useOpenDialogs } from '../../../../ui/state/page/open-dialogs.ts';
 import { editUserLesson } from '../state/update-lesson.ts';
 import { useUserLessons, type UserLesson } from '../../../../ui/state/content/user-lessons.ts';
 import { saveAsWebPage } from '../../../../ui/state/sharing/share-actions.ts';
@@ -133,7 +134,8 @@ function useLivePreview(id: string, parsed: LessonParseResult, stop: number): Le
     const show = (): void => {
       // Wait if the preview is still opening a run, because that run may come from an older version of the lesson text.
       const isOpening = useUiState.getState().lesson === id && useLesson.getState().phase === 'opening';
-      if (isOpening) timer = setTimeout(show, PREVIEW_DEBOUNCE_MS);
+      // An open dialog may be working on the run that the preview would replace.
+      if (isOpening || useOpenDialogs.getState().closers.length > 0) timer = setTimeout(show, PREVIEW_DEBOUNCE_MS);
       else if (!isLessonStopPreviewed(id, stop)) void previewLessonStop(id, stop).then((error) => setRunResult({ of: scenario, error }));
     };
     let timer = setTimeout(show, PREVIEW_DEBOUNCE_MS);
