@@ -35,8 +35,8 @@ export const LIVE_SETTINGS: ReadonlyMap<string, ConfigFieldName> = new Map(
 export const ALLOW_WORDS: readonly string[] = [...Object.keys(ACTION_GROUPS), ...LIVE_SETTINGS.keys()];
 
 /**
- * Returns the words of an assignment's `allow` line, or their default. Turning off a rule reaches almost any goal, so the default allows it
- * only if the start already has a rule off. It excludes `checkpoints`, so that the assignments of earlier releases do not become easier.
+ * Returns the words of a stored assignment's `allow` line. Without that line, a student may turn off a rule only if the start already has one
+ * off, because that reaches almost any goal. `checkpoints` is excluded, so that the assignments of earlier releases do not become easier.
  */
 export const listAllowedWords = (allowed: readonly string[] | undefined, hasRuleOff: boolean): readonly string[] =>
   allowed ?? ALLOW_WORDS.filter((word) => word !== 'checkpoints' && (word !== 'rules' || hasRuleOff));
@@ -44,9 +44,6 @@ export const listAllowedWords = (allowed: readonly string[] | undefined, hasRule
 /** Whether a rule is off after `event` events. No input turns a rule back on. */
 export const hasRuleOffAt = ({ config }: RunHeader, journal: readonly InputJournalEntry[], event: EventNumber): boolean =>
   config.switches.length > 0 || journal.some((entry) => entry.event < event && entry.input.kind === 'break-rule');
-
-/** What a new assignment allows until the teacher changes it. */
-export const DEFAULT_ALLOWED: readonly ActionGroup[] = ['commands', 'elections', 'crashes', 'partitions', 'messages'];
 
 export const quoteSetting = (field: ConfigFieldName, mode: Mode): string =>
   `“${mode.terms.settingLabels?.[field] ?? CONFIG_FIELDS[field].label}”`;
@@ -62,5 +59,6 @@ export function describeAllowed(allowed: readonly string[], mode: Mode): string 
   const actions = allowed.filter((word) => listActionGroups(mode).includes(word)).map((word) => describeAllowWord(word, mode));
   const settings = allowed.flatMap((word) => LIVE_SETTINGS.get(word) ?? []).map((field) => quoteSetting(field, mode));
   const actionText = actions.length === 0 ? 'No action on the cluster is allowed.' : `Allowed actions: ${actions.join('; ')}.`;
+  if (settings.length === LIVE_SETTINGS.size) return `${actionText} No setting is locked.`;
   return `${actionText} All settings are locked${settings.length === 0 ? '' : `, except ${formatWordList(settings)}`}.`;
 }

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { assert } from '../../base/index.ts';
+import { ALLOW_WORDS } from './allowed-actions.ts';
 import { parseAssignment, printAssignment } from './assignment.ts';
 import { isChallengeFileText, parseChallenge } from './challenge.ts';
 import { parseCondition } from './condition.ts';
@@ -45,11 +47,29 @@ describe('a challenge', () => {
     expect(parseChallenge('from world:calm\ngoal leader', 'c')).toMatchObject({ value: { from: { kind: 'world', id: 'calm' } } });
     expect(parseChallenge('from a b.txt\ngoal leader', 'c')).toMatchObject({ value: { from: { kind: 'file', name: 'a b.txt' } } });
   });
+  it.each([
+    ['', ['commands', 'elections', 'crashes', 'partitions', 'messages'], true],
+    ['allow loss', ['loss'], true],
+    ['allow nothing\nsolvers on', [], undefined],
+    ['allow everything\nallow loss\nsolvers on', ALLOW_WORDS, undefined],
+    ['allow most\nsolvers on', undefined, undefined],
+    ['solvers off\nallow most\nsolvers on', undefined, true],
+  ])('with “%s” has the same locks inside a run', (lines, allowed, solversOff) => {
+    const parsed = parseChallenge(`goal leader\n${lines}\nfrom world:calm`, 'c');
+    assert(parsed.ok, 'the challenge is valid');
+    for (const assignment of [parsed.value, parseAssignment(printAssignment(parsed.value))!])
+      expect([assignment.allowed, assignment.solversOff]).toEqual([allowed, solversOff]);
+  });
+  it('of levels has no locks, as in the editor', () => {
+    const parsed = parseChallenge('goal level promise', 'c');
+    expect(parsed.ok && printAssignment(parsed.value)).toBe('goal level promise');
+  });
   it('is rejected with the line number of the error', () => {
     for (const [text, why] of [
       ['from world:calm\ngoal unicorn', /^c, line 2: .*unicorn/],
       ['points 7', /^c, line 1: found points 7/],
       ['goal leader', /has no from line/],
+      ['goal leader\nallow most\nallow rules\nfrom world:calm', /“allow most” and another allow line/],
     ] as const)
       expect(parseChallenge(text, 'c')).toMatchObject({ ok: false, error: expect.stringMatching(why) });
     expect(isChallengeFileText('title A world\ncluster 3\nrun until leader')).toBe(false);

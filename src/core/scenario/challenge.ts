@@ -10,9 +10,10 @@ import {
   printNotation,
   type Result,
 } from '../../base/index.ts';
-import { ACTION_GROUPS } from './allowed-actions.ts';
+import { ACTION_GROUPS, ALLOW_WORDS } from './allowed-actions.ts';
 import { applyAssignmentOption, withDefaultNodeNames, type AssignmentOptions, type HomeworkAssignment } from './assignment.ts';
 import { toDefaultCondition } from './condition.ts';
+import { DEFAULT_ALLOWED, DEFAULT_ALLOWS_SOLVERS } from './default-locks.ts';
 import { parseEngineVersion } from './engine-line.ts';
 import { readMicros } from '../syntax/token-reader.ts';
 import { hasLevelGoals, LEVEL_ASSIGNMENT_SCENARIO, levelIdOf, levelIdsOf, toLevelGoal } from './level-goal.ts';
@@ -43,7 +44,7 @@ export const isChallengeFileText = (text: string): boolean =>
 
 const EXPECTED_LINES =
   'title, about, engine, notation, question, from, goal, by with a time, points with a number after a goal, answer-points with a number, hint, allow with actions and settings, solvers on or off, variants on or off, student-id with email, number or login, or warm-up';
-const EXPECTED_ALLOW_WORDS = `nothing, or any of ${Object.keys(ACTION_GROUPS).join(', ')} and the settings that can change during a run, such as loss`;
+const EXPECTED_ALLOW_WORDS = `nothing, most, everything, or any of ${Object.keys(ACTION_GROUPS).join(', ')} and the settings that can change during a run, such as loss`;
 
 /** Parses a challenge (homework) file. `name` identifies the file in error messages. */
 export function parseChallenge(text: string, name: string): Result<ParsedChallenge> {
@@ -60,6 +61,7 @@ export function parseChallenge(text: string, name: string): Result<ParsedChallen
   let notation: string | undefined;
   let engine: number | null = null;
   const given: { from?: string; by?: string } = {};
+  const unlocked = { allowsMost: false, allowsSolvers: DEFAULT_ALLOWS_SOLVERS };
   for (const [i, line] of lines.entries()) {
     const [, word = '', rest = ''] = /^\s*(\S+)\s*(.*?)\s*$/.exec(line) ?? [];
     const location = `${name}, line ${i + 1}`;
@@ -92,6 +94,9 @@ export function parseChallenge(text: string, name: string): Result<ParsedChallen
       if (!goal.ok) return errorResult(`${location}: ${goal.error}`);
       goals.push(goal.value);
     } else if (word === 'by' && readMicros(rest) !== null) by = readMicros(rest);
+    else if (word === 'allow' && rest === 'most') unlocked.allowsMost = true;
+    else if (word === 'allow' && rest === 'everything') options = { ...options, allowed: ALLOW_WORDS };
+    else if (word === 'solvers' && rest === 'on') unlocked.allowsSolvers = true;
     else {
       const value = word === 'hint' ? withDefaultNodeNames(rest, notationOf(notation)) : rest;
       const withOption = applyAssignmentOption(options, goals.length, word, value);
@@ -102,11 +107,21 @@ export function parseChallenge(text: string, name: string): Result<ParsedChallen
   }
   if (hasLevelGoals({ goals })) from ??= { kind: 'below', text: LEVEL_ASSIGNMENT_SCENARIO, firstLine: 1 };
   if (from === null || goals.length === 0) return errorResult(`${name} has no ${from === null ? 'from' : 'goal'} line; expected one.`);
-  const assignment: HomeworkAssignment = { question: question.join('\n'), goals, by, ...options };
+  if (unlocked.allowsMost && options.allowed !== undefined)
+    return errorResult(`${name} has “allow most” and another allow line; expected only one of them.`);
+  // The run of an assignment of levels is not graded, so it needs no locks.
+  const defaults = hasLevelGoals({ goals }) ? {} : defaultLocksOf(unlocked);
+  const assignment: HomeworkAssignment = { question: question.join('\n'), goals, by, ...defaults, ...options };
   const conflict = findLevelConflict(assignment, fromLine > 0 || engine !== null);
   if (conflict !== null) return errorResult(`${name} has level goals, so it cannot have ${conflict}.`);
   return ok({ ...assignment, title, engine, from, fromLine, ...(notation !== undefined && { notation }) });
 }
+
+/** `allow most` and `solvers on` each stand for a line that is absent from the stored assignment. */
+const defaultLocksOf = ({ allowsMost, allowsSolvers }: Readonly<Record<'allowsMost' | 'allowsSolvers', boolean>>): AssignmentOptions => ({
+  ...(!allowsMost && { allowed: DEFAULT_ALLOWED }),
+  ...(!allowsSolvers && { solversOff: true }),
+});
 
 function findLevelConflict({ goals, by, variants }: HomeworkAssignment, namesStart: boolean): string | null {
   const ids = levelIdsOf(goals);

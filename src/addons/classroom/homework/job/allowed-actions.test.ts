@@ -25,13 +25,31 @@ describe('the allow line', () => {
 
   it('adds up, and refuses unknown words and settings that cannot change', () => {
     expect(read('allow loss\nallow crashes  commands').allowed).toEqual(['commands', 'crashes', 'loss']);
-    expect([read('allow nothing').allowed, read('').allowed]).toEqual([[], undefined]);
+    expect([read('allow nothing').allowed, read('allow most').allowed]).toEqual([[], undefined]);
     for (const line of ['allow', 'allow timeout-n1', 'allow seed', 'allow nothing loss'])
       expect(parseChallenge(challenge(line), 'task')).toMatchObject({ error: expect.stringMatching(/line 5.*any of commands, elections/) });
   });
 });
 
 describe('the engine', () => {
+  it.each([
+    ['', false],
+    ['allow everything', true],
+  ])('treats a challenge with “%s” as its saved file does', async (options, isUnlocked) => {
+    const page = await HostTestPage.open();
+    const accepts = (input: SimulationInput): Promise<boolean> =>
+      page.request('input', { input }).then(
+        () => true,
+        () => false,
+      );
+    await page.request('open-trace', { name: 'task', text: challenge(options) });
+    for (const text of [challenge(options), (await page.request('save')).text]) {
+      await page.request('open-trace', { name: 'task', text });
+      const accepted = [await accepts(LOSS), await accepts(SKIP_PHASE_1), await accepts({ kind: 'crash', node: 1 })];
+      expect(accepted).toEqual([isUnlocked, isUnlocked, true]);
+    }
+  });
+
   async function open(options: string): Promise<HostTestPage> {
     const page = await HostTestPage.open();
     await page.request('open-trace', { name: 'task', text: makeTestSubmission(read(options), '') });
@@ -56,7 +74,7 @@ describe('the engine', () => {
   });
 
   it('reduces a script to one action, and runs none before the start', async () => {
-    const page = await open('');
+    const page = await open('allow most');
     const { event } = await page.request('digest');
     await expect(page.request('run-script', { script: 'gap' })).rejects.toThrow('each action yourself');
     for (const node of [2, 3]) await page.request('input', { input: { kind: 'crash', node } });
@@ -77,15 +95,15 @@ describe('the engine', () => {
     for (let i = 0; i < 3; i++) await page.request('input', { input: LOSS });
   });
 
-  it('locks the rules without an allow line, and allows the settings', async () => {
-    const page = await open('');
+  it('locks the rules with “allow most”, and allows the settings', async () => {
+    const page = await open('allow most');
     await expect(page.request('input', { input: SKIP_PHASE_1 })).rejects.toThrow('does not allow you to turn off protocol rules');
     await page.request('input', { input: LOSS });
   });
 
   it.each(STARTS_WITH_RULE_OFF)('allows turning off a rule if the start has one off: %s', async (start) => {
     const page = await HostTestPage.open();
-    await page.request('open-trace', { name: 'task', text: `goal leader n2\nfrom below\n${start}` });
+    await page.request('open-trace', { name: 'task', text: `goal leader n2\nallow most\nfrom below\n${start}` });
     await page.request('input', { input: SKIP_PHASE_1 });
     expect(page.run.acts).toBe(1);
   });
@@ -93,7 +111,7 @@ describe('the engine', () => {
 
 describe('grading', () => {
   const SOLUTION = 'crash n1\ntimeout n3\nrun until leader n3';
-  const grade = (options: string, lines: string, text = makeTestSubmission(read(''), lines)): Promise<TraceGrade> =>
+  const grade = (options: string, lines: string, text = makeTestSubmission(read('allow most'), lines)): Promise<TraceGrade> =>
     new SubmissionGrader(read(options)).grade({ name: 'run', text }, (work) => Promise.resolve(drainGenerator(work)));
 
   it('counts only the goals before the first forbidden action, in a run or a scenario', { tags: ['slow'] }, async () => {
@@ -105,10 +123,10 @@ describe('grading', () => {
     }
   });
 
-  it('gives no points for turning off a rule without an allow line, unless the start has one off', async () => {
+  it('gives no points for turning off a rule with “allow most”, unless the start has one off', async () => {
     const verdicts: string[] = [];
     for (const start of ['cluster 3 exact\n', ...STARTS_WITH_RULE_OFF]) {
-      const assignment = readGradingAssignment('task', `goal leader n2\nfrom below\n${start}`, () => '');
+      const assignment = readGradingAssignment('task', `goal leader n2\nallow most\nfrom below\n${start}`, () => '');
       const text = makeTestSubmission(assignment, 'set break=skip-phase-1\nisolate n2\ntimeout n2\nrun until leader n2');
       const graded = await new SubmissionGrader(assignment).grade({ name: 'run', text }, (work) => Promise.resolve(drainGenerator(work)));
       verdicts.push(graded.verdict);
@@ -133,10 +151,10 @@ describe('grading', () => {
   });
 
   it('keeps the verdict of an assignment without limits, and notes the settings that the student changed', async () => {
-    const graded = await grade('', `set loss=1%\nset loss=0%\n${SOLUTION}`);
+    const graded = await grade('allow most', `set loss=1%\nset loss=0%\n${SOLUTION}`);
     expect(graded).toMatchObject({ verdict: 'passed', why: 'Every goal is reached.', changedSettings: ['loss'] });
     expect(describeGradeNotes(graded, [], false, modeOf())).toEqual(['Changed “Loss”.']);
-    expect((await grade('', SOLUTION)).changedSettings).toBeUndefined();
+    expect((await grade('allow most', SOLUTION)).changedSettings).toBeUndefined();
   });
 
   it('explains the points in the feedback', async () => {

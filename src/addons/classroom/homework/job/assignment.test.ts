@@ -112,7 +112,8 @@ describe('an assignment', () => {
     const page = await HostTestPage.open();
     const challenge = `title By hand\nquestion Why?\ngoal leader n2\nfrom below\n${WORLD.replace('title A world\n', '')}`;
     await page.request('open-trace', { name: 'challenge.txt', text: challenge });
-    expect(page.run).toMatchObject({ title: 'By hand', bookmarks: [{ title: 'By hand', text: 'Why?\n\ngoal leader n2' }] });
+    const stored = 'Why?\n\ngoal leader n2\nallow commands elections crashes partitions messages\nsolvers off';
+    expect(page.run).toMatchObject({ title: 'By hand', bookmarks: [{ title: 'By hand', text: stored }] });
     await page.request('input', { input: { kind: 'campaign', node: 2 } });
     await page.request('run-until', { condition: 'leader n2', speed: null });
     const { text } = await page.request('save');
@@ -123,7 +124,7 @@ describe('an assignment', () => {
 
 describe('the goal “committed in fact”', () => {
   const start = 'cluster 3 exact protocol=raft\ntimeout n1\nrun until applied 1 everywhere';
-  const challenge = `goal committed 2 x=1 in fact and crashed n1\nfrom below\n${start}`;
+  const challenge = `goal committed 2 x=1 in fact and crashed n1\nallow everything\nfrom below\n${start}`;
   // At the end, only one disk has x=1, and no server knows that it is committed.
   const solution = `${start}\nisolate n3\ncommand x=1 to n1\nrun until synced 2 on n2\ncrash n2\nlose-disk n2\ncrash n1`;
 

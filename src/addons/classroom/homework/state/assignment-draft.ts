@@ -2,7 +2,8 @@
 import * as v from 'valibot';
 import { create } from 'zustand';
 import { currentNotation, notateProse, sameJson } from '../../../../base/index.ts';
-import { ALLOW_WORDS, DEFAULT_ALLOWED, listAllowedWords } from '../../../../core/scenario/allowed-actions.ts';
+import { ALLOW_WORDS, listAllowedWords } from '../../../../core/scenario/allowed-actions.ts';
+import { DEFAULT_ALLOWED, DEFAULT_ALLOWS_SOLVERS } from '../../../../core/scenario/default-locks.ts';
 import {
   parseAssignment,
   pointsOfGoal,
@@ -37,7 +38,7 @@ const DraftStateSchema = v.object({
   allowed: v.optional(v.nullable(WordsSchema), DEFAULT_ALLOWED),
   hasVariants: v.optional(v.boolean(), true),
   studentIdKind: v.optional(v.picklist(['email', 'number', 'login', 'any']), 'email'),
-  allowsSolvers: v.optional(v.boolean(), false),
+  allowsSolvers: v.optional(v.boolean(), DEFAULT_ALLOWS_SOLVERS),
   isWarmUp: v.optional(v.boolean(), false),
   /** The version that students may already have: the one that was shared last, or else the one from which the draft was filled in. */
   original: v.nullish(

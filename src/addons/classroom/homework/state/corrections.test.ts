@@ -64,8 +64,8 @@ const startOf = (assignment: GradableAssignment, student?: string): string =>
   startKeyOf(readChallengeStartState((student === undefined ? assignment : createVariant(assignment, student)).scenario));
 
 it.each([
-  ['without variants or an allow line', own(''), OWN_SOLUTION],
-  ['with other values', own('variants on\nstudent-id login\nby 2500500us\nhint Crash n1.'), OWN_SOLUTION],
+  ['without variants or an allow line', own('allow most'), OWN_SOLUTION],
+  ['with other values', own('allow most\nvariants on\nstudent-id login\nby 2500500us\nhint Crash n1.'), OWN_SOLUTION],
   ['with other nodes', own('variants nodes:123,231,312\nallow crashes elections messages loss\nsolvers off'), OWN_SOLUTION],
   ['that is built in', BUILT_IN_ASSIGNMENTS.find(({ id }) => id === 'bare-majority')!.text, SAMPLE_SOLUTIONS['bare-majority']!.solution],
 ])('an edit of an assignment %s keeps its other fields, the variants and the grades', async (_name, text, solution) => {
@@ -100,7 +100,7 @@ it.each([
 });
 
 it('grades an added goal with the value that the student was asked to send', async () => {
-  const read = (options: string): GradableAssignment => readGradingAssignment('task', own(`variants on\n${options}`), () => '');
+  const read = (options: string): GradableAssignment => readGradingAssignment('task', own(`allow most\nvariants on\n${options}`), () => '');
   const corrected = read('goal acknowledged k=9');
   for (const received of [read('question Send k=9.'), corrected]) {
     const submission = makeTestSubmission(received, `command k=9 to n1\nrun 100ms\n${OWN_SOLUTION}`, { student: 'ada' });
