@@ -48,3 +48,28 @@ test('a class ZIP is graded, and a student who sent a PDF is listed', { tag: '@c
   await expect(table.getByText('3 submissions: 1 reached every goal, 1 did not, 1 cannot be graded.')).toBeVisible();
   await expect(table.getByRole('row', { name: 'Cy Probe' })).toContainText('shot.pdf is not a Synod run');
 });
+
+test('a student sees the time that is left, and hands in the best branch', async ({ lab, page }) => {
+  await lab.openPaused();
+  const start = 'cluster 3 exact election=lazy\ntimeout n1\nrun until leader n1';
+  await dropFiles(page, [['task.txt', `title Takeover\ngoal leader n3\npoints 4\nby 100ms\nfrom below\n${start}\n`]]);
+  await expect(page.getByRole('timer')).toHaveText('Time left: 78 ms');
+  await page.evaluate(() => window.synod.input({ kind: 'campaign', node: 3 }));
+  await lab.until('leader n3');
+  await expect(page.getByRole('timer')).toHaveText('Time left: 56 ms');
+  await page.getByRole('button', { name: 'Back to the start of the assignment' }).click();
+  await expect(page.getByRole('timer')).toHaveText('Time left: 78 ms');
+  await page.evaluate(() => window.synod.input({ kind: 'crash', node: 2 }));
+  await expect(page.getByText('Not reached yet')).toBeVisible();
+
+  await page.getByRole('textbox', { name: 'Your name' }).fill('Ada');
+  const { text } = await lab.download(() => page.getByRole('button', { name: 'Save submission' }).click());
+  expect(text).toContain('{"type":"end","current":1,');
+  await expect(lab.notice('Saved as Ada')).toContainText('“First run”, not the displayed one. It reaches 1 of 1 goal (4 points).');
+  await lab.notice('Saved as Ada').getByRole('button', { name: 'Show that branch' }).click();
+  await expect(page.getByText('Reached · 4 points')).toBeVisible();
+
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.getByRole('tab', { name: 'Events' }).click();
+  await expect(page.getByRole('timer')).toHaveText('Time left: 56 ms');
+});

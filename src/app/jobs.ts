@@ -37,6 +37,8 @@ export const WORKER_JOB_LOADERS = {
   },
   checkAssignment: async () =>
     withRunCode((await import('../addons/classroom/homework/job/assignment-jobs.ts')).checkAssignment, (trace) => [trace]),
+  chooseSubmittedBranch: async () =>
+    withRunCode((await import('../addons/classroom/homework/job/best-branch.ts')).chooseSubmittedBranch, (trace) => [trace]),
   makeLevelAssignment: async () => (await import('../addons/classroom/homework/job/level-grading.ts')).makeLevelAssignment,
   judgeLevelGoals: async () => (await import('../addons/classroom/homework/job/level-grading.ts')).judgeLevelGoals,
   checkVariants: async () =>

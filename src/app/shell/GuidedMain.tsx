@@ -50,6 +50,7 @@ export function GuidedMain({ mode }: { readonly mode: LayoutMode }) {
           onClick={() => selectPhoneTab(isReading ? 'log' : 'lesson')}
         >
           {isReading ? `Show the ${guide.coversBoard ? 'board' : 'caption and actions'}` : `Show the ${guide.tabLabel.toLowerCase()}`}
+          <NoticeBoundary>{guide.Badge && <guide.Badge />}</NoticeBoundary>
         </Button>
       )}
       {hasSheet ? <Drawer sheet /> : <GuidedView isPhone={isPhone} isReading={isReading} />}

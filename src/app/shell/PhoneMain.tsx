@@ -1,7 +1,7 @@
 // Main area of All panels on a phone: the cluster above one tabbed panel. An open drawer replaces the panel. See phone.css for the layout.
 import type { ComponentType } from 'react';
 import { Tabs } from 'radix-ui';
-import { PanelBoundary } from '../../ui/kit/Boundaries.tsx';
+import { NoticeBoundary, PanelBoundary } from '../../ui/kit/Boundaries.tsx';
 import { lazyComponent } from '../../ui/state/page/lazy-component.ts';
 import { selectPhoneTab, useUiState, type PhoneTab } from '../../ui/state/ui-state.ts';
 import { useRunState } from '../../ui/state/engine/run-state.ts';
@@ -75,6 +75,7 @@ function LowerPanel() {
     <div className="phone-below">
       {guide === null && <ActionBar extraItems={[{ command: 'legend', icon: undefined }]} />}
       {guide === null && <ClusterDiagramHints />}
+      <NoticeBoundary>{guide?.Badge && <guide.Badge />}</NoticeBoundary>
       <Tabs.Root
         className="phone-tabs"
         data-guide={guide !== null || undefined}

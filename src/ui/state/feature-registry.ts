@@ -115,6 +115,8 @@ function mergeTables<Entry extends object>(tables: readonly (Readonly<Record<str
 export interface InstructionPanelSpec {
   readonly tabLabel: string;
   readonly Panel: ComponentType;
+  /** A short status that a phone shows even while the panel is hidden. */
+  readonly Badge?: ComponentType;
   /** React hook that returns whether this instruction panel is open. If several are open, the last feature's panel is shown. */
   readonly useIsOpen: () => boolean;
   /** Closes the panel. Offered to the user if the panel fails to render. */

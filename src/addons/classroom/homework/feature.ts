@@ -4,6 +4,8 @@ import { lazyComponent } from '../../../ui/state/page/lazy-component.ts';
 import { openDialogAfterTransitions } from '../../../ui/state/runs/run-scope.ts';
 import { setAssignmentPanelOpen, useIsAssignmentPanelOpen } from './state/active-assignment.ts';
 
+const importPanel = () => import('./ui/AssignmentPanel.tsx');
+
 export const homeworkManifest: Feature<{
   dialogs: 'assign' | 'grades';
   commands: 'makeAssignment' | 'grade';
@@ -30,7 +32,8 @@ export const homeworkManifest: Feature<{
   unstartVariant: async (trace) => (await import('./state/attempts.ts')).unstartVariant(trace),
   guide: {
     tabLabel: 'Assignment',
-    Panel: lazyComponent(async () => (await import('./ui/AssignmentPanel.tsx')).AssignmentPanel),
+    Panel: lazyComponent(async () => (await importPanel()).AssignmentPanel),
+    Badge: lazyComponent(async () => (await importPanel()).TimeLeft),
     useIsOpen: useIsAssignmentPanelOpen,
     close: () => setAssignmentPanelOpen(false),
     showsBookmarks: true,

@@ -1,14 +1,16 @@
 // Creates, shares and submits assignments. The engine produces the trace; this module downloads, links to or opens that trace.
-import { replaceUnsafeFileNameCharacters } from '../../../../base/index.ts';
+import { pluralize, replaceUnsafeFileNameCharacters } from '../../../../base/index.ts';
 import type { BookmarkViewModel, EngineReplies } from '../../../../runtime/host/protocol.ts';
 import { runJob } from '../../../../runtime/jobs/run-job.ts';
-import { requestOrShowError } from '../../../../ui/state/controls/actions.ts';
+import { requestOrShowError, showBranchEvent } from '../../../../ui/state/controls/actions.ts';
 import { downloadText } from '../../../../ui/state/sharing/download.ts';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
 import { showNotice } from '../../../../ui/state/page/notices.ts';
 import { openTraceFile } from '../../../../ui/state/runs/open-file.ts';
 import { buildTraceLink } from '../../../../ui/state/sharing/share-link.ts';
 import type { LinkedItem } from '../../../../ui/state/sharing/share.ts';
+import type { SubmittedBranch } from '../job/best-branch.ts';
+import { formatPoints } from '../model/describe-goal.ts';
 import {
   discardAssignmentDraft,
   markDraftShared,
@@ -91,17 +93,29 @@ export async function editOpenAssignment(bookmark: BookmarkViewModel): Promise<v
 /** Downloads the run as a submission file named after the student. An assignment of levels needs `submittedCode`. */
 export async function downloadSubmission(assigned: BookmarkViewModel, author: string, submittedCode?: string): Promise<void> {
   await pausePlayback();
-  const saved = await requestOrShowError('The submission was not saved', async () => {
+  const { session, branches } = useRunState.getState().run!;
+  const saved = await requestOrShowError('The submission was not saved', async (): Promise<SubmittedBranch> => {
     if (submittedCode !== undefined) await engine.request('submit-code', { submittedCode });
-    return engine.request('save');
+    const { text } = await engine.request('save');
+    return submittedCode === undefined && branches.length > 1 ? runJob('chooseSubmittedBranch', text) : { trace: text, other: null };
   });
   if (saved === null) return;
   const name = `${sanitizeFileName(author)} - ${sanitizeFileName(assigned.title)}.synod.json`;
-  downloadText(name, saved.text);
+  downloadText(name, saved.trace);
+  const notice = { id: 'handed-in', title: `Saved as ${name}` };
+  const { other } = saved;
+  if (other === null)
+    return showNotice({
+      ...notice,
+      text: `This file contains your ${submittedCode === undefined ? 'run' : 'code'}, your answer and your name. Synod has not sent it anywhere, so submit it to your teacher.`,
+    });
+  const { name: branchName, tipEvent } = branches.find(({ id }) => id === other.branch)!;
+  const goals = `${other.reachedGoals} of ${pluralize(assigned.assignment!.goals.length, 'goal')}`;
+  const isStillOpen = useRunState.getState().run?.session === session;
   showNotice({
-    id: 'handed-in',
-    title: `Saved as ${name}`,
-    text: `This file contains your ${submittedCode === undefined ? 'run' : 'code'}, your answer and your name. Synod has not sent it anywhere, so submit it to your teacher.`,
+    ...notice,
+    text: `The file hands in your best branch, “${branchName}”, not the displayed one. It reaches ${goals} (${formatPoints(other.hundredths / 100)}). Synod has not sent the file anywhere, so submit it to your teacher.`,
+    action: isStillOpen ? { label: 'Show that branch', run: () => void showBranchEvent(other.branch, tipEvent) } : undefined,
   });
 }
 

@@ -37,7 +37,12 @@ import { assignmentProseInNotation } from '../model/assignment-prose.ts';
 import { useAssignmentDraft } from '../state/assignment-draft.ts';
 import { AttemptBar } from './AttemptBar.tsx';
 import { PreviewBar } from './PreviewBar.tsx';
+import { TimeLeft } from './TimeLeft.tsx';
+import { describeTimeLimit } from '../model/time-limit.ts';
 import './homework.css';
+
+// The shell loads it with this panel, so that the first load names no further file.
+export { TimeLeft };
 
 function SubmissionNavBar() {
   const grading = useGrading();
@@ -151,6 +156,7 @@ function OpenAssignment(props: OpenAssignmentProps) {
           onClick={() => setAssignmentPanelOpen(false)}
         />
       </header>
+      <TimeLeft />
       <SubmissionNavBar />
       {isPreview && <PreviewBar />}
       {goalError === null ? (
@@ -208,7 +214,7 @@ function AssignmentForm(props: OpenAssignmentProps) {
         )}
         {isOffBranch && <OffBranchWarning />}
         {code === undefined ? (
-          <GoalChecklist assignment={assignment} progress={progress} />
+          <GoalChecklist {...props} />
         ) : (
           <LevelChecklist {...props} title={bookmark.title} code={code} isReviewing={isReviewing} />
         )}
@@ -246,8 +252,7 @@ function AssignmentForm(props: OpenAssignmentProps) {
             type="submit"
             variant="primary"
             icon={FileCheck}
-            disabled={isOffBranch}
-            tooltip="Saves your work, your answer and your name as one file"
+            tooltip={`Saves your ${code === undefined ? 'best branch' : 'code'}, your answer and your name as one file`}
           >
             Save submission
           </Button>
@@ -264,7 +269,7 @@ function AssignmentForm(props: OpenAssignmentProps) {
 function OffBranchWarning() {
   return (
     <>
-      <Status className="assignment-warning">This branch forks before the start of the assignment, so it cannot be submitted.</Status>
+      <Status className="assignment-warning">This branch forks before the start of the assignment, so it does not count.</Status>
       <PanelDetourButton />
     </>
   );
@@ -292,7 +297,7 @@ function AssignmentRules({ assignment, isReviewing }: { readonly assignment: Hom
 }
 
 /** Shows the status of each goal of an assignment. */
-function GoalChecklist({ assignment, progress }: { readonly assignment: HomeworkAssignment; readonly progress: ReachedGoals }) {
+function GoalChecklist({ bookmark, assignment, progress }: OpenAssignmentProps) {
   const { goals, by } = assignment;
   const { reached, error, isOffBranch } = progress;
   const tip = useRunState((s) => s.run?.tipAt ?? 0);
@@ -313,7 +318,13 @@ function GoalChecklist({ assignment, progress }: { readonly assignment: Homework
               <span>
                 {describeGoal(goal, words)}
                 <small>
-                  {isOffBranch ? 'Does not count on this branch' : event === null ? 'Not reached yet' : 'Reached'}
+                  {isOffBranch
+                    ? 'Does not count on this branch'
+                    : event !== null
+                      ? 'Reached'
+                      : late
+                        ? 'Not reached in time'
+                        : 'Not reached yet'}
                   {showsPoints && ` · ${formatPoints(pointsOfGoal(assignment, i))}`}
                 </small>
               </span>
@@ -332,8 +343,8 @@ function GoalChecklist({ assignment, progress }: { readonly assignment: Homework
       </p>
       {by !== null && (
         <p className="kit-sentence" data-tone={late && remaining > 0 ? 'bad' : undefined}>
-          {late && remaining > 0 ? 'Time is up. Go back and try again. ' : ''}Time limit: until the simulated clock shows{' '}
-          {formatTime(by).replace(/\.000$/, '')} ms.
+          {late && remaining > 0 ? 'Time is up. Go back and try again. ' : ''}
+          {describeTimeLimit(bookmark.at, by)}
         </p>
       )}
       {error !== '' && (
