@@ -26,6 +26,14 @@ test('a student plays one node, sees the rule after a mistake, and gets topics t
     await expect(dialog.getByText('move 1')).toBeVisible();
   });
 
+  await test.step('Enter activates Change level, and a reload keeps the progress', async () => {
+    await dialog.getByRole('button', { name: 'Change level' }).press('Enter');
+    await page.getByRole('button', { name: 'Continue exercise 7' }).click();
+    await expect(dialog.getByRole('button', { name: 'Next' })).toBeVisible();
+    await page.reload();
+    await expect(dialog.getByRole('button', { name: 'Next' })).toBeVisible();
+  });
+
   await test.step('the final score lists topics to practice', async () => {
     await expect(dialog.locator(':focus')).toHaveCount(1);
     await page.keyboard.press('Enter');

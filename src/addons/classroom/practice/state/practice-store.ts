@@ -14,7 +14,6 @@ import {
   type PracticeMistake,
   type PracticeAnswers,
   type PracticeQuestion,
-  type ScoresByRule,
 } from '../model/decision.ts';
 import {
   EXERCISE_EDITION,
@@ -30,23 +29,11 @@ import { seekToEvent } from '../../../../ui/state/controls/actions.ts';
 import { openDialog, useUiState } from '../../../../ui/state/ui-state.ts';
 import { loadProtocols } from '../../../../runtime/engines/load-protocols.ts';
 import { onNotationChange } from '../../../../ui/state/page/notation.ts';
+import { useSavedExercise, type ExerciseProgress } from './saved-exercise.ts';
 
-export interface PracticeState {
+export interface PracticeState extends ExerciseProgress {
   /** Null if no exercise has been started. */
   readonly exercise: PracticeExercise | null;
-  /** Index of the current exercise step. Equals the number of steps once the exercise is finished. */
-  readonly at: number;
-  readonly answers: PracticeAnswers;
-  /** `choosing`: answering. `wrong`: an answer breaks a protocol rule. `right`: all are valid. `shown`: the solution was revealed. */
-  readonly stage: 'choosing' | 'wrong' | 'right' | 'shown';
-  readonly mistake: PracticeMistake | null;
-  /** For each exercise step that the student attempted, whether the first attempt was correct. */
-  readonly firstTries: readonly boolean[];
-  readonly scores: ScoresByRule;
-  /** For each violated rule, the explanation of the latest wrong first attempt. */
-  readonly mistakeExplanations: Readonly<Record<string, string>>;
-  /** True while the exercise shows its solution step by step instead of asking questions. */
-  readonly showingSolution: boolean;
 }
 
 const INITIAL_STEP_STATE = { answers: {}, stage: 'choosing', mistake: null } as const;
@@ -58,7 +45,16 @@ export const usePracticeStore = create<PracticeState>()(() => ({ exercise: null,
 export const formatExerciseFragment = ({ level, seed }: PracticeExercise): string =>
   formatFragment({ practise: level.id, seed, edition: EXERCISE_EDITION });
 
-usePracticeStore.subscribe(({ exercise }, before) => {
+usePracticeStore.subscribe(({ exercise, ...progress }, before) => {
+  useSavedExercise.setState({
+    saved: exercise && {
+      edition: EXERCISE_EDITION,
+      levelId: exercise.level.id,
+      seed: exercise.seed,
+      stepCount: exercise.steps.length,
+      progress,
+    },
+  });
   if (exercise !== before.exercise) useDialogFragments.setState({ exercise: exercise === null ? null : formatExerciseFragment(exercise) });
 });
 
@@ -69,17 +65,25 @@ onNotationChange(() => {
 
 export const randomExerciseSeed = (): number => 1 + Math.floor(Math.random() * MAX_EXERCISE_SEED);
 
-export async function startExercise(level: PracticeLevel, seed: number): Promise<void> {
+export async function startExercise(
+  level: PracticeLevel,
+  seed: number,
+  progress: ExerciseProgress = INITIAL_EXERCISE_STATE,
+): Promise<void> {
   await loadProtocols();
-  usePracticeStore.setState({ exercise: makeExercise(level, seed), ...INITIAL_EXERCISE_STATE });
+  usePracticeStore.setState({ exercise: makeExercise(level, seed), ...progress });
   openDialog('exercise');
 }
 
-/** A finished exercise reopens with its results. */
-export async function resumeOrStartExercise(level: PracticeLevel): Promise<void> {
-  const state = usePracticeStore.getState();
-  if (state.exercise?.level === level && !state.showingSolution) openDialog('exercise');
-  else await startExercise(level, randomExerciseSeed());
+/** Continues the latest exercise if it has this level and seed. A finished exercise reopens with its results. */
+export function continueExercise(level: PracticeLevel, seed: number): Promise<void> {
+  const { saved } = useSavedExercise.getState();
+  return startExercise(level, seed, saved?.levelId === level.id && saved.seed === seed ? saved.progress : undefined);
+}
+
+export function resumeOrStartExercise(level: PracticeLevel): Promise<void> {
+  const { saved } = useSavedExercise.getState();
+  return continueExercise(level, saved?.levelId === level.id && !saved.progress.showingSolution ? saved.seed : randomExerciseSeed());
 }
 
 /**
@@ -101,7 +105,7 @@ export async function openExerciseLink(levelId: string, params: FragmentParams):
       text,
       action: { label: `Open the new exercise ${seed}`, run: () => void startExercise(level, seed) },
     });
-  } else await startExercise(level, seed);
+  } else await continueExercise(level, seed);
   return false;
 }
 

@@ -149,10 +149,11 @@ export function ExerciseStepView({ exercise, step }: { readonly exercise: Practi
   );
 }
 
-/** Enter checks the move and then continues, unless it opens a disclosure or selects the focused choice. */
+/** Enter checks the move and then continues, unless it selects the focused choice or activates another control. */
 function handleEnter(event: KeyboardEvent): void {
   const target = event.target as HTMLElement;
-  if (event.key !== 'Enter' || event.altKey || event.ctrlKey || event.metaKey || target.tagName === 'SUMMARY') return;
+  if (event.key !== 'Enter' || event.altKey || event.ctrlKey || event.metaKey) return;
+  if (target.matches('a, summary, button:not([aria-pressed])')) return;
   const finished = isStepFinished(usePracticeStore.getState().stage);
   if (!finished && target.ariaPressed === 'false') return;
   event.preventDefault();

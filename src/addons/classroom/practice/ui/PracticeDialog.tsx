@@ -13,6 +13,7 @@ import { MAX_EXERCISE_SEED, PRACTICE_LEVELS, type ExerciseStep, type PracticeExe
 import { Button } from '../../../../ui/kit/Button.tsx';
 import {
   checkExerciseAnswers,
+  continueExercise,
   currentExerciseStep,
   formatExerciseFragment,
   isStepFinished,
@@ -24,6 +25,7 @@ import {
   startExercise,
   usePracticeStore,
 } from '../state/practice-store.ts';
+import { useSavedExercise } from '../state/saved-exercise.ts';
 import { ExerciseStepView } from './ExerciseStepView.tsx';
 import './practice.css';
 import { capitalize, formatWordList, nodeName } from '../../../../base/index.ts';
@@ -32,21 +34,27 @@ import { useOtherRunNotation } from '../../../../ui/state/page/other-run-notatio
 
 const MAX_RULES_SHOWN = 3;
 
+function ContinueCard() {
+  const { saved } = useSavedExercise();
+  if (saved === null || saved.progress.at >= saved.stepCount) return null;
+  const level = PRACTICE_LEVELS.find(({ id }) => id === saved.levelId)!;
+  return (
+    <ListCard
+      title={`Continue exercise ${saved.seed}`}
+      description={`${level.title}, move ${saved.progress.at + 1} of ${saved.stepCount}`}
+      onOpen={() => void continueExercise(level, saved.seed)}
+    />
+  );
+}
+
 export function PracticeDialog() {
   useOtherRunNotation();
-  const { exercise, at } = usePracticeStore();
   const [seed, setSeed] = useState(randomExerciseSeed);
   const weakRules = rulesToPractice(useUiState((c) => c.practised)).slice(0, MAX_RULES_SHOWN);
   return (
     <Dialog title="Practice" width="wide">
       <ul className="kit-stack practice-choices">
-        {exercise !== null && at < exercise.steps.length && (
-          <ListCard
-            title={`Continue exercise ${exercise.seed}`}
-            description={`${exercise.level.title}, move ${at + 1} of ${exercise.steps.length}`}
-            onOpen={() => openDialog('exercise')}
-          />
-        )}
+        <ContinueCard />
         <ListCard
           title="Exam questions"
           description="Reason about a table of Multi-Paxos or Raft logs. Each question has feedback and a worked solution."
