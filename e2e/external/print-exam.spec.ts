@@ -1,12 +1,18 @@
 // Generated exams and their keys, as pdfLaTeX and Poppler read them.
 import '../../src/protocols/register/all.ts';
+import { execFileSync } from 'node:child_process';
 import { expect, test } from '@playwright/test';
 import { createDocumentPdf } from '../../src/cli/pdf.ts';
 import type { PrintDocument } from '../../src/core/print/document.ts';
 import { toLatex } from '../../src/core/print/to-latex.ts';
 import { examCodeOf } from '../../src/addons/classroom/exam/model/exam-code.ts';
 import { buildAnswerKey, buildExamSheets } from '../../src/addons/classroom/exam/model/exam-documents.ts';
-import { DEFAULT_EXAM, standardQuestions, type ExamRequest } from '../../src/addons/classroom/exam/model/exam-request.ts';
+import {
+  DEFAULT_EXAM,
+  formatQuestionSettings,
+  standardQuestions,
+  type ExamRequest,
+} from '../../src/addons/classroom/exam/model/exam-request.ts';
 import { generateVariants } from '../../src/addons/classroom/exam/model/exam.ts';
 import { compileLatex, readPdfPages } from './print-tools.ts';
 
@@ -37,6 +43,17 @@ for (const format of ['PDF', 'LaTeX']) {
     const key = (await printPages(format, buildAnswerKey(request, variants), 'key')).map(withoutSpaces);
     expect(key[0]).toContain(`2${variants[1]!.map(({ correctIndex }) => `(${'abcd'[correctIndex]!})`).join('')}`);
     expect(key.join('').match(/Answer:\([a-d]\)/g)).toHaveLength(20);
+  });
+
+  test(`${format} prints a command that a shell reads as it was meant`, async () => {
+    const questions = standardQuestions('multi-paxos', 'hard').map((kind) => ({ ...kind, draw: 9_999, points: 999.99, isOpen: true }));
+    const request: ExamRequest = { ...DEFAULT_EXAM, questions, variants: 1, seed: 987_654_321 };
+    const key = buildAnswerKey(request, [...generateVariants(request)]);
+    const input = format === 'PDF' ? await createDocumentPdf(key) : compileLatex(toLatex(key), test.info().outputPath('key'));
+    const [command] = /^synod exam .*?exam\.pdf/ms.exec(execFileSync('pdftotext', ['-', '-'], { input, encoding: 'utf8' }))!;
+    expect(execFileSync('sh', ['-c', `synod() { echo "$@"; }\n${command}`], { encoding: 'utf8' })).toBe(
+      `exam ${questions.map(formatQuestionSettings).join(' ')} --edition 3 --variants 1 --seed 987654321 --out exam.pdf\n`,
+    );
   });
 
   test(`${format} accepts titles in other scripts, with control characters, and without spaces`, async () => {

@@ -30,6 +30,7 @@ import {
   type ExamQuestion,
 } from './question.ts';
 import { formatAlternatives } from './sampling.ts';
+import { formatShellCommand } from './shell-command.ts';
 
 /** The number of ruled lines for a written answer. */
 const ANSWER_LINES = 5;
@@ -113,12 +114,19 @@ export function buildAnswerKey(request: ExamRequest, variants: readonly ExamVari
   return { title, paper: request.paper, duplex: request.duplex, compact: true, sections: [overview, ...solutions] };
 }
 
-const quoteArgument = (text: string): string => (/^[\w:=./-]+$/.test(text) ? text : `"${text}"`);
+/** PowerShell's default policy on Windows refuses the script that npm installs as `synod`. */
+const SHELLS = [
+  { shell: 'posix', label: 'On macOS or Linux:', program: 'synod' },
+  { shell: 'powershell', label: 'In PowerShell on Windows:', program: 'synod.cmd' },
+] as const;
 
-function formatCommand({ questions, variants, seed }: ExamRequest): string {
-  const notation = isDefaultNotation(currentNotation()) ? '' : ` --notation "${printNotation(currentNotation())}"`;
-  const options = ` --edition ${QUESTION_EDITION}${notation} --variants ${variants} --seed ${seed}`;
-  return `synod exam ${questions.map(formatQuestionSettings).map(quoteArgument).join(' ')}${options} --out exam.pdf`;
+function renderCommands({ questions, variants, seed }: ExamRequest): PrintBlock[] {
+  const notation = isDefaultNotation(currentNotation()) ? [] : ['--notation', printNotation(currentNotation())];
+  const options = ['--edition', String(QUESTION_EDITION), ...notation, '--variants', String(variants), '--seed', String(seed)];
+  const args = ['exam', ...questions.map(formatQuestionSettings), ...options, '--out', 'exam.pdf'];
+  return SHELLS.map(({ shell, label, program }) =>
+    group([paragraph(label), paragraph([{ text: formatShellCommand([program, ...args], shell), code: true }])]),
+  );
 }
 
 function renderOverview(request: ExamRequest, variants: readonly ExamVariant[], code: string): PrintBlock[] {
@@ -150,9 +158,9 @@ function renderOverview(request: ExamRequest, variants: readonly ExamVariant[], 
   return [
     paragraph(labeled(`Exam code ${code}.`, 'Use this key only for sheets that have the same code in their footer.')),
     paragraph(
-      `${pluralize(variants.length, 'variant')} from seed ${seed} in edition ${QUESTION_EDITION}. Keep the seed private. This command generates the same exam:`,
+      `${pluralize(variants.length, 'variant')} from seed ${seed} in edition ${QUESTION_EDITION}. Keep the seed private. The following command generates the same exam.`,
     ),
-    paragraph([{ text: formatCommand(request), code: true }]),
+    ...renderCommands(request),
     heading(2, 'Questions'),
     { kind: 'list', start: 1, items: questions.map(describe) },
     heading(2, questions.every(showsAnswerOptions) ? 'Correct options' : 'Correct answers'),
