@@ -83,13 +83,17 @@ it('draws a new seed for each exam, and reports it so that the exam can be repea
 it('repeats an exam from the command in its key', { tags: ['slow'] }, async () => {
   const questions = ['raft:chosen:medium:old-term-majority:draw=2:points=2.5', 'multi-paxos:elected:medium:open'];
   await runCli(['exam', ...questions, '--variants', '2', '--notation', 'names=S1', '--out', at('a.tex')]);
-  const command = read('a-key.tex').replaceAll(/[{}]|\\penalty\d+%\n|\\textquotedbl/g, '');
-  expect(command).toMatch(new RegExp(`synod exam ${questions.join(' ')} --edition 3 --notation .*names=S1`));
-  const seed = /from seed (\d+)/.exec(command)![1]!;
-  await runCli(['exam', ...questions, '--edition', '3', '--variants', '2', '--notation', 'names=S1', '--seed', seed, '--out', at('b.tex')]);
+  const key = read('a-key.tex').replaceAll(/\\penalty\d+%\n|[{}]/g, '');
+  const lines = /synod (exam .*?) --out/s.exec(key.replaceAll(' \\textbackslash\\newline\n\\mbox', ' '))![1]!;
+  await runCli([...lines.split(' '), '--out', at('b.tex')]);
   expect(read('b.tex')).toBe(read('a.tex'));
   expect(read('a.tex')).toMatch(/Question 1 \(2\.5 points\)[^]*S\d is the leader/);
 });
+
+it('lists the misconceptions in its help', async () =>
+  expect((await runCli(['exam', '--help'])).out).toMatch(
+    /Misconceptions of raft:elected\n(  .*\n)*  longest-log +The longest log wins \(medium, hard\)\n/,
+  ));
 
 it('writes PDF files', { tags: ['slow'] }, async () => {
   await runCli(['exam', 'raft:elected', '--variants', '1', '--out', at('a.pdf'), '--key', at('b.pdf')]);

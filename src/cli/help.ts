@@ -28,7 +28,7 @@ const PLACEHOLDER_HELP: Readonly<Record<string, string>> = {
     'PROTOCOL[:TOPIC][:DIFFICULTY][:SETTING…], such as raft:elected:hard (default: multi-paxos:medium).',
     `Topics: ${QUESTION_TOPICS.join(', ')} (only multi-paxos). Without a topic, the exam has one question on each except gaps.`,
     `Difficulties: ${QUESTION_DIFFICULTIES.join(', ')}.`,
-    'Settings: points=N, open (a written answer), draw=N and a misconception (docs/reference/exam-misconceptions.md).',
+    'Settings: points=N, open (a written answer), draw=N and the name of a misconception, listed below, as in raft:elected:hard:longest-log.',
     'PROTOCOL:TOPIC[:points=N]:table=FILE asks about your own table of logs, or the end of a run.',
   ].join('\n'),
   KIND: HANDOUT_IDS.join(', '),
@@ -84,11 +84,12 @@ function listExitCodes(name: CommandName): HelpRow[] {
   return Object.entries(meanings).flatMap(([code, meaning]): HelpRow[] => (meaning === undefined ? [] : [[code, meaning]]));
 }
 
-export function formatCommandHelp(name: CommandName, invocation: CliInvocation): string {
+export async function formatCommandHelp(name: CommandName, invocation: CliInvocation): Promise<string> {
   const { usage, description, examples, options }: Command = COMMANDS[name];
   const argumentRows = findPlaceholders(usage).map((word): HelpRow => [word, PLACEHOLDER_HELP[word]!]);
   const formats = name === 'export' ? CLI_EXPORT_FORMATS.map(({ id, sentence }): HelpRow => [id, sentence]) : [];
   const optionRows = listOptions(options);
+  const topics = name === 'exam' ? (await import('./exam-help.ts')).listMisconceptionsByTopic() : [];
   return [
     [invocation, name, usage, optionRows.length > 0 ? '[OPTION…]' : ''].filter((part) => part !== '').join(' '),
     `  ${description}`,
@@ -97,6 +98,7 @@ export function formatCommandHelp(name: CommandName, invocation: CliInvocation):
     ...examples.map((example) => `  ${invocation} ${name} ${example}`),
     ...formatSection('Arguments', argumentRows),
     ...formatSection('Formats', formats),
+    ...topics.flatMap(([topic, rows]) => formatSection(`Misconceptions of ${topic}`, rows)),
     ...formatSection('Options', optionRows),
     ...formatSection('Exit codes', listExitCodes(name)),
   ].join('\n');

@@ -50,7 +50,7 @@ export async function main(args: readonly string[], invocation: CliInvocation): 
   const [firstArg, ...rest] = args;
   const name = COMMAND_NAMES.find((each) => each === (firstArg === 'help' ? rest[0] : firstArg));
   if (hasHelpFlag(args) || firstArg === 'help' || (firstArg === undefined && invocation !== 'synod')) {
-    printStdout(name === undefined ? formatCliHelp(invocation) : formatCommandHelp(name, invocation));
+    printStdout(name === undefined ? formatCliHelp(invocation) : await formatCommandHelp(name, invocation));
     return EXIT_CODES.success;
   }
   if (firstArg === '--version') {

@@ -34,7 +34,7 @@ describe('the user guide', () => {
   });
 
   it('resolves the links of a reference page from its own folder', () => {
-    const { body } = parseGuidePage('reference-exams', '# Title\n\n[a](tables.md#cells) [b](../guide/tables.md) [c](cli.md)').sections[0]!;
+    const { body } = parseGuidePage('reference-steps', '# Title\n\n[a](tables.md#cells) [b](../guide/tables.md) [c](cli.md)').sections[0]!;
     expect(listLinks(body)).toEqual(['#guide=reference-tables/cells', '#guide=tables']);
     expect(markupToPlainText(body)).toBe('a b c (docs/reference/cli.md)');
   });
