@@ -154,6 +154,9 @@ test('a class goes from the assignment link to the filled gradebook', { tag: '@c
   await expect(sheet.getByLabel('Student’s answer')).toHaveValue(ANSWER);
   await sheet.getByRole('button', { name: 'Back to grades' }).click();
   await table.getByRole('radio', { name: /Written answers/ }).click();
+  await table.getByRole('button', { name: 'Open the run of Cem Kaya' }).click();
+  await sheet.getByRole('button', { name: 'Back to grades' }).click();
+  await expect(table.getByRole('listitem').filter({ has: page.getByRole('group', { name: 'Mark for Cem Kaya' }) })).toBeFocused();
   const mark = table.getByRole('group', { name: 'Mark for Ada Lovelace' });
   await mark.getByLabel('Mark (of 2)').fill('1,5');
   await mark.getByLabel('Comment').fill('Name the quorum.');

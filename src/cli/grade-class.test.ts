@@ -114,7 +114,11 @@ describe('the page', () => {
 
   it('does not let the first submission determine the starting state', async () => {
     const otherSeed = bo.replace('"seed":42', '"seed":7');
-    expect(verdicts(await drop(...loose(otherSeed, ana, bo)))).toEqual(['Ana Test passed', 'Bo Müller manual', 'Bo Müller failed']);
+    expect(verdicts(await drop(...loose(otherSeed, ana, bo)))).toEqual([
+      'Ana Test passed',
+      'Bo Müller (file0) manual',
+      'Bo Müller (file2) failed',
+    ]);
   });
 
   it('gives each student one vote, and asks for the assignment after a tie', async () => {

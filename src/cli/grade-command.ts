@@ -3,7 +3,7 @@
 import { dirname, join, resolve } from 'node:path';
 import { drainGenerator } from '../core/history/searching.ts';
 import { printTimeInMillis } from '../core/scenario/format-event-line.ts';
-import { buildRoster, displayNameOf, fileNameOf } from '../addons/classroom/homework/submissions/submission-roster.ts';
+import { buildRoster, fileNameOf } from '../addons/classroom/homework/submissions/submission-roster.ts';
 import {
   readSubmissions,
   splitPath,
@@ -16,15 +16,16 @@ import { EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';
 import { readScenarioText, warningPrinterFor } from './files.ts';
 import {
   checkGradebookUsage,
-  checkMatchedSubmissions,
   makeGradebookFormatTest,
   planFillWithOptions,
   readCsvArgument,
   readGradebookWithOptions,
+  withMatchOptions,
   writeGradebook,
 } from './grade-gradebook.ts';
 import type { SolverId } from '../core/scenario/assignment.ts';
-import { findMarkRow, readMarksFile, type MarksFile } from '../addons/classroom/homework/gradebook/read-marks.ts';
+import { identifyStudents, type StudentIdentity } from '../addons/classroom/homework/submissions/student-identity.ts';
+import { assignMarks, readMarksFile } from '../addons/classroom/homework/gradebook/read-marks.ts';
 import {
   describeGradeNotes,
   feedbackOf,
@@ -90,11 +91,14 @@ export async function gradeCommand(options: CommandOptions<'grade'>): Promise<Ex
   const plan = gradebook === null || out === null ? null : planFillWithOptions(gradebook, challenge.title, maxPointsOf(criteria), options);
   for (const warning of marksFile?.warnings ?? []) printStderr(warning);
   findChallengeWarnings(challenge.goals, challenge.scenario).forEach(warningPrinterFor(name));
-  const submissions = await withProgress('grade', progress, (reporter) => gradeRows(challenge, rows, marksFile, reporter), {
+  const submissions = await withProgress('grade', progress, (reporter) => gradeRows(challenge, rows, reporter), {
     unit: 'submissions',
   });
-  const scores = scoreClass(submissions, criteria, gradebook);
-  checkMatchedSubmissions(options, scores);
+  const matched = gradebook && withMatchOptions(gradebook, submissions, options);
+  const { marks = [], warnings = [] } = marksFile === null ? {} : assignMarks(marksFile, submissions, matched);
+  for (const warning of warnings) printStderr(warning);
+  const marked = submissions.map((submission, i) => ({ ...submission, mark: marks[i] ?? NO_MARK }));
+  const scores = scoreClass(marked, criteria, matched);
   const writes = gradebook !== null && plan !== null && out !== null;
   const filled = writes ? await writeGradebook(gradebook, plan, scores, out, isCsvGradebook) : null;
   const grades = submissions.map(({ variantId, solversUsed, emptyAnswer }, i): GradeRow => {
@@ -111,35 +115,29 @@ export async function gradeCommand(options: CommandOptions<'grade'>): Promise<Ex
   return grades.some(({ verdict }) => verdict === 'manual') ? EXIT_CODES.undecided : EXIT_CODES.success;
 }
 
-type GradedRow = ScoreInput & Pick<GradeRow, 'solversUsed' | 'emptyAnswer'>;
+type GradedRow = Omit<ScoreInput, 'mark'> & StudentIdentity & Pick<GradeRow, 'solversUsed' | 'emptyAnswer'>;
 
 async function gradeRows(
   challenge: GradableAssignment,
   rows: readonly ClassRow[],
-  marksFile: MarksFile | null,
   reporter: ProgressReporter,
 ): Promise<readonly GradedRow[]> {
   const grader = new SubmissionGrader(challenge);
-  const graded: GradedRow[] = [];
-  const unusedMarks = new Set([...(marksFile?.rowsByRun.values() ?? [])].flat());
+  const graded = [];
   for (const row of rows) {
-    const { path, uploader = '', studentId, studentKey, text, refusal } = row;
+    const { path, student: uniqueStudent, uploader = '', text, refusal } = row;
     const isRun = text !== null && refusal === '';
     const grade = isRun
       ? await grader.grade({ name: fileNameOf(path), text }, (work) => Promise.resolve(drainGenerator(work)))
       : makeRejectedGrade(challenge, refusal);
-    const { protocol, answer, variantId = '', solversUsed = [] } = summarizeSubmission(text ?? '', challenge);
-    const name = displayNameOf(row, grade.author);
-    const markRow = marksFile === null ? null : findMarkRow(marksFile, { name, studentId, answer, variantId });
-    if (markRow !== null) unusedMarks.delete(markRow);
-    const mark = markRow?.mark ?? NO_MARK;
+    const { protocol, answer, variantId = '', solversUsed = [], contentKey } = summarizeSubmission(text ?? '', challenge);
     const emptyAnswer = isRun && answer.trim() === '';
-    graded.push({ name, student: uploader, studentId, studentKey, grade, protocol, answer, variantId, mark, solversUsed, emptyAnswer });
+    const file = { ...row, student: uploader, uniqueStudent, contentKey: text === null ? path : contentKey, author: grade.author };
+    graded.push({ ...file, grade, protocol, answer, variantId, solversUsed, emptyAnswer });
     reporter.report(graded.length, rows.length);
   }
-  for (const { name } of unusedMarks)
-    printStderr(`The mark of ${name} is not used, because no submission has that student, variant and written answer.`);
-  return graded;
+  const identities = identifyStudents(graded);
+  return graded.map((row, i) => ({ ...row, ...identities[i]! }));
 }
 
 /** `uploader` is the student's name without the suffix that distinguishes students with the same name. */

@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { writeXlsx } from 'hucre/xlsx';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { DOWNLOAD_TIME } from '../addons/classroom/homework/gradebook/gradebook-testing.ts';
 import { readGradingAssignment } from '../addons/classroom/homework/job/load-assignment.ts';
 import { makeTestSubmission } from '../addons/classroom/homework/job/submission-testing.ts';
 import { runCli, useTempFolder } from './testing.ts';
@@ -86,8 +87,8 @@ const FEEDBACK =
 
 describe('corrections', () => {
   const MOODLE = `Login,Given,Family,Mail,Task:Write (Points),Task:Write (Remarks),Time
-ada,Ada,Lovelace,ada@example.edu,-,,1772366400
-x1,Ève,Stray,eve1@example.edu,-,,1772366400
+ada,Ada,Lovelace,ada@example.edu,-,,${DOWNLOAD_TIME}
+x1,Ève,Stray,eve1@example.edu,-,,${DOWNLOAD_TIME}
 `;
   const WORKSHEET = `Id,Name,Login,State,Grade,Top,Open,Changed (grade)
 P11,Ada lovelaceada,ada,Done,,10.000,Aye,-
@@ -134,6 +135,7 @@ P19,Eve strayeve,eve,Done,,10.000,Nay,-
     [MOODLE, [], 'Give the right value with --max-grade'],
     [MOODLE, ['--match', 'strayeve=nobody'], '"nobody" matches 0 students'],
     [MOODLE, [...MAX, '--match', 'stray=x1'], 'no submission has the name "stray"'],
+    [MOODLE.replace(DOWNLOAD_TIME, ''), MAX, 'has an empty cell. Download the gradebook again'],
     [MOODLE, ['--name-column', 'Name'], 'one of "Login", "Given", "Family", "Mail"'],
   ])('stops instead of guessing (%#)', async (file, options, message) =>
     expect(await fillIn(file, ...options)).toMatchObject({ code: 3, csv: '', err: expect.stringContaining(message) }),
@@ -187,4 +189,55 @@ it('asks for the encoding of a gradebook in a code page, and keeps its other byt
   expect(await grade(...options)).toMatchObject({ code: 3, err: expect.stringContaining('Choose its encoding with --encoding') as string });
   expect((await grade(...options, '--encoding', 'windows-1252')).out).toContain('Öz, Dana');
   expect(readFileSync(at('latin-out.csv'), 'latin1')).toBe(GRADEBOOK.replace('ada,A,', 'ada,A,7.00'));
+});
+
+describe('students who are easily confused', () => {
+  const BOOK = `Student,ID,SIS Login ID,Section,Write (7)
+Points Possible,,,,5.00
+"Zhang, Wei",21,wei1,A,
+"Zhang, Wei",22,wei2,A,
+"Smith, Jane",23,jane_smith,A,
+"Smith, Bob",24,smith,A,
+`;
+  const JANE = 'Homework_jane_smith';
+
+  beforeAll(() => {
+    const assignment = readGradingAssignment('Write', CHALLENGE, String);
+    const files = { 'a.json': 'wei1@uni.edu', 'b.json': 'wei2@uni.edu', [`${JANE}_attempt_2026-03-01-12-00-00_run.json`]: 'js@uni.edu' };
+    mkdirSync(at('alike'));
+    writeFileSync(at('alike.csv'), BOOK);
+    for (const [name, student] of Object.entries(files)) {
+      const author = student.startsWith('wei') ? 'Wei Zhang' : 'Jane Smith';
+      writeFileSync(at(`alike/${name}`), makeTestSubmission(assignment, 'command x=4\nrun 100ms', { student, author, answer: 'Yes.' }));
+    }
+  });
+
+  async function gradeAlike(
+    marks: string,
+    ...matches: string[]
+  ): Promise<Awaited<ReturnType<typeof runCli>> & { readonly cells: unknown }> {
+    writeFileSync(at('alike-marks.csv'), `student,student ID,answer points\n${marks}`);
+    writeFileSync(at('out.csv'), '');
+    const files = ['--gradebook', at('alike.csv'), '--marks', at('alike-marks.csv'), '--out', at('out.csv')];
+    const result = await runCli(['grade', at('challenge.txt'), at('alike'), ...files, ...matches.flatMap((match) => ['--match', match])]);
+    return { ...result, cells: readFileSync(at('out.csv'), 'utf8').match(/(?<=,A,).*/g) };
+  }
+
+  it('get no grade and no mark by a guess, and the report names the choices', async () => {
+    const { out, err, cells } = await gradeAlike('Wei Zhang,,1\nBob,smith,1\n');
+    expect(cells).toEqual(['', '', '', '']);
+    expect(out).toContain(`For Smith, Jane (23, jane_smith), add --match "${JANE}=23"`);
+    expect(out).toContain('For Zhang, Wei (22, wei2), add --match "Wei Zhang (wei2@uni.edu)=22"');
+    expect(err).toContain('Enter “Wei Zhang (wei1@uni.edu)” or “Wei Zhang (wei2@uni.edu)” in the column “student”');
+    expect(err).toContain(`The mark of Bob is not used, because its student is uncertain. Enter “${JANE}”`);
+  });
+
+  it('get their own marks and grades with --match', async () => {
+    const marks = 'Wei Zhang (wei1@uni.edu),,1\nWei Zhang (wei2@uni.edu),,0\nBob,smith,1\nJane,jane_smith,0.5\n';
+    const { cells } = await gradeAlike(marks, 'Wei Zhang (wei1@uni.edu)=wei1', 'Wei Zhang (wei2@uni.edu)=wei2', `${JANE}=23`);
+    expect(cells).toEqual(['4.00', '3.00', '3.50', '']);
+  });
+
+  it('cannot be matched by their common name', async () =>
+    expect(await gradeAlike('', 'Wei Zhang=22')).toMatchObject({ code: 3, err: expect.stringContaining('"Wei Zhang (wei1@uni.edu)", ') }));
 });

@@ -1,12 +1,12 @@
 // Applies the gradebook options of `synod grade`, writes the filled gradebook, and reports how it was read and filled in.
 import { decodeStrictly } from '../base/decode-strictly.ts';
-import { pluralize } from '../base/index.ts';
+import { groupBy, pluralize } from '../base/index.ts';
 import { cellAt, loadCsvFile, withEncoding, type CsvFile } from '../addons/classroom/homework/gradebook/csv-document.ts';
 import {
   describeDecimalSign,
   describeGradebook,
   describeOmissions,
-  describeStudent,
+  describeStudentInFull,
   describeZeroGrades,
   fillGradebook,
   findGradeColumn,
@@ -27,6 +27,7 @@ import {
 } from '../addons/classroom/homework/gradebook/read-gradebook.ts';
 import type { Score } from '../addons/classroom/homework/gradebook/scores.ts';
 import { studentIdKey } from '../addons/classroom/homework/model/student-id.ts';
+import { listStudentNames, type StudentIdentity } from '../addons/classroom/homework/submissions/student-identity.ts';
 import { UserFacingError, unwrapOrReject } from '../runtime/host/rejected-error.ts';
 import { UsageError } from './arguments.ts';
 import { FILL_OPTIONS, type CommandOptions } from './commands.ts';
@@ -65,26 +66,40 @@ function throwUnknownChoice(problem: string, option: string, choices: readonly s
 
 export function readGradebookWithOptions(file: CsvFile, { nameColumn: nameColumns, match: matches }: CommandOptions<'grade'>): Gradebook {
   const gradebook = unwrapOrReject(readGradebook(file, nameColumns));
-  const { userFields, students } = gradebook;
+  const { userFields } = gradebook;
   for (const name of nameColumns) {
     if (userFields === undefined) throw new UserFacingError('--name-column applies only to a Moodle gradebook.');
     if (!userFields.includes(name)) throwUnknownChoice(`The gradebook has no user column "${name}"`, '--name-column', userFields);
   }
-  const findRow = (text: string): number => {
-    const isMeant = ({ name, identifier, platformId, ids }: GradebookStudent): boolean =>
-      [name, identifier, platformId].includes(text) || ids.includes(studentIdKey(text));
-    const found = students.filter(isMeant);
-    if (found.length === 1) return students.indexOf(found[0]!);
-    const count = pluralize(found.length, 'student');
-    throw new UserFacingError(`--match: "${text}" matches ${count} in the gradebook; expected the name, ID or email address of one.`);
-  };
-  const assignedRows = new Map(matches.map(({ submission, student }) => [submission, student === 'none' ? -1 : findRow(student)]));
-  return { ...gradebook, assignedRows };
+  // Grading may take long, so report an unknown student first.
+  for (const { student } of matches) findStudentIndex(gradebook, student);
+  return gradebook;
 }
 
-export function checkMatchedSubmissions({ match: matches }: CommandOptions<'grade'>, scores: readonly Score[]): void {
-  const unknown = matches.find(({ submission }) => !scores.some(({ name }) => name === submission));
-  if (unknown !== undefined) throw new UserFacingError(`--match: no submission has the name "${unknown.submission}".`);
+function findStudentIndex({ students }: Gradebook, text: string): number {
+  if (text === 'none') return -1;
+  const isMeant = ({ name, identifier, platformId, ids }: GradebookStudent): boolean =>
+    [name, identifier, platformId].includes(text) || ids.includes(studentIdKey(text));
+  const found = students.filter(isMeant);
+  if (found.length === 1) return students.indexOf(found[0]!);
+  const count = pluralize(found.length, 'student');
+  throw new UserFacingError(`--match: "${text}" matches ${count} in the gradebook; expected the name, ID or email address of one.`);
+}
+
+/** @throws UserFacingError unless each `--match` names the submissions of exactly one student */
+export function withMatchOptions(
+  gradebook: Gradebook,
+  submissions: readonly StudentIdentity[],
+  { match }: CommandOptions<'grade'>,
+): Gradebook {
+  const assigned = match.map(({ submission, student }) => {
+    const found = submissions.filter(({ aliases }) => aliases.some((alias) => alias.normalize() === submission));
+    if (found.length === 0) throw new UserFacingError(`--match: no submission has the name "${submission}".`);
+    const names = listStudentNames(found);
+    if (names.length > 1) throwUnknownChoice(`Several submissions have the name "${submission}"`, '--match', names);
+    return [found[0]!.owner, findStudentIndex(gradebook, student)] as const;
+  });
+  return { ...gradebook, assignedRows: new Map(assigned) };
 }
 
 /** @throws UserFacingError if a setting would be a guess. The message names the option that gives it. */
@@ -121,6 +136,7 @@ export function planFillWithOptions(
     lockedValue: locked === 'none' ? '' : (locked ?? undefined),
   });
   if (plan.problem === null) return plan;
+  if (plan.problem.setting === 'file') throw new UserFacingError(plan.problem.message);
   const option = plan.problem.setting === 'lockedValue' ? '--locked' : scaleTo === null ? '--max-grade' : '--scale-to';
   throw new UserFacingError(`${plan.problem.message} Give the right value with ${option}.`);
 }
@@ -147,7 +163,7 @@ export async function writeGradebook(
   await writeOutput(out, [bytes], isCsvGradebook);
   if (/\.xlsx$/i.test(out))
     printStderr('The filled gradebook is CSV, although --out ends in .xlsx. Rename it to .csv before you import it.');
-  const suggestions = [...new Map(scores.flatMap(({ name, suggestedStudent: student }) => (student === null ? [] : [[name, student]])))];
+  const students = [...groupBy(scores, ({ owner }) => owner).values()].map(([score]) => score!);
   const result: GradebookResult = {
     format: gradebook.format,
     column: plan.column.header,
@@ -156,21 +172,40 @@ export async function writeGradebook(
     decimalSign: plan.decimalSign,
     encoding: gradebook.document.encoding,
     ...report,
-    inexactMatches: suggestions.map(([submission, { name, identifier }]) => ({ submission, student: name, id: identifier || name })),
+    inexactMatches: students.flatMap(({ name: submission, suggestedStudents }) =>
+      suggestedStudents.map((student) => ({ submission, student: student.name, id: matchIdOf(student) })),
+    ),
   };
-  return { result, summary: formatSummary(gradebook, plan, result) };
+  return { result, summary: formatSummary(gradebook, plan, result, students) };
 }
 
 /** A student's name may contain characters that a shell interprets between double quotes. */
 const quoteArgument = (text: string): string => (/["$`\\!]/.test(text) ? `'${text.replaceAll("'", "'\\''")}'` : `"${text}"`);
 
-function formatSummary(gradebook: Gradebook, plan: CompleteFillPlan, result: GradebookResult): string {
+const matchIdOf = ({ identifier, name }: GradebookStudent): string => identifier || name;
+
+function describeSuggestions({ name, suggestedStudents }: Score): readonly string[] {
+  const optionFor = (student: GradebookStudent): string => `--match ${quoteArgument(`${name}=${matchIdOf(student)}`)}`;
+  if (suggestedStudents.length < 2)
+    return suggestedStudents.map(
+      (student) =>
+        `Not filled in, because the match is uncertain: ${name} may be ${describeStudentInFull(student)}. To confirm, add ${optionFor(student)}`,
+    );
+  return [
+    `Not filled in, because several students fit: ${name}`,
+    ...suggestedStudents.map((student) => `  For ${describeStudentInFull(student)}, add ${optionFor(student)}`),
+  ];
+}
+
+/** `students` has one score of each owner. */
+function formatSummary(gradebook: Gradebook, plan: CompleteFillPlan, result: GradebookResult, students: readonly Score[]): string {
   const { nameFields, lockIndex } = gradebook;
   const list = (heading: string, names: readonly string[]): readonly string[] =>
     names.length === 0 ? [] : [`${heading}: ${names.join('; ')}`];
   const quoted = (text: string | null): string => (text ? `"${text}"` : 'none');
   const inexact = new Set(result.inexactMatches.map(({ submission }) => submission));
   const unmatched = result.notInGradebook.filter((name) => !inexact.has(name));
+  const mayAssign = (unmatched.length > 0 && result.withoutSubmission.length > 0) || students.some(({ isRowContested }) => isRowContested);
   const lines = [
     describeGradebook(gradebook),
     `Wrote ${pluralize(result.filled.length, 'grade')} into the column "${result.column}" of ${result.out}. Full points give the grade ${result.maxGrade}.`,
@@ -179,14 +214,11 @@ function formatSummary(gradebook: Gradebook, plan: CompleteFillPlan, result: Gra
     `  Decimal sign (--decimal): ${plan.decimalSign === '.' ? 'point' : 'comma'}. ${describeDecimalSign(gradebook, plan.column)}`,
     ...list('  Name columns (--name-column)', nameFields?.map(quoted) ?? []),
     ...list('  Value that locks a grade (--locked)', lockIndex === undefined ? [] : [quoted(plan.lockedValue)]),
-    ...result.inexactMatches.map(
-      ({ submission, student, id }) =>
-        `Not filled in, because the names differ: ${submission} may be ${describeStudent({ name: student, identifier: id })}. To confirm, add --match ${quoteArgument(`${submission}=${id}`)}`,
-    ),
+    ...students.flatMap(describeSuggestions),
     ...result.skipped.map(({ student, why }) => `Not filled in: ${student}: ${why}`),
     ...describeOmissions(result.commentsNotWritten).map((line) => `Comment not written: ${line}`),
     ...list('Submitted, but not in the gradebook', unmatched),
-    ...(unmatched.length > 0 && result.withoutSubmission.length > 0 ? ['  To assign a submission, add --match "SUBMISSION=STUDENT".'] : []),
+    ...(mayAssign ? ['  To assign a submission, add --match "SUBMISSION=STUDENT".'] : []),
     ...list('In the gradebook, but no submission', result.withoutSubmission),
     ...(result.unmarked.length > 0 ? ['To add the marks of the written answers, give --marks.'] : []),
     ...list(ZERO_GRADES_ADVICE, describeZeroGrades(result)),

@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { REFERENCE_FUNCTIONS, REFERENCE_SOURCE } from '../core/rule-code/reference.ts';
 import { writeTrace } from '../core/trace/trace-file.ts';
+import { DOWNLOAD_TIME } from '../addons/classroom/homework/gradebook/gradebook-testing.ts';
 import { judgeLevelGoals, makeLevelAssignment } from '../addons/classroom/homework/job/level-grading.ts';
 import { startingSource } from '../addons/build-paxos/model/ladder/levels.ts';
 import { readTraceOrThrow } from '../runtime/traces/open-source.ts';
@@ -33,7 +34,7 @@ describe('an assignment of levels', () => {
     ];
     writeFileSync(
       at('book.csv'),
-      'First name,Last name,Email address,Assignment: Learners (Real),Last downloaded from this course\nAda,Lovelace,a@example.edu,-,1700000000\nBen,Okri,b@example.edu,-,1700000000\n',
+      `First name,Last name,Email address,Assignment: Learners (Real),Last downloaded from this course\nAda,Lovelace,a@example.edu,-,${DOWNLOAD_TIME}\nBen,Okri,b@example.edu,-,${DOWNLOAD_TIME}\n`,
     );
     const { code, out, err } = await runCli([
       'grade',

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { writeXlsx } from 'hucre/xlsx';
 import { beforeEach, expect, it } from 'vitest';
 import { eachByTier } from '../base/tier-testing.ts';
+import { DOWNLOAD_TIME } from '../addons/classroom/homework/gradebook/gradebook-testing.ts';
 import { runCli, useTempFolder, type CliResult } from './testing.ts';
 
 const GRADE = 'grade @/task.txt @/class --column new --max-grade 10';
@@ -26,7 +27,7 @@ beforeEach(async () => {
   cpSync(join(folder, 'marks.csv'), join(folder, 'class/marks.csv'));
   const rows = [
     ['First name', 'Last name', 'Email address', 'Quiz (Real)', 'Last downloaded from this course'],
-    ['Ada', 'Lovelace', 'ada@example.edu', '-', '1772366400'],
+    ['Ada', 'Lovelace', 'ada@example.edu', '-', DOWNLOAD_TIME],
   ];
   writeFileSync(join(folder, 'grades.xlsx'), await writeXlsx({ sheets: [{ name: 'Grades', rows }] }));
   symlinkSync('start.txt', join(folder, 'link.txt'));

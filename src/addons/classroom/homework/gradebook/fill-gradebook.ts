@@ -21,7 +21,8 @@ interface FillSettings {
 export type FillChoices = { readonly [Key in Exclude<keyof FillSettings, 'column'>]?: FillSettings[Key] | undefined };
 
 interface FillProblem {
-  readonly setting: 'maxGrade' | 'lockedValue';
+  /** `file`: no setting helps, and the message says what to do. */
+  readonly setting: 'maxGrade' | 'lockedValue' | 'file';
   readonly message: string;
 }
 
@@ -31,7 +32,7 @@ export interface CompleteFillPlan extends FillSettings {
   readonly problem: null;
 }
 
-/** A plan that lacks a setting, which the teacher has to give before anything is written. */
+/** A plan with a problem that the teacher has to solve before anything is written. */
 interface IncompleteFillPlan extends Omit<CompleteFillPlan, 'maxGrade' | 'problem'> {
   readonly maxGrade: number | null;
   readonly problem: FillProblem;
@@ -106,7 +107,30 @@ export const listLockValues = ({ students, lockIndex = -1 }: Gradebook): readonl
 const writesMax = (gradebook: Gradebook, column: GradeColumn): boolean =>
   isNewColumn(gradebook, column) && gradebook.pointsRow !== undefined;
 
-export function planFill(gradebook: Gradebook, column: GradeColumn, maxPoints: number, choices: FillChoices): FillPlan {
+/** This computer's clock may be behind that of the Moodle server. */
+const CLOCK_TOLERANCE_MILLIS = 24 * 60 * 60 * 1000;
+
+/**
+ * Returns the reason why Moodle would stop the import, or ''. For an existing grade item, it requires every download time to be a whole
+ * number of seconds within the past year (grade/import/csv/classes/load_data.php).
+ */
+function findDownloadTimeProblem(gradebook: Gradebook, column: GradeColumn, now: Date): string {
+  const { downloadTimes } = gradebook;
+  if (downloadTimes === undefined || isNewColumn(gradebook, column)) return '';
+  const earliestMillis = new Date(now).setUTCFullYear(now.getUTCFullYear() - 1);
+  const describeFault = (cell: string): string => {
+    if (cell === '') return 'an empty cell';
+    if (!Number.isInteger(Number(cell))) return `“${cell}” instead of a time in seconds`;
+    if (1000 * Number(cell) < earliestMillis) return 'a time that is more than a year old';
+    return 1000 * Number(cell) > now.getTime() + CLOCK_TOLERANCE_MILLIS ? 'a time in the future' : '';
+  };
+  const fault = downloadTimes.cells.map(describeFault).find((text) => text !== '');
+  return fault === undefined
+    ? ''
+    : `Moodle would reject this gradebook, because its column “${downloadTimes.header}” has ${fault}. Download the gradebook again, and leave that column unchanged.`;
+}
+
+export function planFill(gradebook: Gradebook, column: GradeColumn, maxPoints: number, choices: FillChoices, now = new Date()): FillPlan {
   const { header, lockIndex = -1 } = gradebook;
   const lockValues = listLockValues(gradebook);
   const lockedValue = choices.lockedValue ?? lockValues.find((value) => NO.test(value));
@@ -122,6 +146,8 @@ export function planFill(gradebook: Gradebook, column: GradeColumn, maxPoints: n
     maxGradeSource: describeMax(gradebook, column, choices.maxGrade),
   };
   const askFor = (setting: FillProblem['setting'], message: string): FillPlan => ({ ...plan, problem: { setting, message } });
+  const timeProblem = findDownloadTimeProblem(gradebook, column, now);
+  if (timeProblem !== '') return askFor('file', timeProblem);
   if (maxGrade === null) return askFor('maxGrade', `The gradebook does not state the maximum grade of “${column.header}”.`);
   if (maxGrade > (column.max || Infinity))
     return askFor('maxGrade', `The grade for full points cannot be above the column’s maximum of ${column.max}.`);
@@ -150,9 +176,9 @@ export interface FillReport {
   /** Students with a submission whose grade cell is unchanged. */
   readonly skipped: readonly Omission[];
   readonly commentsNotWritten: readonly Omission[];
-  /** The submissions without a row, including those that have only an inexact match. */
+  /** The submissions without a row, including those for which students are suggested. */
   readonly notInGradebook: readonly string[];
-  /** Omits the students who have an inexact match that is not confirmed yet. */
+  /** Omits the students who are suggested for a submission. */
   readonly withoutSubmission: readonly string[];
   /** The students in `skipped` who get a grade once their written answer is marked. */
   readonly unmarked: readonly string[];
@@ -160,15 +186,20 @@ export interface FillReport {
   readonly zeroGrades: readonly { readonly student: string; readonly earlierGrade: string | null }[];
 }
 
-export const ZERO_GRADES_ADVICE = 'Moodle 5.2 does not import a grade of 0 from a worksheet. Enter these grades in Moodle after the upload';
+export const ZERO_GRADES_ADVICE =
+  'Moodle 5.3 and later do not import a grade of 0 from a worksheet. Enter these grades in Moodle after the upload';
 
 export const describeZeroGrades = ({ zeroGrades }: FillReport): readonly string[] =>
   zeroGrades.map(({ student, earlierGrade }) => (earlierGrade === null ? student : `${student}, who otherwise keeps ${earlierGrade}`));
 
 const isBlank = (cell: string): boolean => cell === '' || cell === '-';
 
-export const describeStudent = ({ name, identifier }: Pick<GradebookStudent, 'name' | 'identifier'>): string =>
+const describeStudent = ({ name, identifier }: Pick<GradebookStudent, 'name' | 'identifier'>): string =>
   name === '' || identifier === '' || name === identifier ? name || identifier : `${name} (${identifier})`;
+
+/** Includes all IDs, because the teacher may know only one of them. */
+export const describeStudentInFull = ({ name, identifier, idCells }: GradebookStudent): string =>
+  describeStudent({ name, identifier: [...new Set([identifier, ...idCells])].filter((id) => id !== '').join(', ') });
 
 /** Returns a function that names a student, with the identifier if another student has the same name. */
 function makeStudentLabeler(students: readonly GradebookStudent[]): (student: GradebookStudent) => string {
@@ -181,18 +212,23 @@ export const describeOmissions = (omissions: readonly Omission[]): readonly stri
   [...indexBy(omissions, ({ why }) => [why])].map(([why, group]) => `${group.map(({ student }) => student).join('; ')}: ${why}`);
 
 const UNMARKED_REASON = 'The written answer has no mark yet.';
+const EXCESS_MARK_REASON = 'The mark for the written answer exceeds the maximum.';
 
 /** Returns the score to write, or the reason why the cell stays as it is. Of a student's several runs, the best counts. */
 function chooseScore(scores: readonly Score[], isLocked: boolean): Score | string {
-  const [best, ...others] = scores.filter(({ points }) => points !== null).sort((a, b) => b.points! - a.points!);
+  if (scores[0]!.isRowContested) {
+    const names = new Set(scores.filter(({ grade }) => grade.verdict !== 'refused').map(({ name }) => name));
+    return `The submissions that match this row may be from different students: ${[...names].join('; ')}.`;
+  }
+  const [best] = scores.filter(({ points }) => points !== null).sort((a, b) => b.points! - a.points!);
   const manual = scores.filter(({ grade }) => grade.verdict === 'manual');
   // A run that must be marked by hand may be the best one, unless another has full points.
   if (manual.length > 0 && (best === undefined || best.points! < best.maxPoints)) return `Mark by hand. ${manual[0]!.grade.why}`;
   if (best === undefined) return scores[0]!.grade.why;
-  if ([...others, ...manual].some(({ owner }) => owner !== best.owner)) return 'The submissions of several students match this row.';
   if (best.maxPoints === 0) return 'The assignment is worth no points.';
   if (isLocked) return 'The grade is locked in Moodle.';
-  return scores.some(({ points, pendingPoints }) => pendingPoints > 0 && points! + pendingPoints > best.points!) ? UNMARKED_REASON : best;
+  const pending = scores.find(({ points, pendingPoints }) => pendingPoints > 0 && points! + pendingPoints > best.points!);
+  return pending === undefined ? best : pending.hasExcessMark ? EXCESS_MARK_REASON : UNMARKED_REASON;
 }
 
 /** A maximum may have more than two decimals, and rounding must not exceed it. */
@@ -261,9 +297,9 @@ export function fillGradebook(
     return why === '' ? [] : [{ student: submitterOf(score!), why }];
   });
   const notInGradebook = [...new Set(scoresByStudent.get(null)?.map(({ name }) => name))];
-  const suggested = new Set(scores.map(({ suggestedStudent }) => suggestedStudent));
+  const suggested = new Set(scores.flatMap(({ suggestedStudents }) => suggestedStudents));
   const withoutSubmission = students.filter((student) => !scoresByStudent.has(student) && !suggested.has(student)).map(labelOf);
-  const unmarked = skipped.filter(({ why }) => why === UNMARKED_REASON).map(({ student }) => student);
+  const unmarked = skipped.filter(({ why }) => why === UNMARKED_REASON || why === EXCESS_MARK_REASON).map(({ student }) => student);
   return {
     bytes: applyCsvEdits(document, edits),
     report: { maxGrade, filled, skipped, commentsNotWritten, notInGradebook, withoutSubmission, unmarked, zeroGrades },

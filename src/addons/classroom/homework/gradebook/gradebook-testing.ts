@@ -11,6 +11,7 @@ import {
 import type { LegacyEncoding } from './legacy-encodings.ts';
 import { readGradebook, type Gradebook } from './read-gradebook.ts';
 import { maxPointsOf, NO_MARK, scoreClass, type ScoreInput } from './scores.ts';
+import { identifyStudents } from '../submissions/student-identity.ts';
 import { unwrapOrReject } from '../../../../runtime/host/rejected-error.ts';
 
 export const ASSIGNMENT = {
@@ -27,7 +28,9 @@ export function submission(student: string, studentId: string, rest: Partial<Sco
   const goals = [null, 5].map((event, i) => ({ goal: ASSIGNMENT.goals[i]!, event, at: event }));
   const grade = { author, verdict: 'failed' as const, acts: 1, goals, why: '' };
   const studentKey = studentId || student;
-  return { name: student || author, student, studentId, studentKey, variantId: '', answer: '', mark: NO_MARK, grade, ...rest };
+  const input = { name: student || author, student, studentId, studentKey, variantId: '', answer: '', mark: NO_MARK, grade, ...rest };
+  const file = { ...input, uniqueStudent: student, author, path: '', contentKey: input.name + input.answer };
+  return { ...input, owner: identifyStudents([file])[0]!.owner };
 }
 
 /** The feedback cell of a `submission`, before any comment. */
@@ -51,17 +54,29 @@ interface FillOutcome extends FillReport {
   readonly plan: FillPlan;
   readonly bytes: Uint8Array;
   readonly text: string;
-  /** The suggested student of each submission, or ''. */
+  /** The suggested students of each submission, or ''. */
   readonly suggested: readonly string[];
 }
+
+/** A day after the download times of the sample gradebooks. */
+const NOW = new Date('2026-03-03');
+
+/** A download time for tests that use the real clock. */
+export const DOWNLOAD_TIME = String(Math.floor(Date.now() / 1000));
 
 /** Fills in the assignment's column, or else a new column. Ignores the plan's problem, so that a test need not give every setting. */
 export function fill(file: string | Gradebook, inputs: readonly ScoreInput[], choices: FillChoices = {}): FillOutcome {
   const gradebook = typeof file === 'string' ? read(file) : file;
   const column = findGradeColumn(gradebook, ASSIGNMENT.title) ?? listGradeColumns(gradebook, ASSIGNMENT.title).at(-1)!;
-  const plan = planFill(gradebook, column, maxPointsOf(ASSIGNMENT), choices);
+  const plan = planFill(gradebook, column, maxPointsOf(ASSIGNMENT), choices, NOW);
   const scores = scoreClass(inputs, ASSIGNMENT, gradebook);
   const { bytes, report } = fillGradebook(gradebook, scores, { ...plan, maxGrade: plan.maxGrade ?? maxPointsOf(ASSIGNMENT) });
   const text = new TextDecoder(gradebook.document.encoding, { ignoreBOM: true }).decode(bytes);
-  return { ...report, plan, bytes, text, suggested: scores.map(({ suggestedStudent }) => suggestedStudent?.name ?? '') };
+  return {
+    ...report,
+    plan,
+    bytes,
+    text,
+    suggested: scores.map(({ suggestedStudents }) => suggestedStudents.map(({ name }) => name).join('; ')),
+  };
 }

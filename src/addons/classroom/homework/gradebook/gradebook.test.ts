@@ -299,8 +299,8 @@ describe('names', () => {
     const gradebook = read(moodleGradebook(['Hùng,Nguyễn']));
     const inputs = [submission('Hưng Nguyễn', '12')];
     expect(fill(gradebook, inputs)).toMatchObject({ filled: [], suggested: ['Hùng Nguyễn'] });
-    expect(fill({ ...gradebook, assignedRows: new Map([['Hưng Nguyễn', 0]]) }, inputs).filled).toHaveLength(1);
-    expect(fill({ ...gradebook, assignedRows: new Map([['Hưng Nguyễn', -1]]) }, inputs).suggested).toEqual(['']);
+    expect(fill({ ...gradebook, assignedRows: new Map([[inputs[0]!.owner, 0]]) }, inputs).filled).toHaveLength(1);
+    expect(fill({ ...gradebook, assignedRows: new Map([[inputs[0]!.owner, -1]]) }, inputs).suggested).toEqual(['']);
   });
 
   it('need no confirmation if the ID in the run agrees', () =>
@@ -326,8 +326,44 @@ describe('names', () => {
     const kims = [submission('Kim Lee', '1', { name: 'Kim 1' }), submission('Kim Lee', '2', { name: 'Kim 2' })];
     const gradebook = read(moodleGradebook(['Kim,Lee']));
     expect(fill(gradebook, kims).skipped).toHaveLength(1);
-    expect(fill({ ...gradebook, assignedRows: new Map([['Kim 2', 0]]) }, kims)).toMatchObject({ skipped: [], notInGradebook: ['Kim 1'] });
+    expect(fill({ ...gradebook, assignedRows: new Map([[kims[1]!.owner, 0]]) }, kims)).toMatchObject({
+      skipped: [],
+      notInGradebook: ['Kim 1'],
+    });
   });
+});
+
+describe('download times', () => {
+  const withTime = (cell: string): string => moodleGradebook(['Ada,Lovelace', 'Kim,Lee']).replace(/\d+$/, cell);
+  const problemOf = (file: string): string | undefined => fill(file, [ADA], { maxGrade: 8 }).plan.problem?.message;
+
+  it.each([
+    ['', 'an empty cell'],
+    ['5 January', '“5 January” instead of a time in seconds'],
+    ['"1,772,366,400"', '“1,772,366,400” instead of a time in seconds'],
+    ['1740900000', 'a time that is more than a year old'],
+    ['1775000000', 'a time in the future'],
+  ])('are refused if one is %j', (cell, fault) =>
+    expect(problemOf(withTime(cell))).toContain(`its column “Time” has ${fault}. Download the gradebook again`),
+  );
+
+  it('are refused if only their header is left', () =>
+    expect(problemOf(withTime('').replace('Time', 'Last downloaded from this course').replace('1772366400', ''))).toContain(
+      'an empty cell',
+    ));
+
+  it.each([
+    ['within the past year', withTime('1741000000')],
+    ['with decimals from a spreadsheet', withTime('1772366400.00')],
+    ['without their column', withTime('1').replace(/,(Time|\d+)$/gm, '')],
+    ['for a new grade item', withTime('').replaceAll('Homework', 'Essay')],
+  ])('are accepted %s, as Moodle accepts them', (_, file) => expect(problemOf(file)).toBeUndefined());
+});
+
+it('gives no grade for a mark above the maximum, unless the maximum is 0', () => {
+  const excess = { ...ADA, mark: { ...NO_MARK, points: 4.5 } };
+  expect(fill(WORKSHEET, [excess])).toMatchObject({ text: WORKSHEET, skipped: [{ why: expect.stringContaining('exceeds the maximum') }] });
+  expect(scoreClass([excess], { ...ASSIGNMENT, answerPoints: 0 }, null)).toMatchObject([{ points: 3, pendingPoints: 0 }]);
 });
 
 describe('the maximum', () => {

@@ -26,6 +26,8 @@ export interface GradebookStudent {
   readonly platformId: string;
   /** The keys of the IDs that the student may have entered: ID number, login, email address, and the address before the `@`. */
   readonly ids: readonly string[];
+  /** The cells that hold these IDs. */
+  readonly idCells: readonly string[];
 }
 
 export interface GradeColumn {
@@ -54,12 +56,14 @@ interface GradebookLayout {
   /** Moodle gradebook only: the headers of the profile fields, and of those that hold the name. */
   readonly userFields?: readonly string[];
   readonly nameFields?: readonly string[];
+  /** Moodle gradebook only: the column "Last downloaded from this course", and the distinct cells that the students have in it. */
+  readonly downloadTimes?: { readonly header: string; readonly cells: readonly string[] };
 }
 
 export interface Gradebook extends GradebookLayout {
   readonly document: CsvDocument;
   readonly header: CsvRow;
-  /** The teacher's decisions: for the name of a submission, an index into `students`, or -1 for none of them. */
+  /** The teacher's decisions: for the owner of a submission, an index into `students`, or -1 for none of them. */
   readonly assignedRows: ReadonlyMap<string, number>;
 }
 
@@ -97,6 +101,11 @@ const idKeysOf = (row: CsvRow, indexes: readonly number[]): readonly string[] =>
     .map(studentIdKey)
     .filter((id) => id !== '');
 
+const readIds = (row: CsvRow, indexes: readonly number[]): Pick<GradebookStudent, 'ids' | 'idCells'> => ({
+  ids: idKeysOf(row, indexes),
+  idCells: indexes.map((index) => plainInteger(cellAt(row, index))).filter((cell) => cell !== ''),
+});
+
 /** Canvas writes the headers of its student columns and totals in English in every language. */
 function readCanvas({ separator }: CsvDocument, header: CsvRow, body: readonly CsvRow[]): GradebookLayout | null {
   const named = (pattern: RegExp): readonly number[] => findColumns(header, (text) => pattern.test(text));
@@ -124,7 +133,7 @@ function readCanvas({ separator }: CsvDocument, header: CsvRow, body: readonly C
       .map((row) => {
         const name = nameIndexes.map((index) => cellAt(row, index)).join(', ');
         const platformId = plainInteger(cellAt(row, idIndex));
-        return { row, name, nameParts: name.split(',').reverse(), identifier: platformId, platformId, ids: idKeysOf(row, idIndexes) };
+        return { row, name, nameParts: name.split(',').reverse(), identifier: platformId, platformId, ...readIds(row, idIndexes) };
       }),
     columns: assignments.map((index) => ({
       index,
@@ -201,7 +210,7 @@ function readWorksheet(header: CsvRow, rows: readonly CsvRow[]): GradebookLayout
     students: body.map((row) => {
       const [name, identifier] = [cellAt(row, nameIndex), cellAt(row, identifierIndex)];
       const platformId = PARTICIPANT.exec(identifier)![1]!;
-      return { row, name, nameParts: splitFullName(name), identifier, platformId, ids: idKeysOf(row, idIndexes) };
+      return { row, name, nameParts: splitFullName(name), identifier, platformId, ...readIds(row, idIndexes) };
     }),
     columns: gradeIndexes.map((index) => ({ index, header: cellAt(header, index), max, feedbackIndex })),
   };
@@ -251,14 +260,16 @@ function findTimedRows(header: CsvRow, rows: readonly CsvRow[]): StudentRows | n
   return areMostRowsTimed && !isExportTime(cellAt(header, timeIndex)) ? { body, timeIndex } : null;
 }
 
-/** English headers identify a gradebook whose times were removed. Moodle imports it without them. */
+/** A student has two names, or a name and an ID. A row of totals has only a label. */
+const isStudentRow = (row: CsvRow, userIndexes: readonly number[]): boolean =>
+  userIndexes.filter((index) => cellAt(row, index) !== '').length >= 2;
+
+/** English headers identify a gradebook whose times were changed or removed. Moodle imports it if the whole column is gone. */
 function findRowsByHeader(header: CsvRow, rows: readonly CsvRow[]): StudentRows | null {
   if (findHeader(header, /\(real\)$/i) === undefined) return null;
   const timeIndex = findHeader(header, /^last downloaded from this course$/i) ?? header.cells.length;
   const userIndexes = findColumns(header, (text, index) => index < timeIndex && splitColumnHeaderSuffix(text).suffix === '');
-  // A student has two names, or a name and an ID. A row of totals has only a label.
-  const isStudent = (row: CsvRow): boolean => userIndexes.filter((index) => cellAt(row, index) !== '').length >= 2;
-  return { body: rows.filter(isStudent), timeIndex };
+  return { body: rows.filter((row) => isStudentRow(row, userIndexes)), timeIndex };
 }
 
 /** Returns the reason if the file has a gradebook's layout, but the column after its last grade item is empty. */
@@ -290,8 +301,12 @@ function readCourseGradebook(
   const idIndexes = userIndexes.filter((index) => !nameIndexes.includes(index) && !isAdded(index) && holdsIds(body, index));
   const columns = findGradeColumns(header, body, itemColumns);
   const gradeIndexes = columns.map(({ index }) => index);
+  // `body` omits a student whose time is missing.
+  const timedRows = [...body, ...rows.filter((row) => isStudentRow(row, [...nameIndexes, ...idIndexes]))];
+  const downloadTimes = { header: cellAt(header, timeIndex), cells: [...new Set(timedRows.map((row) => cellAt(row, timeIndex)))] };
   return {
     format: 'moodle-gradebook',
+    ...(downloadTimes.header !== '' && { downloadTimes }),
     userFields: userIndexes.map((index) => cellAt(header, index)),
     nameFields: nameIndexes.map((index) => cellAt(header, index)),
     feedbackIndexes: [...isItem].filter((index) => !gradeIndexes.includes(index)),
@@ -299,7 +314,7 @@ function readCourseGradebook(
     students: body.map((row) => {
       const nameParts = nameIndexes.map((index) => cellAt(row, index));
       const identifier = idIndexes.map((index) => cellAt(row, index)).findLast(Boolean) ?? '';
-      return { row, name: nameParts.join(' '), nameParts, identifier, platformId: '', ids: idKeysOf(row, idIndexes) };
+      return { row, name: nameParts.join(' '), nameParts, identifier, platformId: '', ...readIds(row, idIndexes) };
     }),
     columns,
   };

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
-import { csvFile } from './gradebook-testing.ts';
-import { findMarkRow, readMarksFile } from './read-marks.ts';
+import { csvFile, submission } from './gradebook-testing.ts';
+import { assignMarks, readMarksFile } from './read-marks.ts';
 
 const MARKS = 'student,student ID,variant ID,answer points\nAda,40041,1234567,1.5\n';
-const ADA = { name: 'Ada Lovelace', studentId: '40041', variantId: '1234567', answer: '' };
+const ADA = { ...submission('Ada Lovelace', '40041', { variantId: '1234567' }), aliases: ['Ada Lovelace'] };
 
 /** Returns Ada's mark, or the error. */
 function read(text: string): number | string | null | undefined {
   const file = readMarksFile(csvFile(text, 'marks.csv'), 2);
-  return file.ok ? findMarkRow(file.value, ADA)?.mark.points : file.error;
+  return file.ok ? assignMarks(file.value, [ADA], null).marks[0]!.points : file.error;
 }
 
 it.each([
@@ -31,7 +31,7 @@ it.each([
   ['Ada,,Good\nAda,1,Bad', 'Bad', 'Good'],
 ])('uses the comment of the first row with a mark in %j, and names the other', (rows, used, ignored) => {
   const file = readMarksFile(csvFile(`student,answer points,comment\n${rows}`, 'marks.csv'), 2);
-  expect(file.ok && [findMarkRow(file.value, { ...ADA, name: 'Ada' })?.mark.comment, file.value.warnings]).toEqual([
+  expect(file.ok && [assignMarks(file.value, [{ ...ADA, aliases: ['Ada'] }], null).marks[0]!.comment, file.value.warnings]).toEqual([
     used,
     [expect.stringContaining(`“${ignored}” is ignored`)],
   ]);

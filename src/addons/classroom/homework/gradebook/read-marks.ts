@@ -1,14 +1,13 @@
 // Reads the marks from the grades CSV that the page saves, so that the CLI can use them. The teacher may have edited it in a spreadsheet.
-import { indexBy, type Result } from '../../../../base/index.ts';
+import { groupBy, indexBy, type Result } from '../../../../base/index.ts';
 import { parsePoints } from '../../../../core/scenario/points.ts';
 import { studentIdKey } from '../model/student-id.ts';
+import { findBlackboardLogins, listStudentNames, type StudentIdentity, type Uploader } from '../submissions/student-identity.ts';
 import { findCsvTable, plainInteger, parseGrade, type CsvFile, type CsvRow } from './csv-document.ts';
+import type { Gradebook } from './read-gradebook.ts';
 import { NO_MARK, type Mark } from './scores.ts';
 
-interface MarkedSubmission {
-  readonly name: string;
-  /** The learning platform's ID, or ''. */
-  readonly studentId: string;
+interface MarkedSubmission extends Uploader, StudentIdentity {
   readonly answer: string;
   readonly variantId: string;
 }
@@ -41,11 +40,62 @@ const runKeyOf = (studentKey: string, answer: string | null, variantId: string |
   JSON.stringify([studentKey, answer && answerKeyOf(answer), variantId && idKeyOf(variantId)]);
 
 /** As in the page, a mark applies only to the answer that the teacher has read. */
-export function findMarkRow({ rowsByRun }: MarksFile, { name, studentId, answer, variantId }: MarkedSubmission): MarkRow | null {
-  const rows = [studentKeyOf(name, studentId), studentKeyOf(name, '')]
+const findRows = ({ rowsByRun }: MarksFile, studentKeys: readonly string[], { answer, variantId }: MarkedSubmission): readonly MarkRow[] =>
+  [...new Set(studentKeys)]
     .flatMap((student) => [answer, null].flatMap((text) => [variantId, null].map((id) => runKeyOf(student, text, id))))
     .flatMap((key) => rowsByRun.get(key) ?? []);
-  return rows.find(({ mark }) => mark.points !== null) ?? rows[0] ?? null;
+
+interface AssignedMarks {
+  /** One mark for each submission, in order. */
+  readonly marks: readonly Mark[];
+  /** Gives the reason for each mark that is not used. */
+  readonly warnings: readonly string[];
+}
+
+/** Gives each row's mark to the one student whom it fits. The gradebook helps to find the login in a Blackboard file name. */
+export function assignMarks(file: MarksFile, submissions: readonly MarkedSubmission[], gradebook: Gradebook | null): AssignedMarks {
+  const rows = [...file.rowsByRun.values()].flat();
+  const idKey = (id: string): string => studentKeyOf('', id);
+  const knownIds = new Set([
+    ...rows.map(({ studentKey }) => studentKey),
+    ...(gradebook?.students ?? []).flatMap(({ ids }) => ids.map(idKey)),
+  ]);
+  const logins = findBlackboardLogins(submissions, (id) => knownIds.has(idKey(id)));
+  const fits = submissions.map((submission, i) => {
+    const { login, known } = logins[i]!;
+    const assigned = gradebook?.students[gradebook.assignedRows.get(submission.owner) ?? -1];
+    const id = submission.studentId || (known.find((each) => assigned?.ids.includes(studentIdKey(each))) ?? login);
+    const possible = id === '' ? findRows(file, known.map(idKey), submission) : [];
+    const keys = [...(id === '' ? [] : [idKey(id)]), ...submission.aliases.map((name) => studentKeyOf(name, ''))];
+    // One student may be in several downloads.
+    const student = { ...submission, owner: submission.studentId || submission.owner };
+    // The same written answer confirms a login that the file name leaves open.
+    return { student, possible, certain: [...findRows(file, keys, submission), ...possible.filter(({ answer }) => Boolean(answer))] };
+  });
+  const indexStudents = (kind: 'certain' | 'possible'): ((row: MarkRow) => readonly string[]) => {
+    const byRow = groupBy(
+      fits.flatMap((fit) => fit[kind].map((row) => ({ row, ...fit.student }))),
+      ({ row }) => row,
+    );
+    return (row) => listStudentNames(byRow.get(row) ?? []);
+  };
+  const [listCertain, listPossible] = [indexStudents('certain'), indexStudents('possible')];
+  const used = fits.map(({ certain }) => {
+    const own = certain.filter((row) => listCertain(row).length === 1);
+    return own.find(({ mark }) => mark.points !== null) ?? own[0];
+  });
+  const usedRows = new Set(used);
+  const warnings = rows.flatMap((row) => (usedRows.has(row) ? [] : [describeUnusedMark(row, listCertain(row), listPossible(row))]));
+  return { marks: used.map((row) => row?.mark ?? NO_MARK), warnings };
+}
+
+function describeUnusedMark({ name }: MarkRow, certain: readonly string[], possible: readonly string[]): string {
+  const start = `The mark of ${name} is not used, because`;
+  if (certain.length === 1) return `${start} another row has the mark of ${certain[0]}.`;
+  const candidates = [...certain, ...possible].map((candidate) => `“${candidate}”`);
+  return candidates.length === 0
+    ? `${start} no submission has that student, variant and written answer.`
+    : `${start} its student is uncertain. Enter ${candidates.join(' or ')} in the column “student”, and no student ID.`;
 }
 
 /** A spreadsheet may write a mark with an exponent, as in `1.50E+00`. */

@@ -6,7 +6,7 @@ import { termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import type { TraceGrade } from '../../../../runtime/traces/grade.ts';
 import type { GradingCriteria } from '../job/grading.ts';
 import { describeGoal } from '../model/describe-goal.ts';
-import { checkStudentIds, matchStudents, ownerKeyOf, type IdCheck, type SubmissionIdentity } from './match-students.ts';
+import { checkStudentIds, findContestedRows, matchStudents, type IdCheck, type SubmissionIdentity } from './match-students.ts';
 import type { Gradebook, GradebookStudent } from './read-gradebook.ts';
 import { DEFAULT_PROTOCOL, type ProtocolName } from '../../../../core/sim/protocol/protocol-registry.ts';
 import { isGoalReached } from '../model/goal-results.ts';
@@ -39,8 +39,10 @@ export interface Score {
   readonly idCheck: IdCheck['status'] | 'accepted' | '';
   /** Null if the run must be marked by hand. */
   readonly goalPoints: number | null;
-  /** Null if the written answer is not marked. */
+  /** Null if the written answer is not marked, or if its mark exceeds the maximum. */
   readonly answerPoints: number | null;
+  /** True if the mark was given out of a higher maximum, and exceeds the current one. It does not count until the teacher changes it. */
+  readonly hasExcessMark: boolean;
   /** Null if the run must be marked by hand, or cannot be graded. A mark alone never gives points. */
   readonly points: number | null;
   readonly maxPoints: number;
@@ -50,8 +52,10 @@ export interface Score {
   /** The points that a mark can still add: the maximum mark if the written answer awaits one, and otherwise 0. */
   readonly pendingPoints: number;
   readonly gradebookStudent: GradebookStudent | null;
-  /** The student whom an unmatched submission may belong to. The teacher has to confirm it. */
-  readonly suggestedStudent: GradebookStudent | null;
+  /** The students whom an unmatched submission may belong to. The teacher has to choose or confirm one. */
+  readonly suggestedStudents: readonly GradebookStudent[];
+  /** True if the row's submissions may be from several students. The row then gets no grade. */
+  readonly isRowContested: boolean;
   /** True if the teacher has matched the submission to a student, or to nobody. */
   readonly isAssigned: boolean;
 }
@@ -76,17 +80,23 @@ export function scoreClass(inputs: readonly ScoreInput[], assignment: GradingCri
   }));
   const matches = matchStudents(identities, gradebook);
   const idChecks = checkStudentIds(identities, matches, gradebook);
+  const isRejected = (i: number): boolean => idChecks[i]?.status === 'rejected' && !inputs[i]!.mark.idAccepted;
+  const contestedRows = findContestedRows(
+    identities.flatMap((input, i) => (input.grade.verdict === 'refused' || isRejected(i) ? [] : [[input, matches[i]!] as const])),
+  );
   const maxAnswerPoints = assignment.answerPoints ?? 0;
   return identities.map((input, i): Score => {
-    const { name, answer, mark } = input;
+    const { name, owner, answer, mark } = input;
     const { status = '', problem = '' } = idChecks[i] ?? {};
-    const { student = null, by } = matches[i] ?? {};
+    const { student, by, suggestions } = matches[i]!;
     const idCheck = status === 'rejected' && mark.idAccepted ? 'accepted' : status;
     const grade = idCheck === 'rejected' ? rejectGrade(input.grade, problem) : input.grade;
     const isManual = grade.verdict === 'manual';
     const isGraded = !isManual && grade.verdict !== 'refused';
     const goalPoints = sumGoalPoints(assignment, (index) => isGoalReached(grade.goals[index]));
-    const answerPoints = mark.points === null ? null : Math.min(mark.points, maxAnswerPoints);
+    // A maximum of 0 turns marking off.
+    const hasExcessMark = maxAnswerPoints > 0 && (mark.points ?? 0) > maxAnswerPoints;
+    const answerPoints = mark.points === null || hasExcessMark ? null : Math.min(mark.points, maxAnswerPoints);
     const points = roundPoints(goalPoints + (answerPoints ?? 0));
     const answerRemark = answer.trim() === '' ? ' (empty)' : answerPoints === null ? ' (not marked)' : '';
     const breakdown = [
@@ -96,19 +106,21 @@ export function scoreClass(inputs: readonly ScoreInput[], assignment: GradingCri
     ];
     return {
       name,
-      owner: ownerKeyOf(input),
+      owner,
       grade,
       idCheck,
       goalPoints: isManual ? null : goalPoints,
       answerPoints,
+      hasExcessMark,
       points: isGraded ? points : null,
       maxPoints: maxPointsOf(assignment),
       breakdown: isGraded ? breakdown.join('\n') : '',
       comment: mark.comment,
       pendingPoints: isGraded && answerPoints === null && answer.trim() !== '' ? maxAnswerPoints : 0,
-      gradebookStudent: by === 'inexact' ? null : student,
-      suggestedStudent: by === 'inexact' ? student : null,
-      isAssigned: gradebook?.assignedRows.has(name) === true,
+      gradebookStudent: student,
+      suggestedStudents: suggestions,
+      isRowContested: contestedRows.has(student),
+      isAssigned: by === 'teacher',
     };
   });
 }

@@ -158,7 +158,7 @@ describe('grading', () => {
   });
 
   it('explains the points in the feedback', async () => {
-    const owner = { name: 'Ada', student: 'Ada', studentId: '', studentKey: 'ada', variantId: '' };
+    const owner = { name: 'Ada', owner: 'ada', student: 'Ada', studentId: '', studentKey: 'ada', variantId: '' };
     const mark = { ...NO_MARK, points: 1.5, comment: 'Name the quorum.' };
     const input = { ...owner, grade: await grade('allow crashes', SOLUTION), answer: 'Promises.', mark };
     expect(scoreClass([input], read('notation names=S1'), null)[0]!.breakdown).toContain('S1 is down');

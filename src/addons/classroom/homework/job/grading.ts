@@ -68,6 +68,8 @@ export interface GradedSubmission {
   readonly firstActionsKey: string;
   /** True if the submission's copy of the assignment differs from the one used for grading. */
   readonly altered: boolean;
+  /** A checksum of the file's text. */
+  readonly contentKey: string;
 }
 
 interface AssignmentSelection<Assignment> {
@@ -111,7 +113,8 @@ export async function gradeClass(request: GradingRequest, context: JobContext<Gr
 
 export function summarizeSubmission(text: string, assignment: GradableAssignment): Omit<GradedSubmission, 'id' | 'grade'> {
   const file = readTrace(text);
-  if (!file.ok) return { answer: '', actionTexts: [], actionsKey: '', firstActionsKey: '', altered: false };
+  const contentKey = jsonChecksum(text);
+  if (!file.ok) return { answer: '', actionTexts: [], actionsKey: '', firstActionsKey: '', altered: false, contentKey };
   const { run } = file.value;
   const own = findBaseAssignment(file.value);
   const { student } = run.header;
@@ -128,6 +131,7 @@ export function summarizeSubmission(text: string, assignment: GradableAssignment
     firstActionsKey: actions.length <= FINGERPRINT_ACTIONS ? '' : canonicalJson(actions.slice(0, FINGERPRINT_ACTIONS)),
     // A variant always starts with its assignment. Deleting the assignment also turns the solvers back on.
     altered: own === null ? student !== undefined : assignmentContentKey(own) !== assignmentContentKey(assignment),
+    contentKey,
   };
 }
 

@@ -1,10 +1,11 @@
 // Stores what the teacher has decided about a gradebook with the other user content, in one item for each assignment and class.
-import { jsonChecksum } from '../../../../base/index.ts';
+import { groupBy, jsonChecksum } from '../../../../base/index.ts';
 import { contentItemsOfKind, type ContentItem, type ContentItemMap } from '../../../../ui/state/content/content-items.ts';
 import { contentStore } from '../../../../ui/state/content/content.ts';
 import { findGradeColumn, isNewColumn, listGradeColumns } from '../gradebook/fill-gradebook.ts';
 import type { Gradebook, GradeColumn } from '../gradebook/read-gradebook.ts';
 import type { SubmissionFile } from '../submissions/read-submissions.ts';
+import { hasPlatformId, type StudentIdentity } from '../submissions/student-identity.ts';
 import {
   EMPTY_SCOPE,
   gradingScopeOf,
@@ -31,9 +32,31 @@ function listStudentKeys({ students, format }: Gradebook): readonly string[] {
   });
 }
 
-/** A match follows a platform's ID to a new upload. A name can be a namesake's, so without an ID the match holds for one file. */
-const matchKeyOf = (file: SubmissionFile): string =>
-  file.studentId === '' ? submissionChecksumOf(file) : jsonChecksum([file.student, file.studentId]);
+interface MatchableFile extends Pick<StudentIdentity, 'owner'> {
+  readonly file: SubmissionFile;
+  readonly variantId: string;
+}
+
+/** A match follows an ID to a new upload. A name can be a namesake's, so without an ID the match holds for one file. */
+export function matchKeyOf({ file, owner, variantId }: MatchableFile): string {
+  const { student, studentId, studentKey, possibleLogins } = file;
+  // Other values of `studentKey` and `owner` depend on the folder in which the teacher has saved the files.
+  if (hasPlatformId(file)) return `id-${jsonChecksum(possibleLogins === undefined ? [student, studentId] : studentKey)}`;
+  return studentKey === '' && variantId !== '' ? `id-${jsonChecksum(owner)}` : `file-${submissionChecksumOf(file)}`;
+}
+
+/** Returns the keys under which releases up to 0.6.0 may have stored a file's match. */
+function listFormerMatchKeys(file: SubmissionFile, { matches, scope }: GradebookDecisions): readonly string[] {
+  const { student, studentId, possibleLogins } = file;
+  if (possibleLogins === undefined) return [studentId === '' ? submissionChecksumOf(file) : jsonChecksum([student, studentId])];
+  // These releases guessed the login, so another student's file may have had the same key.
+  const wasGraded = (login: string): boolean =>
+    scope.submissions.includes(submissionChecksumOf({ ...file, student: login, studentId: login }));
+  return possibleLogins.flatMap((login) => {
+    const key = jsonChecksum([login, login]);
+    return Object.hasOwn(matches, key) && wasGraded(login) ? [key] : [];
+  });
+}
 
 type GradedClass = Pick<GradingState, 'assignment' | 'submissionFiles' | 'graded'>;
 
@@ -52,15 +75,20 @@ export const readGradebookDecisions = (grading: GradedClass, gradebook: Gradeboo
   findItem(grading, gradebook, items)[1];
 
 /** Returns the gradebook with the teacher's matches. A match to a student who is not in this gradebook is left out. */
-export function withStoredMatches(
-  gradebook: Gradebook,
-  { matches }: GradebookDecisions,
-  submissions: readonly (readonly [name: string, file: SubmissionFile])[],
-): Gradebook {
+export function withStoredMatches(gradebook: Gradebook, decisions: GradebookDecisions, submissions: readonly MatchableFile[]): Gradebook {
+  const { matches } = decisions;
   const indexes = new Map<string | null | undefined, number>(listStudentKeys(gradebook).map((key, index) => [key, index])).set(null, -1);
-  const assigned = submissions.flatMap(([name, file]) => {
-    const index = indexes.get(matches[matchKeyOf(file)]);
-    return index === undefined ? [] : [[name, index] as const];
+  const formerKeysByStudent = groupBy(
+    Object.keys(matches).filter((key) => !key.includes('-')),
+    (key) => matches[key],
+  );
+  const assigned = [...groupBy(submissions, ({ owner }) => owner)].flatMap(([owner, files]) => {
+    const formerKeys = files.flatMap(({ file }) => listFormerMatchKeys(file, decisions));
+    // Releases up to 0.6.0 matched all files with one name at once. Such a match holds only if all these files are one student's.
+    const isUnambiguous = (key: string): boolean =>
+      matches[key] === null || formerKeysByStudent.get(matches[key])?.every((other) => formerKeys.includes(other)) === true;
+    const key = [...files.map(matchKeyOf), ...formerKeys.filter(isUnambiguous)].find((each) => indexes.has(matches[each]));
+    return key === undefined ? [] : [[owner, indexes.get(matches[key])!] as const];
   });
   return { ...gradebook, assignedRows: new Map(assigned) };
 }
@@ -77,9 +105,8 @@ function updateDecisions(change: (before: GradebookDecisions, students: readonly
   });
 }
 
-/** `index` refers to the gradebook's students, and is -1 for none of them. */
-export function assignGradebookRow(fileIds: readonly number[], index: number): void {
-  const keys = fileIds.map((id) => matchKeyOf(useGrading.getState().submissionFiles[id]!));
+/** `keys` come from `matchKeyOf`. `index` refers to the gradebook's students, and is -1 for none of them. */
+export function assignGradebookRow(keys: readonly string[], index: number): void {
   updateDecisions(({ matches }, students) => ({
     matches: { ...matches, ...Object.fromEntries(keys.map((key) => [key, students[index] ?? null])) },
   }));

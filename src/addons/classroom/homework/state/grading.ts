@@ -1,6 +1,6 @@
 // Page state for grading a class. Submissions are graded in a worker and can be opened one at a time. The state exists only in this tab.
 import { create } from 'zustand';
-import { jsonChecksum, type Result } from '../../../../base/index.ts';
+import { groupBy, jsonChecksum, type Result } from '../../../../base/index.ts';
 import { pickBookmarkFields } from '../../../../core/history/run-annotations.ts';
 import { openTraceFile } from '../../../../ui/state/runs/open-file.ts';
 import type { GradedSubmission, GradingCriteria, GradingUpdate } from '../job/grading.ts';
@@ -13,7 +13,7 @@ import { seekToEvent } from '../../../../ui/state/controls/actions.ts';
 import { readAnswersFile, type LessonAnswersFile } from '../../lessons/state/answers.ts';
 import { closeDialog, openDialog } from '../../../../ui/state/ui-state.ts';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
-import { buildRoster, fileNameOf, mergeSubmissions, withUniqueStudentNames } from '../submissions/submission-roster.ts';
+import { buildRoster, fileNameOf, listUniqueNames, mergeSubmissions, withUniqueStudentNames } from '../submissions/submission-roster.ts';
 import { SPREADSHEET_NAME } from '../submissions/submission-names.ts';
 import type { SubmissionFile } from '../submissions/read-submissions.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
@@ -53,6 +53,8 @@ export interface GradingState {
   readonly error: string;
   /** The open submission, the ID of its run, and a fingerprint of that run when it was opened. */
   readonly open: { readonly id: number; readonly run: string; readonly contents: string } | null;
+  /** The view of the dialog from which the teacher opened that submission. */
+  readonly openedFrom: 'table' | 'answers';
 }
 
 const INITIAL_STATE: GradingState = {
@@ -71,6 +73,7 @@ const INITIAL_STATE: GradingState = {
   progress: 0,
   error: '',
   open: null,
+  openedFrom: 'table',
 };
 
 export const useGrading = create<GradingState>()(() => INITIAL_STATE);
@@ -174,7 +177,7 @@ function add(added: readonly SubmissionFile[], teacherFile = useGrading.getState
   const submissionFiles = mergeSubmissions(before.submissionFiles, studentFiles);
   const openId = before.open === null ? -1 : submissionFiles.indexOf(before.submissionFiles[before.open.id]!);
   const open = openId < 0 ? null : { ...before.open!, id: openId };
-  useGrading.setState({ teacherFile, submissionFiles, answers: answersIn(submissionFiles), open });
+  useGrading.setState({ teacherFile, submissionFiles, answers: answersIn(submissionFiles), open, openedFrom: 'table' });
   startGrading();
 }
 
@@ -186,14 +189,21 @@ export function clearSubmissions(): void {
 
 /** If a student submitted several answer files for a lesson, only the last file counts. */
 function answersIn(submissions: readonly SubmissionFile[]): readonly LessonAnswersFile[] {
-  const latest = new Map<string, LessonAnswersFile>();
-  for (const [id, { kind, text, path, student, studentKey }] of withUniqueStudentNames(submissions).entries()) {
+  const latest = new Map<
+    string,
+    { readonly file: LessonAnswersFile; readonly name: string; readonly owner: string; readonly detail: string }
+  >();
+  for (const [id, { kind, text, path, student, studentId, studentKey }] of withUniqueStudentNames(submissions).entries()) {
     const answers = kind === 'answers' ? readAnswersFile(text!, path) : null;
     if (answers?.ok !== true) continue;
     const { author, lesson } = answers.value;
-    latest.set(JSON.stringify([studentKey || id, author, lesson]), { ...answers.value, author: author || student || path });
+    const person = { name: author || student || path, owner: studentKey || String(id), detail: studentId || student };
+    latest.set(JSON.stringify([person.owner, author, lesson]), { file: answers.value, ...person });
   }
-  return [...latest.values()];
+  // Files without an uploader are never joined, so one student's files for two lessons must not count as namesakes.
+  return [...groupBy([...latest.values()], ({ file }) => file.lesson).values()].flatMap((group) =>
+    listUniqueNames(group).map((author, i) => ({ ...group[i]!.file, author })),
+  );
 }
 
 const slot = new LatestJobController();
@@ -263,7 +273,7 @@ const fingerprintContents = ({ acts, title, author, notes, bookmarks, branches }
   jsonChecksum([acts, title, author, notes, bookmarks.map(pickBookmarkFields), branches.map(({ id, name }) => [id, name])]);
 
 /** Opens a submission at `event`, or at its end if null. Deletes the previous submission's run unless the user changed that run. */
-export async function openSubmission(id: number, event: number | null): Promise<void> {
+export async function openSubmission(id: number, event: number | null, openedFrom = useGrading.getState().openedFrom): Promise<void> {
   const { submissionFiles, open: before } = useGrading.getState();
   const { text, path } = submissionFiles[id]!;
   if (text === null) return;
@@ -273,7 +283,7 @@ export async function openSubmission(id: number, event: number | null): Promise<
   const { event: tip } = await engine.request('digest');
   await seekToEvent(event ?? tip);
   const now = useRunState.getState().run;
-  useGrading.setState({ open: now === null ? null : { id, run: now.id, contents: fingerprintContents(now) } });
+  useGrading.setState({ open: now === null ? null : { id, run: now.id, contents: fingerprintContents(now) }, openedFrom });
   closeDialog();
   if (before !== null && previousRun?.id === before.run && fingerprintContents(previousRun) === before.contents)
     void discardRun(before.run);

@@ -1,6 +1,6 @@
 // Stores the teacher's marks with the other user content, under `mark/ASSIGNMENT-SUBMISSION`. A mark reappears when the same files are
 // graded again, also after a correction. It never applies to a changed answer, and to another maximum mark only if the teacher copies it.
-import { jsonChecksum, sameJson } from '../../../../base/index.ts';
+import { indexBy, jsonChecksum, sameJson } from '../../../../base/index.ts';
 import {
   contentItemsOfKind,
   isValidContentItem,
@@ -10,7 +10,7 @@ import {
 import { contentStore } from '../../../../ui/state/content/content.ts';
 import { NO_MARK, type Mark } from '../gradebook/scores.ts';
 import type { GradedSubmission, GradingCriteria } from '../job/grading.ts';
-import type { SubmissionOwner } from '../submissions/submission-owners.ts';
+import type { StudentIdentity, Uploader } from '../submissions/student-identity.ts';
 import { EMPTY_SCOPE, gradingScopeOf, sharesSubmissions, sharesTask, mergeScopes } from './grading-scope.ts';
 import { useGrading, type GradingState } from './grading.ts';
 
@@ -30,8 +30,12 @@ export function assignmentKeyOf(grading: GradedClass, items: ContentItemMap): st
   );
   const findId = (matches: typeof sharesTask): string | undefined => withSameMax.find(([, item]) => matches(item.scope!, scope))?.[0];
   const id = findId(sharesTask) ?? findUnscopedId(grading.assignment, items) ?? findId(sharesSubmissions);
-  return `mark/${id ?? jsonChecksum([scope.tasks, answerPoints])}`;
+  return `mark/${id ?? findUnusedId(jsonChecksum([scope.tasks, answerPoints]), items)}`;
 }
+
+/** An item keeps its ID when a correction changes its points, so the ID for the earlier points may be taken. */
+const findUnusedId = (id: string, items: ContentItemMap): string =>
+  readMark(items, `mark/${id}`).scope === undefined ? id : findUnusedId(jsonChecksum(id), items);
 
 /** Releases up to 0.5.0 derived the ID from the assignment's texts. Such an ID stays in use, and its next edit records the scope. */
 function findUnscopedId(assignment: GradingCriteria, items: ContentItemMap): string | undefined {
@@ -44,18 +48,36 @@ function findUnscopedId(assignment: GradingCriteria, items: ContentItemMap): str
   });
 }
 
-export function markKeyOf(
+interface MarkableSubmission extends Uploader, Pick<StudentIdentity, 'owner'> {
+  readonly graded: GradedSubmission | null;
+}
+
+export interface MarkKeys {
+  readonly markKey: string;
+  /** The keys that the mark may have had when the submission was graded together with other files. */
+  readonly earlierMarkKeys: readonly string[];
+}
+
+/** Returns the keys of each submission's mark. A student's runs with the same answer share a mark, but two students never do. */
+export function listMarkKeys(
   assignmentKey: string,
-  { student, studentId }: Pick<SubmissionOwner, 'student' | 'studentId'>,
-  graded: GradedSubmission | null,
+  submissions: readonly MarkableSubmission[],
   items: ContentItemMap,
-): string {
-  const keyOf = (owner: string): string =>
-    `${assignmentKey}-${jsonChecksum([owner, graded?.grade.author, graded?.variantId, graded?.answer])}`;
-  // Releases up to 0.5.0 could take the last word of a Blackboard user name as the ID.
-  const owners = studentId === '' ? [student] : [...new Set([studentId, studentId.split('_').at(-1)!])];
-  const keys = owners.map(keyOf);
-  return keys.find((key) => items.has(key)) ?? keys[0]!;
+): readonly MarkKeys[] {
+  const candidates = submissions.map(({ student, studentId, possibleLogins = [], owner, graded }) => {
+    const keyOf = (uploader: string): string =>
+      `${assignmentKey}-${jsonChecksum([uploader, graded?.grade.author, graded?.variantId, graded?.answer])}`;
+    // Which end of a Blackboard file name is known to be the login depends on the other files that were graded with it.
+    const uploaders = new Set([studentId || (possibleLogins.at(-1) ?? student), ...possibleLogins]);
+    // One student may be in several downloads.
+    return { owner: studentId || owner, keys: [...uploaders].map(keyOf), fileKey: keyOf(`${student} ${graded?.contentKey}`) };
+  });
+  const byKey = indexBy(candidates, ({ keys }) => keys);
+  return candidates.map(({ owner, keys, fileKey }) => {
+    const ownKeys = keys.filter((key) => byKey.get(key)!.every((other) => other.owner === owner));
+    const markKey = [fileKey, ...ownKeys].find((key) => items.has(key)) ?? (ownKeys.includes(keys[0]!) ? keys[0]! : fileKey);
+    return { markKey, earlierMarkKeys: [fileKey, ...keys] };
+  });
 }
 
 export const readMark = (items: ContentItemMap, key: string): StoredMark =>
@@ -86,7 +108,7 @@ export const withStoredAnswerPoints = (grading: GradedClass, items: ContentItemM
   answerPoints: readMark(items, assignmentKeyOf(grading, items)).points ?? grading.assignment.answerPoints ?? 0,
 });
 
-/** Marks that the same students got for the same answers in another assignment, or in another version of this one. */
+/** Marks that the same students got for the same answers in another assignment or version, or under a name that is now ambiguous. */
 export interface EarlierMarks {
   /** The ID and the item of that assignment. */
   readonly id: string;
@@ -98,28 +120,26 @@ export interface EarlierMarks {
 export const hasPointsOrComment = ({ points, comment }: StoredMark): boolean => points !== null || comment !== '';
 
 /** Groups the marks by assignment. Skips the submissions whose mark the teacher has already entered or deleted. */
-export function findEarlierMarks(markKeys: readonly string[], items: ContentItemMap): readonly EarlierMarks[] {
-  const unmarked = markKeys.filter((key) => items.get(key) !== null && !hasPointsOrComment(readMark(items, key)));
-  const keysBySubmission = new Map(unmarked.map((key) => [key.slice(key.indexOf('-') + 1), key]));
-  const groups = new Map<string, EarlierMarks>();
+export function findEarlierMarks(submissions: readonly MarkKeys[], items: ContentItemMap): readonly EarlierMarks[] {
+  const unmarked = submissions.filter(({ markKey }) => items.get(markKey) !== null && !hasPointsOrComment(readMark(items, markKey)));
+  const bySubmissionId = indexBy(unmarked, ({ earlierMarkKeys }) => earlierMarkKeys.map((key) => key.slice(key.indexOf('-') + 1)));
+  const groups = new Map<string, Map<string, StoredMark>>();
   for (const [id, mark] of contentItemsOfKind(items, 'mark')) {
     const [assignmentId = '', submissionId = ''] = id.split('-');
-    const key = keysBySubmission.get(submissionId);
-    if (key === undefined) continue;
-    if (!groups.has(assignmentId))
-      groups.set(assignmentId, { id: assignmentId, source: readMark(items, `mark/${assignmentId}`), marks: [] });
-    groups.get(assignmentId)!.marks.push([key, mark]);
+    for (const { markKey } of bySubmissionId.get(submissionId) ?? []) {
+      const marks = groups.get(assignmentId) ?? new Map<string, StoredMark>();
+      if (!hasPointsOrComment(marks.get(markKey) ?? NO_MARK)) groups.set(assignmentId, marks.set(markKey, mark));
+    }
   }
-  return [...groups.values()].filter(({ marks }) => marks.some(([, mark]) => hasPointsOrComment(mark)));
+  return [...groups]
+    .map(([id, marks]) => ({ id, source: readMark(items, `mark/${id}`), marks: [...marks] }))
+    .filter(({ marks }) => marks.some(([, mark]) => hasPointsOrComment(mark)));
 }
 
-/**
- * Also copies the teacher's maximum mark, unless this assignment has one. Returns a function that undoes the copy, except for the marks that
- * were edited since.
- */
-export function copyEarlierMarks(grading: GradedClass, { source, marks }: EarlierMarks): () => Promise<void> {
+/** Leaves the maximum mark as it is. Returns a function that undoes the copy, except for the marks that were edited since. */
+export function copyEarlierMarks(grading: GradedClass, { marks }: EarlierMarks): () => Promise<void> {
   const before = contentStore.items;
-  const item = { ...source, assignment: summarize(grading.assignment), scope: gradingScopeOf(grading) };
+  const item = { ...NO_MARK, assignment: summarize(grading.assignment), scope: gradingScopeOf(grading) };
   const copies = [[assignmentKeyOf(grading, before), item] as const, ...marks];
   const copied = contentStore.import(copies).then(() => contentStore.items);
   return async () => {

@@ -6,6 +6,7 @@ import { isUnstartedHomework } from '../../../../core/scenario/assignment.ts';
 import { readTrace } from '../../../../core/trace/trace-file.ts';
 import { readSubmissions, splitPath, type SubmissionFile } from './read-submissions.ts';
 import { parseCanvasLmsFileName, parseLmsFileName, SPREADSHEET_NAME } from './submission-names.ts';
+import { hasPlatformId } from './student-identity.ts';
 import { blobSource } from './zip-reader.ts';
 
 /** The paths of files from dropped folders, which `File` objects do not carry. */
@@ -58,7 +59,7 @@ export async function findGradebookFile(files: readonly File[]): Promise<File | 
 
 /** Whether the files include a learning platform's download, a challenge, lesson answers or a run with an assignment. */
 export const containsSubmissions = (files: readonly SubmissionFile[]): boolean =>
-  files.some(({ kind, text, studentId }) => studentId !== '' || kind === 'answers' || kind === 'challenge' || HAS_GOALS.test(text ?? ''));
+  files.some((file) => hasPlatformId(file) || file.kind === 'answers' || file.kind === 'challenge' || HAS_GOALS.test(file.text ?? ''));
 
 /** Finds the teacher's assignment among the top-level dropped files. Students cannot place a file at that level. */
 export function findTeacherAssignmentFile(files: readonly SubmissionFile[]): SubmissionFile | undefined {

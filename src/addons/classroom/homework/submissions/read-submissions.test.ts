@@ -40,7 +40,7 @@ describe('identifying students', () => {
     ['451-01 - Systems - Fall 2026/Ada_7_assignsubmission_file/run.json', 'Ada', '7'],
     ['451 - Systems - 2026-27/run.json', '', ''],
     ['Homework 3_alovelace_attempt_2026-03-01-12-00-00_run.synod.json', 'alovelace', 'alovelace'],
-    ['Home_work_alovelace_attempt_2026-03-01-12-00-00.txt', 'alovelace', 'alovelace'],
+    ['Home_work_alovelace_attempt_2026-03-01-12-00-00.txt', 'Home_work_alovelace', ''],
     ['12345-67890 - Ada Lovelace - Mar 1, 2026 1200 PM/run.synod.json', 'Ada Lovelace', '12345-67890'],
     ['12345-67890 - Anne-Marie Duff - Mar 1, 2026 1200 PM - run.synod.json', 'Anne-Marie Duff', '12345-67890'],
     ['12345-67890 - Ada Lovelace - 2026-03-01 1200/run.synod.json', 'Ada Lovelace', '12345-67890'],
@@ -94,18 +94,21 @@ describe('identifying students', () => {
   ])('%s', async (_, files, expected) => expect(await students(files)).toEqual(expected));
 
   it.each([
-    [['HW_1'], ['a_li', 'b_li', 'cy']],
-    [['Homework'], ['jane_smith', 'john_smith']],
-    [['Lab_one 2'], ['a_b_c', 'd_e']],
-    [['Homework'], ['jane', 'jane_smith']],
     [
-      ['HW_1', 'HW_2', 'Quiz'],
-      ['a_li', 'b_li'],
+      ['Homework_jane', 'Homework_jane_smith', 'Quiz_a_li'],
+      ['jane', 'jane_smith', ''],
     ],
-  ])('keeps underscores in Blackboard user names: %j, %j', async (titles, ids) => {
-    const names = titles.flatMap((title) => ids.map((id) => `${title}_${id}_attempt_2026-03-01-12-00-00_run`));
-    const files = await read(Object.fromEntries(names.map((name) => [name, RUN])));
-    expect(files.map((h) => h.studentId)).toEqual(titles.flatMap(() => ids));
+    [
+      ['Homework_jane_doe', 'Homework_jane_smith'],
+      ['', ''],
+    ],
+    [
+      ['HW_1_ada', 'HW_1_cy'],
+      ['', ''],
+    ],
+  ])('takes a Blackboard login only if the title before it is certain: %j', async (names, ids) => {
+    const files = await read(Object.fromEntries(names.map((name) => [`${name}_attempt_2026-03-01-12-00-00_run`, RUN])));
+    expect(files.map(({ studentId }) => studentId).sort()).toEqual(ids.toSorted());
   });
 
   it('keeps two students’ files of the same name, but not the same file twice', async () => {

@@ -1,25 +1,24 @@
 // Parses the names that learning platforms give to files and folders when a teacher downloads all submissions.
-import { groupBy } from '../../../../base/index.ts';
 
 export const SPREADSHEET_NAME = /\.([ct]sv|xls[xm]?|ods)$/i;
 
 export interface ParsedSubmissionName {
   readonly name: string;
-  /** The learning platform's ID for the student or group. Moodle's default group has no ID. */
+  /** The learning platform's ID for the student or group. It is '' for Moodle's default group, and for an unknown login. */
   readonly id: string;
   readonly late: boolean;
-  /** Distinguishes students, even if an underscore in a Blackboard user name makes `id` ambiguous. */
+  /** Distinguishes students, even if `id` is unknown. */
   readonly key: string;
-  /** Assignment title in a Blackboard file name, otherwise ''. May include the start of a user name that has underscores. */
-  readonly title: string;
+  /** Blackboard only: each end of `key` that follows an underscore, longest first. One of them is the login. */
+  readonly possibleLogins?: readonly string[];
 }
 
 const DISTINCTIVE_PATTERNS: readonly RegExp[] = [
   // Moodle (mod/assign/classes/downloader.php): `Ada Lovelace_4711_assignsubmission_file`, as a folder or as the prefix of a file.
   // With anonymous submissions, every name is the site's word for "Participant".
   /^(?<name>.+?)(?:_(?<id>\d+))?_assignsubmission_[a-z]/,
-  // Blackboard: `Homework 3_alovelace_attempt_2026-03-01-12-00-00_run.synod.json`. The user name is the ID.
-  /^(?<prefix>(?<title>.+?)_(?<id>(?<name>[^_]+)))_attempt_\d{4}(?:-\d{2}){5}(?:[_.]|$)/,
+  // Blackboard: `Homework 3_alovelace_attempt_2026-03-01-12-00-00_run.synod.json`. The login is the ID.
+  /^(?<titleAndLogin>_*[^_]+_.+?)_attempt_\d{4}(?:-\d{2}){5}(?:[_.]|$)/,
   // Brightspace: `12345-67890 - Ada Lovelace - Mar 1, 2026 1200 PM`. The date's format depends on the teacher's locale.
   // A date with a time has at least three numbers, unlike the term in the course name `451-01 - Systems - Fall 2026`.
   /^(?<id>\d+(?:-\d+)?) - (?<name>.+?) - (?=\D*\d+\D+\d+\D+\d)(?:(?! - ).)*\d{4}/,
@@ -38,8 +37,9 @@ const MAX_NAME_LENGTH = 500;
 
 function parse(patterns: readonly RegExp[], fileName: string): ParsedSubmissionName | null {
   for (const pattern of patterns) {
-    const { name, id = '', late, prefix, title = '' } = pattern.exec(fileName.slice(0, MAX_NAME_LENGTH).normalize())?.groups ?? {};
-    if (name !== undefined) return { name: name.trim(), id, late: late !== undefined, key: prefix ?? `${name}_${id}`, title };
+    const { name, id = '', late, titleAndLogin } = pattern.exec(fileName.slice(0, MAX_NAME_LENGTH).normalize())?.groups ?? {};
+    if (titleAndLogin !== undefined) return parseTitleAndLogin(titleAndLogin);
+    if (name !== undefined) return { name: name.trim(), id, late: late !== undefined, key: `${name}_${id}` };
   }
   return null;
 }
@@ -47,30 +47,21 @@ function parse(patterns: readonly RegExp[], fileName: string): ParsedSubmissionN
 /** Parses a Moodle, Blackboard or Brightspace name. */
 export const parseLmsFileName = (fileName: string): ParsedSubmissionName | null => parse(DISTINCTIVE_PATTERNS, fileName);
 
-/** Returns the titles of the Blackboard files in one folder: the words that all names with the same first word start with. */
-export function findBlackboardTitles(names: readonly ParsedSubmissionName[]): readonly string[] {
-  const titles = names.flatMap(({ title }) => (title === '' ? [] : [title.split('_')]));
-  return [...groupBy(titles, ([first]) => first).values()].map((group) =>
-    group
-      .reduce((common, words) =>
-        common.slice(
-          0,
-          [...common, null].findIndex((word, i) => word !== words[i]),
-        ),
-      )
-      .join('_'),
-  );
+/** Blackboard joins the assignment's title and the login with an underscore, and both may contain underscores. */
+function parseTitleAndLogin(key: string): ParsedSubmissionName {
+  const possibleLogins = [...key.matchAll(/(?<=.)_(?=.)/g)].map(({ index }) => key.slice(index + 1));
+  const id = possibleLogins.length === 1 ? possibleLogins[0]! : '';
+  return { name: id || key, id, late: false, key, possibleLogins };
 }
 
-/**
- * Blackboard joins the assignment title and the user name with an underscore, and both may contain underscores. Splits them after the title
- * that the files share. A number that follows it tells assignments apart, as in `HW_1` and `HW_2`.
- */
-export function withFullBlackboardUserName(parsed: ParsedSubmissionName, titles: readonly string[]): ParsedSubmissionName {
-  const title = titles.find((shared) => parsed.title.startsWith(`${shared}_`));
-  if (title === undefined) return parsed;
-  const id = parsed.key.slice(title.length + 1).replace(/^(\d{1,2}_)+/, '');
-  return { ...parsed, name: id, id };
+/** Returns the titles that are certain, because a Blackboard file name with that title has only one possible login. */
+export const findBlackboardTitles = (names: readonly ParsedSubmissionName[]): ReadonlySet<string> =>
+  new Set(names.flatMap(({ key, id, possibleLogins }) => (possibleLogins?.length === 1 ? [key.slice(0, -id.length)] : [])));
+
+/** Takes the login that follows one of the `titles` of the same download. */
+export function withBlackboardLogin(parsed: ParsedSubmissionName, titles: ReadonlySet<string>): ParsedSubmissionName {
+  const id = parsed.possibleLogins?.find((login) => titles.has(parsed.key.slice(0, -login.length)));
+  return id === undefined ? parsed : { ...parsed, name: id, id };
 }
 
 /** Ordinary names such as `cs_451_2026_fall.zip` also match the Canvas LMS pattern, so the caller must check the context. */

@@ -5,7 +5,7 @@ import {
   findBlackboardTitles,
   parseCanvasLmsFileName,
   parseLmsFileName,
-  withFullBlackboardUserName,
+  withBlackboardLogin,
   type ParsedSubmissionName,
 } from './submission-names.ts';
 import { nameWordsOf } from '../model/student-id.ts';
@@ -30,6 +30,8 @@ export interface SubmissionOwner {
   readonly studentId: string;
   /** Identifies the student who submitted the file; '' if the student is unknown. */
   readonly studentKey: string;
+  /** Blackboard only: the logins that the file name may contain, longest first. `studentId` is '' unless one of them is certain. */
+  readonly possibleLogins?: readonly string[];
   readonly late: boolean;
 }
 
@@ -100,7 +102,7 @@ interface FolderContext {
   readonly hasSeveralEntries: boolean;
   /** True if at least half of the subfolders hold several students, so all subfolders are probably course sections. */
   readonly hasSections: boolean;
-  readonly blackboardTitles: readonly string[];
+  readonly blackboardTitles: ReadonlySet<string>;
   readonly hasSeveralCanvasIds: boolean;
   /** Distinct IDs in Canvas LMS file names do not prove distinct students: `cs_451_2026_a.zip` and `cs_452_2026_a.zip` also match. */
   readonly hasSeveralCanvasNames: boolean;
@@ -130,10 +132,11 @@ function contextOf(folder: TreeNode, isSelection: boolean): FolderContext {
   };
 }
 
-const ownerFrom = ({ name, id, key, late }: ParsedSubmissionName, scope = ''): SubmissionOwner => ({
+const ownerFrom = ({ name, id, key, late, possibleLogins }: ParsedSubmissionName, scope = ''): SubmissionOwner => ({
   student: name,
   studentId: id,
   studentKey: scope + key,
+  ...(possibleLogins !== undefined && { possibleLogins }),
   late,
 });
 
@@ -141,7 +144,7 @@ function platformOwner(node: TreeNode, { blackboardTitles }: FolderContext): Sub
   const parsed = parseLmsFileName(node.name);
   // Exclude course folders such as `451 - Distributed Systems - 2026-03-01`, which look like Brightspace submission names.
   const isCourse = /^\d+ - /.test(node.name) && (node.kind === 'parent' || containsClass(node));
-  return parsed === null || isCourse ? null : ownerFrom(withFullBlackboardUserName(parsed, blackboardTitles));
+  return parsed === null || isCourse ? null : ownerFrom(withBlackboardLogin(parsed, blackboardTitles));
 }
 
 function canvasOwner(node: TreeNode, context: FolderContext): SubmissionOwner | null {

@@ -15,10 +15,6 @@ export interface SubmissionRoster {
 
 export const fileNameOf = (path: string): string => path.split(/[/\\]/).at(-1)!;
 
-/** Returns the student's name from the learning platform, else the author in the file, else the file name. */
-export const displayNameOf = ({ student, path }: Pick<SubmissionFile, 'student' | 'path'>, author: string): string =>
-  student || author || fileNameOf(path).replace(/\.synod(\.json)?$/, '');
-
 /** Rank of each file kind; lower is better. Only a student's best-ranked files get rows in the grade table. */
 const RANK: Readonly<Record<SubmissionFile['kind'], number>> = {
   trace: 0,
@@ -52,25 +48,37 @@ export function buildRoster(files: readonly SubmissionFile[], assignmentIds: rea
   return { submissions, otherFiles };
 }
 
-/** Adds the platform's ID to a name that several students share, and a number if that is not enough. */
 export function withUniqueStudentNames(files: readonly SubmissionFile[]): readonly SubmissionFile[] {
-  const withIds = disambiguateNames(files, ({ student, studentId }) => (studentId === '' ? student : `${student} (${studentId})`));
-  return disambiguateNames(withIds, ({ student }, number) => `${student} #${number}`);
+  const names = listUniqueNames(
+    files.map(({ student, studentKey, studentId }) => ({ name: student, owner: studentKey, detail: studentId })),
+  );
+  return files.map((file, i) => (names[i] === file.student ? file : { ...file, student: names[i]! }));
 }
 
-function disambiguateNames(
-  files: readonly SubmissionFile[],
-  rename: (file: SubmissionFile, number: number) => string,
-): readonly SubmissionFile[] {
+interface NamedOwner {
+  readonly name: string;
+  readonly owner: string;
+  /** An ID or a file name that may tell the owner from a namesake, or ''. */
+  readonly detail: string;
+}
+
+/** Adds the detail to a name that several owners share, and a number if that is not enough. */
+export function listUniqueNames(people: readonly NamedOwner[]): readonly string[] {
+  const details = new Map(people.toReversed().map(({ owner, detail }) => [owner, detail]));
+  const detailed = renameNamesakes(people, ({ name, owner }) => (details.get(owner) === '' ? name : `${name} (${details.get(owner)})`));
+  return renameNamesakes(detailed, ({ name }, number) => `${name} #${number}`).map(({ name }) => name);
+}
+
+function renameNamesakes(people: readonly NamedOwner[], rename: (person: NamedOwner, number: number) => string): readonly NamedOwner[] {
   const numbersByName = new Map<string, Map<string, number>>();
-  for (const { student, studentKey } of files) {
-    const numbers = numbersByName.get(student) ?? new Map<string, number>();
-    if (!numbers.has(studentKey)) numbers.set(studentKey, numbers.size + 1);
-    numbersByName.set(student, numbers);
+  for (const { name, owner } of people) {
+    const numbers = numbersByName.get(name) ?? new Map<string, number>();
+    if (!numbers.has(owner)) numbers.set(owner, numbers.size + 1);
+    numbersByName.set(name, numbers);
   }
-  return files.map((file) => {
-    const numbers = numbersByName.get(file.student)!;
-    return numbers.size === 1 ? file : { ...file, student: rename(file, numbers.get(file.studentKey)!) };
+  return people.map((person) => {
+    const numbers = numbersByName.get(person.name)!;
+    return numbers.size === 1 ? person : { ...person, name: rename(person, numbers.get(person.owner)!) };
   });
 }
 

@@ -7,7 +7,7 @@ import { readBackup, writeBackup } from '../../../../features/runs/state/backup-
 import { unwrapOrReject } from '../../../../runtime/host/rejected-error.ts';
 import { contentStore, useContentItems } from '../../../../ui/state/content/content.ts';
 import { resetBrowserProfile } from '../../../../ui/state/persistence/storage-testing.ts';
-import { ASSIGNMENT, submission } from '../gradebook/gradebook-testing.ts';
+import { ASSIGNMENT, DOWNLOAD_TIME, submission } from '../gradebook/gradebook-testing.ts';
 import type { GradedSubmission, GradingCriteria } from '../job/grading.ts';
 import { clearSubmissions, importGradebook, importSubmissionFiles, useGrading } from '../state/grading.ts';
 import { updateMark } from '../state/marks.ts';
@@ -31,8 +31,8 @@ afterEach(() => {
 });
 
 const GRADEBOOK = `Vorname,Nachname,E-Mail,Aufgabe: Homework 1 (Punkte),Aufgabe: Homework 1 (Rückmeldung),Zeit
-Hùng,Nguyễn,hung@example.edu,-,,1772366400
-Ada,Lovelace,ada@example.edu,-,,1772366400`;
+Hùng,Nguyễn,hung@example.edu,-,,${DOWNLOAD_TIME}
+Ada,Lovelace,ada@example.edu,-,,${DOWNLOAD_TIME}`;
 const CLASS = [submission('Hung Nguyen', '1'), submission('Ada King', '')];
 
 function View() {
@@ -47,7 +47,7 @@ async function show(text: BlobPart, change: Partial<GradingCriteria> = {}, run =
     ({ name, student, studentId, studentKey }) =>
       ({ path: name, student, studentId, studentKey, kind: 'trace', text: run, refusal: '' }) as SubmissionFile,
   );
-  const summary = { answer: '', actionTexts: [], actionsKey: '', firstActionsKey: '', altered: false };
+  const summary = { answer: '', actionTexts: [], actionsKey: '', firstActionsKey: '', altered: false, contentKey: run };
   const graded = new Map<number, GradedSubmission>(CLASS.map(({ grade }, id) => [id, { id, grade, ...summary }]));
   useGrading.setState({ stage: 'done', assignment: { ...ASSIGNMENT, ...change }, assignmentFile: 'homework.txt', submissionFiles, graded });
   render(<View />);
@@ -107,7 +107,7 @@ describe('the matches and the grade for full points', () => {
     'apply to a new download of the gradebook after the correction %j',
     async (change) => {
       const [header, ...rows] = GRADEBOOK.split('\n');
-      await show([header, 'Kim,Lee,kim@example.edu,-,,1772366400', ...rows.reverse()].join('\n'), change);
+      await show([header, `Kim,Lee,kim@example.edu,-,,${DOWNLOAD_TIME}`, ...rows.reverse()].join('\n'), change);
       expect([maxGradeField().value, filledText()]).toEqual(['16', expect.stringMatching(/Ada Lovelace: \d+Hùng Nguyễn/)]);
     },
   );

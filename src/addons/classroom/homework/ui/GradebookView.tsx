@@ -9,7 +9,7 @@ import {
   describeDecimalSign,
   requiresDecimalPoint,
   describeGradebook,
-  describeStudent,
+  describeStudentInFull,
   describeZeroGrades,
   fillGradebook,
   findFeedbackProblem,
@@ -45,7 +45,7 @@ import { PointsField } from './PointsField.tsx';
 export function GradebookView({ grading, rows }: { readonly grading: GradingState; readonly rows: readonly GradeRow[] }) {
   const { gradebook, gradebookFile, gradebookError, assignment, assignmentFile, stage } = grading;
   const fileName = gradebookFile?.name ?? '';
-  const scores = rows.flatMap(({ id, score }) => (score === null ? [] : [{ ...score, id }]));
+  const scores = rows.flatMap(({ matchKey, score }) => (score === null ? [] : [{ ...score, matchKey }]));
   const isGraded = gradebook !== null && assignment !== null && scores.length > 0 && stage === 'done';
   return (
     <div className="kit-stack-loose grades-book">
@@ -91,13 +91,14 @@ function EncodingMenu() {
   );
 }
 
-/** `id` is the ID of the submitted file. */
-type FileScore = Score & Pick<GradeRow, 'id'>;
+type FileScore = Score & Pick<GradeRow, 'matchKey'>;
 
 interface ScoresProps {
   readonly gradebook: Gradebook;
   readonly scores: readonly FileScore[];
 }
+
+const PROBLEM_ADVICE = { maxGrade: ' Enter the grade for full points.', lockedValue: ' Choose it under Locked rows.', file: '' } as const;
 
 function FillForm({ gradebook, title, scores }: ScoresProps & { readonly title: string }) {
   const grading = useGrading();
@@ -117,7 +118,7 @@ function FillForm({ gradebook, title, scores }: ScoresProps & { readonly title: 
         <Status className="grades-warning">
           {plan === null
             ? `No single column is named “${title}”. Choose the grade column.`
-            : `${plan.problem.message} ${plan.problem.setting === 'maxGrade' ? 'Enter the grade for full points.' : 'Choose it under Locked rows.'}`}
+            : `${plan.problem.message}${PROBLEM_ADVICE[plan.problem.setting]}`}
         </Status>
       )}
     </>
@@ -182,45 +183,48 @@ function FillLists({ report }: { readonly report: FillReport }) {
 
 /** Lists the submissions whose row in the gradebook is uncertain, and lets the teacher say who is who. */
 function GradebookMatches({ gradebook, scores }: ScoresProps) {
-  const byRow = indexBy(scores, ({ gradebookStudent }) => [String(gradebookStudent?.row.start ?? '')]);
-  const sharesRow = ({ gradebookStudent, owner }: Score): boolean =>
-    byRow.get(String(gradebookStudent?.row.start))?.some((other) => other.owner !== owner) === true;
-  const uncertain = scores.filter((score) => score.gradebookStudent === null || score.isAssigned || sharesRow(score));
-  const byName = [...indexBy(uncertain, ({ name }) => [name]).values()];
-  if (byName.length === 0) return null;
-  const remaining = byName.filter(([score]) => !score!.isAssigned).length;
+  const uncertain = scores.filter((score) => score.gradebookStudent === null || score.isAssigned || score.isRowContested);
+  const byOwner = [...indexBy(uncertain, ({ owner }) => [owner]).values()];
+  if (byOwner.length === 0) return null;
+  const remaining = byOwner.filter(([score]) => !score!.isAssigned || score!.isRowContested).length;
   return (
     <section aria-label="Submissions to match">
       <h4>Submissions to match ({remaining} left)</h4>
-      {byName.map((group) => (
-        <Match key={group[0]!.name} gradebook={gradebook} scores={group} />
+      {byOwner.map((group) => (
+        <Match key={group[0]!.owner} gradebook={gradebook} scores={group} />
       ))}
     </section>
   );
 }
 
-/** `scores` are those of the submissions under one name. */
+function describeMatch({ name, gradebookStudent, suggestedStudents, isRowContested }: Score): string {
+  if (gradebookStudent !== null) {
+    const student = describeStudentInFull(gradebookStudent);
+    return isRowContested ? `${name} shares the row of ${student} with another submission.` : `${name} is ${student}.`;
+  }
+  if (suggestedStudents.length > 1) return `${name} fits ${suggestedStudents.length} students.`;
+  return suggestedStudents.length === 1 ? `${name} may be ${describeStudentInFull(suggestedStudents[0]!)}.` : `${name} matches no student.`;
+}
+
+/** `scores` are those of one owner's submissions. */
 function Match({ gradebook: { students }, scores }: ScoresProps) {
-  const { name, gradebookStudent, suggestedStudent, isAssigned } = scores[0]!;
+  const { name, gradebookStudent, suggestedStudents, isAssigned, isRowContested } = scores[0]!;
   const assign = (index: number): void =>
     assignGradebookRow(
-      scores.map(({ id }) => id),
+      scores.map(({ matchKey }) => matchKey),
       index,
     );
   // A list of the whole class is slow to render, so it appears only on request.
   const [isChoosing, setChoosing] = useState(false);
-  const student = gradebookStudent ?? suggestedStudent;
-  const relation = suggestedStudent !== null ? 'may be' : isAssigned ? 'is' : 'shares the row of';
+  const offered = gradebookStudent !== null && !isAssigned ? [gradebookStudent] : suggestedStudents;
   return (
     <div className="kit-row-wrap grades-match" role="group" aria-label={name}>
-      <span className={gradebookStudent === null ? 'grades-warning' : undefined}>
-        {student === null ? `${name} matches no student.` : `${name} ${relation} ${describeStudent(student)}.`}
-      </span>
-      {suggestedStudent !== null && (
-        <Button size="sm" onClick={() => assign(students.indexOf(suggestedStudent))}>
-          Confirm
+      <span className={gradebookStudent === null || isRowContested ? 'grades-warning' : undefined}>{describeMatch(scores[0]!)}</span>
+      {offered.map((student) => (
+        <Button key={student.row.start} size="sm" onClick={() => assign(students.indexOf(student))}>
+          {offered.length === 1 ? 'Confirm' : describeStudentInFull(student)}
         </Button>
-      )}
+      ))}
       {isChoosing ? (
         <Select
           label={`Student for ${name}`}
@@ -228,7 +232,10 @@ function Match({ gradebook: { students }, scores }: ScoresProps) {
           defaultOpen
           placeholder="Choose a student"
           value={isAssigned ? String(students.findIndex((other) => other === gradebookStudent)) : ''}
-          options={[{ value: '-1', label: 'Nobody' }, ...students.map((other, i) => ({ value: String(i), label: describeStudent(other) }))]}
+          options={[
+            { value: '-1', label: 'Nobody' },
+            ...students.map((other, i) => ({ value: String(i), label: describeStudentInFull(other) })),
+          ]}
           onChange={(index) => assign(Number(index))}
         />
       ) : (

@@ -123,7 +123,7 @@ function GradeViews({ rows }: { readonly rows: readonly GradeRow[] }) {
   useOtherRunNotation(assignment === null ? undefined : (assignment.notation ?? ''));
   const ignoredFiles = listIgnoredFiles(grading);
   const written = rows.filter((r) => (r.graded?.answer ?? '').trim() !== '');
-  const [selectedView, setView] = useState<View>('table');
+  const [selectedView, setView] = useState<View>(written.some(({ id }) => id === grading.open?.id) ? grading.openedFrom : 'table');
   // Show the gradebook as soon as the teacher adds it.
   const [seenGradebook, setSeenGradebook] = useState<typeof gradebookFile | string>(gradebookError || gradebookFile);
   if (seenGradebook !== (gradebookError || gradebookFile)) {
@@ -174,7 +174,10 @@ function NoSubmissions() {
 }
 
 function AssignmentSummary({ assignment, rows }: { readonly assignment: GradingCriteria; readonly rows: readonly GradeRow[] }) {
-  const file = useGrading((g) => g.assignmentFile);
+  const grading = useGrading();
+  const file = grading.assignmentFile;
+  const { answerPoints = 0 } = assignment;
+  const maxMark = withStoredAnswerPoints({ ...grading, assignment }, useContentItems().items).answerPoints;
   const countOf = (verdict: TraceGrade['verdict']): number => rows.filter((r) => r.graded?.grade.verdict === verdict).length;
   const unverified = rows.filter((r) => r.score?.idCheck === 'unverified').length;
   const ungradable = rows.filter((r) => gradingErrorOf(r) !== '').length;
@@ -189,6 +192,7 @@ function AssignmentSummary({ assignment, rows }: { readonly assignment: GradingC
           {file === null
             ? 'These goals come from the students’ files. Load your assignment file to verify them.'
             : `Graded against ${file}.`}
+          {maxMark !== answerPoints && ` You have changed the maximum mark from ${answerPoints} to ${maxMark}.`}
         </span>
       </p>
       {assignment.allowed !== undefined && (

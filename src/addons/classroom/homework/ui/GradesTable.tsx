@@ -1,7 +1,7 @@
 // Table of students and goals. A cell shows when the goal was reached and opens the run there, or at its end if the goal was not reached.
 import { memo } from 'react';
 import { Check, Copy, Minus, Play, X } from 'lucide-react';
-import { formatTime, pluralize } from '../../../../base/index.ts';
+import { formatTime, pluralize, sameJson } from '../../../../base/index.ts';
 import { updateMark } from '../state/marks.ts';
 import { selectFileAsAssignment, openSubmission, useGrading } from '../state/grading.ts';
 import { fileNameOf } from '../submissions/submission-roster.ts';
@@ -11,6 +11,7 @@ import { Tooltip } from '../../../../ui/kit/Tooltip.tsx';
 import { describeGradeNotes } from '../gradebook/scores.ts';
 import { describeGradingGoals, gradingErrorOf, type GradeRow } from './grade-rows.ts';
 import { useRenderedRows } from './use-rendered-rows.ts';
+import { useReturnPoint } from './use-return-point.ts';
 import { TableHead } from '../../../../ui/kit/Lists.tsx';
 import { modeOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 
@@ -44,7 +45,7 @@ interface RowProps {
 function sameProps(a: RowProps, b: RowProps): boolean {
   const key = ({ row, goals, isOpen }: RowProps): string =>
     JSON.stringify([
-      { ...row, graded: null, score: { ...row.score, grade: null, gradebookStudent: null, suggestedStudent: null } },
+      { ...row, graded: null, score: { ...row.score, grade: null, gradebookStudent: null, suggestedStudents: null } },
       goals,
       isOpen,
     ]);
@@ -52,8 +53,9 @@ function sameProps(a: RowProps, b: RowProps): boolean {
 }
 
 const TableRow = memo(function TableRow({ row, goals, isOpen }: RowProps) {
+  const ref = useReturnPoint<HTMLTableRowElement>(isOpen);
   return (
-    <tr role="row" data-open={isOpen || undefined} data-verdict={row.graded?.grade.verdict}>
+    <tr ref={ref} tabIndex={isOpen ? -1 : undefined} role="row" data-open={isOpen || undefined} data-verdict={row.graded?.grade.verdict}>
       <th scope="row" role="rowheader" title={row.path}>
         {row.name}
         {row.author !== '' && <small>name in the file: {row.author}</small>}
@@ -62,7 +64,7 @@ const TableRow = memo(function TableRow({ row, goals, isOpen }: RowProps) {
       <GoalCells row={row} goals={goals} />
       <td role="cell" className="grades-points" data-column="Points">
         {typeof row.score?.points === 'number' && `${row.score.points} of ${row.score.maxPoints}`}
-        {(row.score?.pendingPoints ?? 0) > 0 && <small>answer not marked</small>}
+        {(row.score?.pendingPoints ?? 0) > 0 && <small>{row.score!.hasExcessMark ? 'mark above the maximum' : 'answer not marked'}</small>}
       </td>
       <td role="cell" data-column="Actions">
         {row.graded === null ? '' : <ActionCount graded={row.graded} />}
@@ -90,7 +92,12 @@ function GoalCells({ row, goals }: { readonly row: GradeRow; readonly goals: rea
           <p>
             <span className="grades-warning">Mark by hand.</span> {graded.grade.why}
           </p>
-          <Button size="sm" icon={Play} aria-label={`Open the run of ${row.name}`} onClick={() => void openSubmission(row.id, null)}>
+          <Button
+            size="sm"
+            icon={Play}
+            aria-label={`Open the run of ${row.name}`}
+            onClick={() => void openSubmission(row.id, null, 'table')}
+          >
             Open
           </Button>
         </div>
@@ -115,7 +122,7 @@ function GoalCell({ row, goal, index }: { readonly row: GradeRow; readonly goal:
         className="grades-cell"
         data-reached={level.passed}
         aria-label={`${label}: ${result}. Open the code`}
-        onClick={() => void openSubmission(row.id, null)}
+        onClick={() => void openSubmission(row.id, null, 'table')}
       >
         {level.passed ? <Check className="kit-icon" aria-hidden /> : <X className="kit-icon" aria-hidden />}
         {result}
@@ -131,7 +138,7 @@ function GoalCell({ row, goal, index }: { readonly row: GradeRow; readonly goal:
       aria-label={
         event === null ? `${label}: not reached. Open the end of the run` : `${label}: reached at ${formatTime(at!)} ms. Open the run there`
       }
-      onClick={() => void openSubmission(row.id, event === null ? null : event + 1)}
+      onClick={() => void openSubmission(row.id, event === null ? null : event + 1, 'table')}
     >
       {event === null ? <X className="kit-icon" aria-hidden /> : <Check className="kit-icon" aria-hidden />}
       {event === null ? 'not reached' : `${formatTime(at!)} ms`}
@@ -153,12 +160,13 @@ function ActionCount({ graded: { actionTexts, grade } }: { readonly graded: Grad
 }
 
 function Notes({ row }: { readonly row: GradeRow }) {
-  const { sameRun, sameStart, sameAnswer, late, graded, score, otherFiles } = row;
+  const { sameFile, sameRun, sameStart, sameAnswer, late, graded, score, otherFiles } = row;
   const mayBeCoincidence = graded?.firstActionsKey === '' && sameAnswer.length === 0;
   const similarities = [
+    sameFile.length > 0 && `Same file as ${sameFile.join(', ')}`,
     sameRun.length > 0 && `Same run as ${sameRun.join(', ')}${mayBeCoincidence ? ' (few actions, so possibly a coincidence)' : ''}`,
     sameStart.length > 0 && `Same first actions as ${sameStart.join(', ')}`,
-    sameAnswer.length > 0 && `Same answer as ${sameAnswer.join(', ')}`,
+    sameAnswer.length > 0 && !sameJson(sameAnswer, sameFile) && `Same answer as ${sameAnswer.join(', ')}`,
   ].filter((text) => text !== false);
   const flags = [
     graded?.grade.forbiddenAction ?? [],

@@ -13,7 +13,7 @@ interface PointsFieldProps {
   readonly onChange: (points: number | null) => void;
 }
 
-/** An input for points with up to two decimals. Invalid text stays visible with an error and is not saved. */
+/** An input for points with up to two decimals. Invalid text is not saved. It stays visible with an error, as does a `value` above `max`. */
 export function PointsField({ label, value, max = MAX_POINTS, inline = false, onChange }: PointsFieldProps) {
   const [typed, setTyped] = useState<string | null>(null);
   const valueAtFocus = useRef(value);
@@ -25,7 +25,7 @@ export function PointsField({ label, value, max = MAX_POINTS, inline = false, on
       className={inline ? 'points-field points-inline' : 'points-field'}
       inputMode="decimal"
       value={typed ?? String(value ?? '')}
-      error={isInvalid ? `Enter a number from 0 to ${max}.` : ''}
+      error={isInvalid || (value ?? 0) > max ? `Enter a number from 0 to ${max}.` : ''}
       onFocus={() => void (isInvalid || (valueAtFocus.current = value))}
       onBlur={() => isInvalid || setTyped(null)}
       onChange={({ target }) => {

@@ -2,6 +2,7 @@
 import { memo, useDeferredValue, useState } from 'react';
 import { Play } from 'lucide-react';
 import { Button } from '../../../../ui/kit/Button.tsx';
+import { Status } from '../../../../ui/kit/Status.tsx';
 import { TextArea } from '../../../../ui/kit/Field.tsx';
 import { useAutosave } from '../../../../ui/kit/use-autosave.ts';
 import { useContentItems } from '../../../../ui/state/content/content.ts';
@@ -13,7 +14,6 @@ import {
   copyEarlierMarks,
   findEarlierMarks,
   hasPointsOrComment,
-  readMark,
   recordAssignment,
   updateMark,
   withStoredAnswerPoints,
@@ -23,6 +23,7 @@ import { gradingErrorOf, type GradeRow } from './grade-rows.ts';
 import { STORAGE_WARNINGS, useStorageStatus } from '../../../../ui/state/persistence/storage-status.ts';
 import { PointsField } from './PointsField.tsx';
 import { useRenderedRows } from './use-rendered-rows.ts';
+import { useReturnPoint } from './use-return-point.ts';
 import { notateProse, pluralize, truncateText } from '../../../../base/index.ts';
 import { NoticeList } from '../../../../ui/kit/Notices.tsx';
 import type { PageNotice } from '../../../../ui/state/engine/run-state.ts';
@@ -30,7 +31,9 @@ import type { PageNotice } from '../../../../ui/state/engine/run-state.ts';
 const MAX_COMMENT_LENGTH = 2_000;
 
 export function WrittenAnswers({ rows, assignment }: { readonly rows: readonly GradeRow[]; readonly assignment: GradingCriteria }) {
-  const { question, answerPoints = 0 } = withStoredAnswerPoints({ ...useGrading(), assignment }, useContentItems().items);
+  const grading = useGrading();
+  const { question, answerPoints = 0 } = withStoredAnswerPoints({ ...grading, assignment }, useContentItems().items);
+  const excessCount = rows.filter(({ score }) => score?.hasExcessMark).length;
   const setMaximum = (points: number | null): void => recordAssignment({ points: points ?? 0 });
   const renderedRows = useRenderedRows(rows);
   // A new maximum changes every answer's field.
@@ -49,9 +52,21 @@ export function WrittenAnswers({ rows, assignment }: { readonly rows: readonly G
           <MarkStorageNote />
         </p>
       </div>
+      {excessCount > 0 && (
+        <Status className="grades-warning">
+          {pluralize(excessCount, 'mark exceeds', 'marks exceed')} the maximum. Such a mark gives no grade until you change it or the
+          maximum.
+        </Status>
+      )}
       <ul>
         {renderedRows.map((row) => (
-          <WrittenAnswer key={`${row.id} ${row.markKey}`} row={row} question={assignment.question} max={max} />
+          <WrittenAnswer
+            key={`${row.id} ${row.markKey}`}
+            row={row}
+            question={assignment.question}
+            max={max}
+            isOpen={row.id === grading.open?.id}
+          />
         ))}
       </ul>
     </div>
@@ -62,24 +77,26 @@ interface AnswerProps {
   readonly row: GradeRow;
   readonly question: string;
   readonly max: number;
+  readonly isOpen: boolean;
 }
 
 /** Each mark rebuilds all rows, so compare the values that an answer shows. */
 function showsSame(a: AnswerProps, b: AnswerProps): boolean {
-  const key = ({ row: { name, mark, score, sameAnswer, refusal }, question, max }: AnswerProps): string =>
-    JSON.stringify([name, mark, score?.answerPoints, sameAnswer, refusal, question, max]);
+  const key = ({ row: { name, mark, sameAnswer, refusal }, question, max, isOpen }: AnswerProps): string =>
+    JSON.stringify([name, mark, sameAnswer, refusal, question, max, isOpen]);
   return a.row.graded === b.row.graded && key(a) === key(b);
 }
 
-const WrittenAnswer = memo(function WrittenAnswer({ row, question, max }: AnswerProps) {
+const WrittenAnswer = memo(function WrittenAnswer({ row, question, max, isOpen }: AnswerProps) {
+  const ref = useReturnPoint<HTMLLIElement>(isOpen);
   const { variantQuestion = question } = row.graded!;
-  const { name, markKey, mark, score } = row;
+  const { name, markKey, mark } = row;
   const isManual = row.graded!.grade.verdict === 'manual';
   const [typed, setTyped] = useState<string | null>(null);
   const save = (change: Partial<Mark>): void => updateMark(markKey, change);
   const saveComment = useAutosave(typed, (comment) => void (comment === null || save({ comment })));
   return (
-    <li>
+    <li ref={ref} tabIndex={isOpen ? -1 : undefined}>
       <h4 className="kit-row-wrap">
         {name}
         {gradingErrorOf(row) !== '' && <span className="grades-error">The run cannot be graded</span>}
@@ -90,7 +107,7 @@ const WrittenAnswer = memo(function WrittenAnswer({ row, question, max }: Answer
           variant="quiet"
           icon={Play}
           aria-label={`Open the run of ${name}`}
-          onClick={() => void openSubmission(row.id, null)}
+          onClick={() => void openSubmission(row.id, null, 'answers')}
         >
           Open
         </Button>
@@ -110,9 +127,7 @@ const WrittenAnswer = memo(function WrittenAnswer({ row, question, max }: Answer
       )}
       <p dir="auto">{row.graded!.answer}</p>
       <div className="grades-mark" role="group" aria-label={`Mark for ${name}`}>
-        {max > 0 && (
-          <PointsField label={`Mark (of ${max})`} max={max} value={score?.answerPoints ?? null} onChange={(points) => save({ points })} />
-        )}
+        {max > 0 && <PointsField label={`Mark (of ${max})`} max={max} value={mark.points} onChange={(points) => save({ points })} />}
         <TextArea
           label="Comment"
           rows={1}
@@ -146,18 +161,18 @@ export function EarlierMarksOffer({ assignment, rows }: { readonly assignment: G
       id: 'copied',
       tone: 'info',
       title: `Marks copied for ${countAnswers(earlier)}`,
-      text: 'They are under Written answers. The earlier assignment keeps its marks.',
+      text: 'They are under Written answers. The earlier marks are kept.',
       action: { label: 'Undo', run: undo },
     });
   };
-  const ownMax = readMark(items, assignmentKeyOf(grading, items)).points;
-  const markKeys = rows.map(({ markKey }) => markKey);
-  const offers = findEarlierMarks(markKeys, items)
+  const { answerPoints = 0 } = withStoredAnswerPoints(grading, items);
+  const ownKey = assignmentKeyOf(grading, items);
+  const offers = findEarlierMarks(rows, items)
     .map((earlier) => ({
       id: earlier.id,
       tone: 'warning' as const,
       title: `Earlier marks found for ${countAnswers(earlier)}`,
-      text: describeSource(earlier, ownMax ?? earlier.source.points ?? assignment.answerPoints ?? 0),
+      text: `mark/${earlier.id}` === ownKey ? AMBIGUOUS_SOURCE : describeSource(earlier, answerPoints),
       action: { label: 'Use these marks', run: () => copy(earlier) },
     }))
     .filter(({ id }) => !dismissed.includes(id));
@@ -170,6 +185,9 @@ export function EarlierMarksOffer({ assignment, rows }: { readonly assignment: G
 }
 
 const countAnswers = ({ marks }: EarlierMarks): string => pluralize(marks.filter(([, mark]) => hasPointsOrComment(mark)).length, 'answer');
+
+const AMBIGUOUS_SOURCE =
+  'You marked an answer that several submissions have under the same name. Use the mark if it applies to each of them.';
 
 const MAX_QUOTED_CHARACTERS = 200;
 

@@ -22,7 +22,16 @@ function grade(assignment: GradingCriteria, answer: string, text = answer): void
   cleanup();
   const file = { path: 'ada.json', student: 'Ada', studentKey: 'Ada', studentId: '', kind: 'trace', text, refusal: '' };
   const result = { author: 'Ada', verdict: 'passed', acts: 1, goals: [], why: '' } as const;
-  const graded: GradedSubmission = { id: 0, grade: result, answer, actionTexts: [], actionsKey: '', firstActionsKey: '', altered: false };
+  const graded: GradedSubmission = {
+    id: 0,
+    grade: result,
+    answer,
+    actionTexts: [],
+    actionsKey: '',
+    firstActionsKey: '',
+    altered: false,
+    contentKey: text,
+  };
   useGrading.setState({ stage: 'done', assignment, submissionFiles: [file as SubmissionFile], graded: new Map([[0, graded]]) });
   render(<GradesDialog />);
   fireEvent.click(screen.getByText('Written answers (1)'));
@@ -79,6 +88,41 @@ it.each([
   expect([markField().value, offerText()]).toEqual(['', '']);
   grade(ASSIGNMENT, answer);
   expect(markField().value).toBe('2');
+});
+
+const setMaximum = (value: string): boolean => fireEvent.change(screen.getByLabelText('Maximum mark'), { target: { value } });
+const maximum = (): string => screen.getByLabelText<HTMLInputElement>('Maximum mark').value;
+
+it('keeps the corrected points when it copies marks that had another maximum', async () => {
+  const assignment = { ...ASSIGNMENT, question: 'Copied?' };
+  grade(assignment, 'Copied');
+  setMaximum('4');
+  enterMark('2');
+  grade({ ...assignment, answerPoints: 10 }, 'Copied');
+  expect(offerText()).toContain('were out of 4. They will count out of 10');
+  await acceptOffer('2');
+  expect(maximum()).toBe('10');
+});
+
+it('uses the assignment’s points after they are corrected twice', () => {
+  const assignment = { ...ASSIGNMENT, question: 'Twice?' };
+  grade(assignment, 'Twice');
+  setMaximum('8');
+  grade({ ...assignment, answerPoints: 8 }, 'Twice');
+  enterMark('7');
+  grade(assignment, 'Twice');
+  expect([maximum(), markField().value]).toEqual(['3', '']);
+});
+
+it('shows a mark that exceeds a lowered maximum as it was given', async () => {
+  grade({ ...ASSIGNMENT, question: 'Lowered?' }, 'Lowered');
+  enterMark('2.5');
+  setMaximum('2');
+  await screen.findByText('Enter a number from 0 to 2.');
+  expect([markField().value, screen.getByText(/the maximum\. Such/).textContent]).toEqual([
+    '2.5',
+    expect.stringMatching(/^1 mark exceeds/),
+  ]);
 });
 
 it('undoes the copy, and then offers the marks again, but keeps a mark that was edited since', async () => {

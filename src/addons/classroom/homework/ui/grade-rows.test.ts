@@ -15,6 +15,7 @@ const graded = (id: number, author: string, actions: string, firstActionsKey: st
   actionsKey: actions,
   firstActionsKey,
   altered: false,
+  contentKey: `file ${id}`,
 });
 const file = (path: string, student = ''): SubmissionFile => ({
   path,
@@ -85,6 +86,16 @@ describe('grade rows', () => {
     expect(row('lovelaceada')).toMatchObject({ sameRun: ['Ben Müller'], sameStart: ['Cem Kaya'], sameAnswer: ['Cem Kaya'] });
     expect(row('Cem Kaya')).toMatchObject({ sameRun: [], sameStart: ['lovelaceada', 'Ben Müller'], sameAnswer: ['lovelaceada'] });
     expect(row('Dana Öz')).toMatchObject({ sameRun: [], sameStart: [], sameAnswer: [] });
+  });
+
+  it('list a copy of a file apart from an equal run', () => {
+    const runs = ['copy', 'copy', 'own'].map((contentKey, id) => [id, { ...graded(id, 'Ada', 'a', ''), contentKey }] as const);
+    const submissionFiles = ['Ada', 'Ben', 'Cem'].map((student) => file(`${student}.json`, student));
+    expect(buildGradeRows({ submissionFiles, graded: new Map(runs), assignmentIds: [] })).toMatchObject([
+      { sameFile: ['Ben'], sameRun: ['Cem'] },
+      { sameFile: ['Ada'], sameRun: ['Cem'] },
+      { sameFile: [], sameRun: ['Ada', 'Ben'] },
+    ]);
   });
 
   it('shorten long lists of identical runs, and never name the student’s own second file', () => {

@@ -1,22 +1,23 @@
 // Builds the grade table: one row per submission, sorted by name, with its grade and any similar submissions.
 import { indexBy } from '../../../../base/index.ts';
 import type { GradingState } from '../state/grading.ts';
-import { buildRoster, displayNameOf, type RosterEntry } from '../submissions/submission-roster.ts';
+import { identifyStudents } from '../submissions/student-identity.ts';
+import { buildRoster, type RosterEntry } from '../submissions/submission-roster.ts';
 import type { GradedSubmission, GradingCriteria } from '../job/grading.ts';
 import { scoreClass, type Mark, type Score } from '../gradebook/scores.ts';
 import { termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import { describeGoal } from '../model/describe-goal.ts';
 import { nameLettersKey } from '../model/student-id.ts';
-import { assignmentKeyOf, markKeyOf, readMark, withStoredAnswerPoints } from '../state/marks.ts';
-import { readGradebookDecisions, withStoredMatches } from '../state/gradebook-decisions.ts';
+import { assignmentKeyOf, listMarkKeys, readMark, withStoredAnswerPoints, type MarkKeys } from '../state/marks.ts';
+import { matchKeyOf, readGradebookDecisions, withStoredMatches } from '../state/gradebook-decisions.ts';
 import type { ContentItemMap } from '../../../../ui/state/content/content-items.ts';
 
-export interface GradeRow extends Pick<RosterEntry, 'id' | 'studentId' | 'path' | 'late' | 'refusal'> {
-  /** Student name from the learning platform, else the author in the file, else the file name. */
+export interface GradeRow extends Pick<RosterEntry, 'id' | 'studentId' | 'path' | 'late' | 'refusal'>, MarkKeys {
+  /** Student name from the learning platform, else the author in the file, else the file name. Namesakes get a suffix. */
   readonly name: string;
   /** Author recorded in the file if it differs from the student's name, otherwise ''. */
   readonly author: string;
-  /** Another row has the same name, so the table also shows the path. */
+  /** The student has another row, so the table also shows the path. */
   readonly sharesName: boolean;
   /** Paths of the student's files that are not graded. */
   readonly otherFiles: readonly string[];
@@ -26,9 +27,12 @@ export interface GradeRow extends Pick<RosterEntry, 'id' | 'studentId' | 'path' 
   readonly graded: GradedSubmission | null;
   /** Null until the assignment is known. */
   readonly score: Score | null;
-  readonly markKey: string;
   readonly mark: Mark;
-  /** Students whose runs have identical actions at identical times. */
+  /** The key under which the teacher's choice of a gradebook row is stored. */
+  readonly matchKey: string;
+  /** Students who submitted the same file. */
+  readonly sameFile: readonly string[];
+  /** Students whose files differ, but whose runs have identical actions at identical times. */
   readonly sameRun: readonly string[];
   /** Students whose runs start with identical actions and then diverge. */
   readonly sameStart: readonly string[];
@@ -56,28 +60,34 @@ export function buildGradeRows(
   maxNames = 5,
 ): readonly GradeRow[] {
   const { submissions, otherFiles } = buildRoster(submissionFiles, assignmentIds);
-  const assignmentKey = assignment === null ? null : assignmentKeyOf({ assignment, submissionFiles, graded }, items);
-  const named = submissions.map((file) => {
-    const result = graded.get(file.id) ?? null;
-    const { student } = submissionFiles[file.id]!;
-    const markKey = assignmentKey === null ? '' : markKeyOf(assignmentKey, { student, studentId: file.studentId }, result, items);
-    const name = displayNameOf(file, result?.grade.author ?? '');
-    return { ...file, student, graded: result, name, owner: file.studentKey || file.id, markKey, mark: readMark(items, markKey) };
+  const assignmentKey = assignment === null ? '' : assignmentKeyOf({ assignment, submissionFiles, graded }, items);
+  const uploads = submissions.map((entry) => {
+    const file = submissionFiles[entry.id]!;
+    const result = graded.get(entry.id) ?? null;
+    const { variantId = '', contentKey = String(entry.id) } = result ?? {};
+    const author = result?.grade.author ?? '';
+    return { ...entry, file, student: file.student, uniqueStudent: entry.student, graded: result, author, variantId, contentKey };
   });
+  const identified = identifyStudents(uploads).map((identity, i) => ({ ...uploads[i]!, ...identity }));
+  const named = listMarkKeys(assignmentKey, identified, items).map((keys, i) => ({
+    ...identified[i]!,
+    ...keys,
+    mark: readMark(items, keys.markKey),
+    submitter: identified[i]!.studentKey || identified[i]!.id,
+  }));
   const scoreInputs = named.map((file) => ({
     ...file,
     grade: file.graded?.grade ?? { author: '', verdict: 'refused' as const, acts: 0, goals: [], why: file.refusal },
     protocol: file.graded?.protocol,
     answer: file.graded?.answer ?? '',
-    variantId: file.graded?.variantId ?? '',
   }));
-  const uploads = named.map(({ name, id }) => [name, submissionFiles[id]!] as const);
   const matched =
-    gradebook && withStoredMatches(gradebook, readGradebookDecisions({ assignment, submissionFiles, graded }, gradebook, items), uploads);
+    gradebook && withStoredMatches(gradebook, readGradebookDecisions({ assignment, submissionFiles, graded }, gradebook, items), named);
   const criteria = assignment && withStoredAnswerPoints({ assignment, submissionFiles, graded }, items);
   const scores = criteria === null ? [] : scoreClass(scoreInputs, criteria, matched);
   const byName = indexBy(named, ({ name }) => [name]);
   const otherFilesByStudent = indexBy(otherFiles, ({ studentKey }) => [studentKey]);
+  const sameFile = studentsBy(named, (g) => g.contentKey);
   const sameRun = studentsBy(named, (g) => g.actionsKey);
   const sameStart = studentsBy(named, (g) => g.firstActionsKey);
   const sameAnswer = studentsBy(named, (g) => normalizeAnswer(g.answer));
@@ -85,11 +95,11 @@ export function buildGradeRows(
     .map((file, i): GradeRow => {
       const score = scores[i] ?? null;
       const { id, name, studentId, studentKey, path, late, graded: result, refusal } = file;
-      const self: Students = new Map([[file.owner, name]]);
+      const self: Students = new Map([[file.submitter, name]]);
       return {
         id,
         name,
-        author: isDifferentName(submissionFiles[id]!.student || name, result?.grade.author ?? '') ? result!.grade.author : '',
+        author: file.student !== '' && isDifferentName(file.student, file.author) ? file.author : '',
         studentId,
         path,
         sharesName: (byName.get(name)?.length ?? 0) > 1,
@@ -100,8 +110,11 @@ export function buildGradeRows(
         refusal,
         score,
         markKey: file.markKey,
+        earlierMarkKeys: file.earlierMarkKeys,
         mark: file.mark,
-        sameRun: namesExcept(sameRun(file), self, maxNames),
+        matchKey: matchKeyOf(file),
+        sameFile: namesExcept(sameFile(file), self, maxNames),
+        sameRun: namesExcept(sameRun(file), sameFile(file), maxNames),
         sameStart: namesExcept(sameStart(file), sameRun(file), maxNames),
         sameAnswer: namesExcept(sameAnswer(file), self, maxNames),
       };
@@ -112,20 +125,20 @@ export function buildGradeRows(
 const COLLATOR = new Intl.Collator(undefined, { numeric: true });
 
 interface NamedSubmission {
-  /** Identifies the submitter: `studentKey`, or the file's ID if the student is unknown. */
-  readonly owner: string | number;
+  /** `studentKey`, or the file's ID if the uploader is unknown. Unlike the owner, it differs for a copy of a classmate's file. */
+  readonly submitter: string | number;
   readonly name: string;
   readonly graded: GradedSubmission | null;
 }
 
-/** Student names, keyed by owner. */
-type Students = ReadonlyMap<NamedSubmission['owner'], string>;
+/** Student names, keyed by submitter. */
+type Students = ReadonlyMap<NamedSubmission['submitter'], string>;
 
 /** Groups submissions by `keyOf` and returns a function that lists the students in a given submission's group. */
 function studentsBy(all: readonly NamedSubmission[], keyOf: (graded: GradedSubmission) => string): (file: NamedSubmission) => Students {
   const lookup = new Map<NamedSubmission, Students>();
   for (const group of indexBy(all, ({ graded }) => (graded === null ? [] : [keyOf(graded)])).values()) {
-    const students = new Map(group.map(({ owner, name }) => [owner, name]));
+    const students = new Map(group.map(({ submitter, name }) => [submitter, name]));
     for (const file of group) lookup.set(file, students);
   }
   return (file) => lookup.get(file) ?? new Map();
@@ -135,9 +148,9 @@ function studentsBy(all: readonly NamedSubmission[], keyOf: (graded: GradedSubmi
 function namesExcept(students: Students, excluded: Students, maxNames: number): readonly string[] {
   const count = students.size - excluded.size;
   const names: string[] = [];
-  for (const [owner, name] of students) {
+  for (const [submitter, name] of students) {
     if (names.length >= Math.min(count, maxNames)) break;
-    if (!excluded.has(owner)) names.push(name);
+    if (!excluded.has(submitter)) names.push(name);
   }
   return count > maxNames ? [...names, `and ${count - maxNames} more`] : names;
 }

@@ -31,7 +31,7 @@ export function formatGradesCsv(rows: readonly GradeRow[], assignment: GradingCr
     ['goals', () => goals.length],
     ...goalHeadings.map(hasLevelGoals(assignment) ? levelColumn : timeColumn),
     ['acts', (r) => r.graded?.grade.acts],
-    ['same run as', (r) => r.sameRun.join(', ')],
+    ['same run as', (r) => [...r.sameFile, ...r.sameRun].join(', ')],
     ['same first acts as', (r) => r.sameStart.join(', ')],
     ['same answer as', (r) => r.sameAnswer.join(', ')],
     ['assignment changed', (r) => (r.graded?.altered === true ? 'yes' : '')],
