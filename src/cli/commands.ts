@@ -186,7 +186,7 @@ export const COMMANDS = {
       substep: integerOption('the substep of that step, counted from 1 (default: the whole step)'),
       ...FIGURE_OPTIONS,
       notation,
-      studentCopy: flagOption('omit private notes and the work on an assignment (the default)'),
+      answers: flagOption('include the answers in slides; slides with a question need this option or --question'),
       teacherCopy: flagOption('include private notes (html, lesson) and the work on an assignment'),
       regex: textOption(
         'R',

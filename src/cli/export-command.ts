@@ -50,8 +50,8 @@ export async function exportCommand(options: CommandOptions<'export'>): Promise<
     throw new UsageError('--branch cannot be used with html, because the page opens the run as it was saved.');
   if (format === 'lesson' && branch !== null)
     throw new UsageError('--branch cannot be used with lesson, which uses the bookmarks of the current branch.');
-  if (options.studentCopy && options.teacherCopy) throw new UsageError('--student-copy cannot be used with --teacher-copy.');
   if (format === 'slides') return (await import('./export-slides.ts')).exportSlides(options);
+  if (options.answers) throw new UsageError(`--answers cannot be used with ${format}; expected slides.`);
   if (hasFigureOptions(options) && !FIGURE_FORMATS.includes(format))
     throw new UsageError(`The figure options cannot be used with ${format}; expected one of ${FIGURE_FORMATS.join(', ')}.`);
   if ((options.stepIndex ?? options.substep) !== null && !FIGURE_FORMATS.includes(format))
@@ -128,7 +128,7 @@ function readFirstQuestion(source: TraceOperationInput): Bookmark | undefined {
   return findFirstQuestion(listPathBookmarks(run, findBranchIdOrThrow(run, source)));
 }
 
-/** By default, a figure shows `stop` or else the end of the lecture, and a space-time diagram starts at its first step. */
+/** By default, a figure shows `stop` or else the end of the lecture, and a space-time diagram starts at its first selected step. */
 async function renderRunImage(
   cursor: RunCursor,
   options: CommandOptions<'export'>,
@@ -137,10 +137,15 @@ async function renderRunImage(
   stop: Bookmark | undefined,
 ): Promise<string | Uint8Array> {
   const to = options.event ?? stop?.event ?? lecture?.end?.event ?? cursor.end;
-  const from = lecture?.stops.find(({ event }) => event < to)?.event;
+  const from = lecture?.isSelection === true ? lecture.stops.find(({ event }) => event < to)?.event : undefined;
   if (to > cursor.end) throw new UserFacingError(`--event is ${to}; expected at most ${cursor.end}, where the branch ends.`);
   cursor.to(to, (_, done, total) => reporter.report(done, total));
-  const pages = drawPages(cursor, options, from, choosePosition(cursor, options, stop ?? (lecture?.end && lecture.stops.at(-1))));
+  const pages = drawPages(
+    cursor,
+    options,
+    from,
+    choosePosition(cursor, options, stop ?? (lecture?.isSelection === true ? lecture.stops.at(-1) : undefined)),
+  );
   if (options.format === 'pdf') return (await import('./pdf.ts')).createImagesPdf(pages[0]!.title, pages);
   return options.format === 'svg' ? toSvg(pages[0]!) : toTikz(...pages);
 }

@@ -32,8 +32,13 @@ export async function exportSlides(options: CommandOptions<'export'>): Promise<E
   for (const [key, name] of Object.entries(UNSUPPORTED_OPTIONS))
     if (givenKeys.some((given) => given === key))
       throw new UsageError(`${name} cannot be used with slides, which show the steps of the lecture.`);
+  if (options.answers && options.question) throw new UsageError('--answers cannot be used with --question, which leaves the answers out.');
   const write = async (reporter: ProgressReporter): Promise<Deck> => {
     const deck = await planDeck(options);
+    if (showsAnswers(deck) && !options.answers)
+      throw new UsageError(
+        'The lecture has questions. Add --answers to include their answers, or --question to stop at the first question.',
+      );
     await writeOutput(out, [await createImagesPdf(deck.title, drawPages(deck, reporter), showsAnswers(deck))]);
     return deck;
   };

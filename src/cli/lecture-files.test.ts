@@ -4,6 +4,8 @@ import { beforeAll, expect, it, vi } from 'vitest';
 import { readLectureFile, writeLectureFile } from '../core/trace/lecture-file.ts';
 import { findEmbeddedTrace } from '../core/trace/standalone-page.ts';
 import { makeLecture, PRIVATE_NOTE } from '../features/export/job/deck-testing.ts';
+import { readTrace, writeTrace } from '../core/trace/trace-file.ts';
+import { makeMarkedLecture } from '../runtime/traces/marker-testing.ts';
 import { unwrapOrReject } from '../runtime/host/rejected-error.ts';
 import { identifyTeacherFile } from './teacher-files.ts';
 import { runCli, useTempFolder } from './testing.ts';
@@ -20,13 +22,28 @@ const countPages = (pdf: Buffer): number => pdf.toString('latin1').match(/\/Type
 beforeAll(() => writeFileSync(LECTURE, writeLectureFile(makeLecture())));
 
 it.each([
-  [[], 9, 'answer-slides', 'Includes the answer'],
+  [['--answers'], 9, 'answer-slides', 'Includes the answer'],
   [['--question'], 7, null, 'Leaves out the answer'],
 ])('export %j writes all parts as one PDF of %i slides', async (flags, count, kind, message) => {
   const { code, err } = await runCli(['export', LECTURE, '--format', 'slides', '--out', at('week.pdf'), ...flags]);
   expect([code, err]).toEqual([0, expect.stringContaining(`${count} slides from 2 parts. ${message}`)]);
   const pdf = readFileSync(at('week.pdf'));
   expect([countPages(pdf), identifyTeacherFile(pdf)]).toEqual([count, kind]);
+});
+
+it.each([[[]], [['--teacher-copy']], [['--answers', '--question']]])('export %j demands one choice about the answers', async (flags) => {
+  const { code, out, err } = await runCli(['export', LECTURE, '--format', 'slides', ...flags]);
+  expect([code, out, err]).toEqual([2, '', expect.stringMatching(/--answers.*--question/)]);
+});
+
+it('a part without any selected step keeps one branch in the student copy', async () => {
+  const branched = unwrapOrReject(readTrace(makeMarkedLecture()));
+  const { lecture: _, ...run } = branched.run;
+  const part = writeTrace({ ...run, bookmarks: [], privateNotes: '' }, branched.digests);
+  writeFileSync(at('plain.json'), writeLectureFile({ title: 'Week', parts: [part] }));
+  const { out } = await runCli(['export', at('plain.json'), '--format', 'html']);
+  const [copy] = unwrapOrReject(readLectureFile(findEmbeddedTrace(out), 'The page')).parts;
+  expect([run.branches.length, unwrapOrReject(readTrace(copy!)).run.branches.length]).toEqual([2, 1]);
 });
 
 it.each([

@@ -52,6 +52,7 @@ beforeAll(() => {
 });
 
 async function exportFile(name: string, format: string, ...flags: string[]): Promise<{ markers: string[]; namesOmission: boolean }> {
+  if (format === 'slides') flags.push('--answers');
   const { code, err } = await runCli(['export', at(`course/${name}`), '--format', format, '--out', at(format), ...flags]);
   expect(code, err).toBe(0);
   return { markers: findMarkers(readFileSync(at(format))), namesOmission: err.includes('Use --teacher-copy') };
@@ -114,12 +115,6 @@ it('the teacher copy of a lesson keeps its comments', async () => {
 it('refuses to open a web page at an event after the end of its run', async () => {
   const { code, err } = await runCli(['export', at('course/lecture.synod.json'), '--format', 'html', '--event', '999999']);
   expect([code, err]).toEqual([3, expect.stringContaining('--event is 999999; expected at most')]);
-});
-
-it('accepts --student-copy, but not together with --teacher-copy', async () => {
-  expect((await exportFile('lecture.synod.json', 'lesson', '--student-copy')).markers).toEqual([]);
-  const both = await runCli(['export', at('course/lecture.synod.json'), '--format', 'lesson', '--student-copy', '--teacher-copy']);
-  expect(both).toMatchObject({ code: 2, out: '' });
 });
 
 it('a site has nothing private, also in the web pages of its material', async () => {

@@ -11,18 +11,19 @@ import type { TraceOperationInput } from '../runtime/traces/trace-operations.ts'
 const LECTURE_END_VERSION = 8;
 
 /** A copy ends with the lecture, unless the trace is already a student copy, for which the teacher may have chosen the rest of the run. */
-function extentOf(trace: string): CopyExtent {
+function extentOf(trace: string, isPart: boolean): CopyExtent {
   const { lecture, lectureEnd } = readTraceOrThrow({ name: 'The run', text: trace }).run;
   const [header] = parseJsonLines(trace);
   const version = header!['version'] as number;
   const hasSelectionWithoutEnd = version >= LECTURE_END_VERSION && lecture !== undefined && lectureEnd === undefined;
-  return hasSelectionWithoutEnd && listPrivateContent(trace, 'run').length === 0 ? 'run' : 'lecture';
+  return hasSelectionWithoutEnd && listPrivateContent(trace, 'run').length === 0 ? 'run' : isPart ? 'part' : 'lecture';
 }
 
-export const copyForStudents = (trace: string): Promise<string> => makeStudentCopy(trace, extentOf(trace));
+export const copyForStudents = (trace: string, isPart = false): Promise<string> => makeStudentCopy(trace, extentOf(trace, isPart));
 
 /** Lists what `copyForStudents` leaves out. */
-export const listOmittedContent = (trace: string): readonly PrivateContent[] => listPrivateContent(trace, extentOf(trace));
+export const listOmittedContent = (trace: string, isPart = false): readonly PrivateContent[] =>
+  listPrivateContent(trace, extentOf(trace, isPart));
 
 /** For a format that shows all events of the run, and therefore has no student copy. */
 export function rejectAssignmentWork({ name, text }: TraceOperationInput, format: string): void {

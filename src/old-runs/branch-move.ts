@@ -57,14 +57,14 @@ export class BranchMove {
     this.forkEvent = moment.event;
     const scripted = old.parent === null ? (run.header.scripted ?? 0) : 0;
     const bookmarks = run.bookmarks.filter((b) => b.branch === old.id);
-    const lectureEnds = run.lectureEnd?.branch === old.id ? [run.lectureEnd] : [];
+    const lectureEnds = run.lectureEnd?.branch === old.id ? [run.lectureEnd.event ?? []].flat() : [];
     // Within one event, the inputs come last.
     this.scheduledActions = [
       ...[...new Set(bookmarks.map(({ event }) => event))].map((event) => ({
         event,
         act: () => this.moveBookmarks(bookmarks.filter((b) => b.event === event)),
       })),
-      ...lectureEnds.map(({ event }) => ({ event, act: () => this.endLecture() })),
+      ...lectureEnds.map((event) => ({ event, act: () => this.endLecture() })),
       ...run.branches.filter((b) => b.parent === old.id).map((b) => ({ event: b.forkEvent, act: () => this.fork(b.id) })),
       ...(run.journal.get(old.id) ?? []).map((e, i) => ({ event: e.event, act: () => this.input(e, i < scripted) })),
     ].sort((a, b) => a.event - b.event);

@@ -67,9 +67,9 @@ function* moveBranches(run: Run, header: RunHeader): Generator<{ readonly branch
   }
 }
 
-function assembleFile({ lectureEnd: _, ...run }: Run, branches: readonly BranchMove[]): TraceFile {
+function assembleFile({ lectureEnd: formerEnd, ...run }: Run, branches: readonly BranchMove[]): TraceFile {
   const orphaned = branches.flatMap((b) => b.orphanedBookmarks);
-  const [lectureEnd] = branches.flatMap((b) => b.lectureEnd ?? []);
+  const lectureEnd = branches.flatMap((b) => b.lectureEnd ?? [])[0] ?? (formerEnd && { branch: formerEnd.branch });
   return {
     run: {
       ...run,

@@ -67,7 +67,7 @@ export async function prepareMaterial(path: string, text: string, reporter: Prog
     return typeof material === 'string' ? material : { ...material, challenges: [...material.challenges, challenge] };
   }
   if (kind === 'trace' || kind === 'scenario' || (kind === null && !/\.txt$/i.test(path) && mayBeRun(text))) {
-    const material = await prepareTrace(path, (await toTrace(path, text, reporter)).trace, reporter, !isTraceText(text));
+    const material = await prepareTrace(path, (await toTrace(path, text, reporter)).trace, reporter, { isNew: !isTraceText(text) });
     return typeof material === 'string' || isTraceText(text) ? material : { ...material, runTexts: [text] };
   }
   return kind === null ? 'it is not a run, a lesson or an assignment.' : `it ${describeFileKind(kind)}.`;
@@ -85,7 +85,7 @@ async function prepareLecture(path: string, text: string, reporter: ProgressRepo
   const { title, parts: traces } = unwrapOrReject(readLectureFile(text, path));
   const parts: Material[] = [];
   for (const [index, trace] of traces.entries()) {
-    const part = await prepareTrace(`${path}, part ${index + 1}`, trace, reporter);
+    const part = await prepareTrace(`${path}, part ${index + 1}`, trace, reporter, { isPart: true });
     if (typeof part === 'string' || part.item.kind === 'Assignment')
       return `its part ${index + 1} is an assignment. Remove that part, and publish the file from Make an assignment instead.`;
     parts.push(part);
@@ -145,11 +145,16 @@ async function challengeToTrace(path: string, assignment: GradableAssignment, re
 }
 
 /** A trace that was just recorded needs no replay to verify it. */
-async function prepareTrace(name: string, complete: string, reporter: ProgressReporter, isNew = false): Promise<Material | string> {
+async function prepareTrace(
+  name: string,
+  complete: string,
+  reporter: ProgressReporter,
+  { isNew = false, isPart = false } = {},
+): Promise<Material | string> {
   const original = readTraceOrThrow({ name, text: complete }); // Only a valid trace has a student copy.
   if (original.run.header.student !== undefined || listOmittedContent(complete).includes('work'))
     return 'it contains work on an assignment. Publish the file from Teach > Homework > Make an assignment instead.';
-  const text = await copyForStudents(complete);
+  const text = await copyForStudents(complete, isPart);
   const file = readTraceOrThrow({ name, text });
   const { title, author, notes, branches } = file.run;
   const assignment = findAssignmentInTrace(file);
@@ -184,7 +189,7 @@ async function readContent({ files, event, teacherCopy }: CommandOptions<'export
     if (event !== null)
       throw new UserFacingError(`${name} is a lecture with parts, whose page opens at its first step. Leave out --event.`);
     const traces = lecture.parts.map((part) => part.text);
-    return { title: lecture.title, trace: writeLectureFile({ title: lecture.title, parts: await copyForPage(traces, teacherCopy) }) };
+    return { title: lecture.title, trace: writeLectureFile({ title: lecture.title, parts: await copyForPage(traces, teacherCopy, true) }) };
   }
   if (kind === 'lesson') {
     const { item: lesson, engine } = await prepareLesson(name, text);
@@ -201,7 +206,7 @@ async function readContent({ files, event, teacherCopy }: CommandOptions<'export
     kind === 'challenge'
       ? await challengeToTrace(name, await loadChallenge(name, text), reporter)
       : (await toTrace(name, text, reporter)).trace;
-  const copy = (await copyForPage([trace], teacherCopy))[0]!;
+  const copy = (await copyForPage([trace], teacherCopy, false))[0]!;
   const { title, branches, current } = readTraceOrThrow({ name, text: copy }).run;
   const { tip } = branches.find(({ id }) => id === current)!;
   if (event !== null && event > tip) throw new UserFacingError(`--event is ${event}; expected at most ${tip}, where the page’s run ends.`);
@@ -209,11 +214,11 @@ async function readContent({ files, event, teacherCopy }: CommandOptions<'export
 }
 
 /** Warns once if the copies omit anything. */
-async function copyForPage(traces: readonly string[], isTeacherCopy: boolean): Promise<string[]> {
+async function copyForPage(traces: readonly string[], isTeacherCopy: boolean, areParts: boolean): Promise<string[]> {
   if (isTeacherCopy) return traces.map(withOptionNotation);
-  if (traces.some((trace) => listOmittedContent(trace).length > 0))
+  if (traces.some((trace) => listOmittedContent(trace, areParts).length > 0))
     printStderr(
       'The page omits private notes, deselected steps, actions outside its lecture and work on an assignment. Use --teacher-copy to include them.',
     );
-  return (await Promise.all(traces.map(copyForStudents))).map(withOptionNotation);
+  return (await Promise.all(traces.map((trace) => copyForStudents(trace, areParts)))).map(withOptionNotation);
 }

@@ -58,7 +58,7 @@ async function inspectWebPage(path: string, media: PreparedMedia, reporter: Prog
   // Students get the page's own traces, not their student copies.
   const traces = material.parts === undefined ? [text] : unwrapOrReject(readLectureFile(text, path)).parts;
   const embedded = material.item.kind === 'Run' ? { ...material, runTexts: traces } : material;
-  const privateReason = traces.every((trace) => listOmittedContent(trace).length === 0)
+  const privateReason = traces.every((trace) => listOmittedContent(trace, material.parts !== undefined).length === 0)
     ? null
     : 'it contains private notes or actions outside its lecture. List the saved run instead, or export a student copy.';
   return { ...media, embedded, privateReason };

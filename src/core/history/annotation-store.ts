@@ -1,7 +1,7 @@
 import { ok, errorResult, type Result, type EventNumber, type Micros } from '../../base/index.ts';
 import {
   type LectureContent,
-  type BranchPoint,
+  type LectureEnd,
   type BookmarkLocation,
   compareBookmarkPositions,
   bookmarkKeyOf,
@@ -30,7 +30,7 @@ export class AnnotationStore {
   submittedCode: string;
   notation: string;
   lecture: LectureContent | undefined;
-  lectureEnd: BranchPoint | undefined;
+  lectureEnd: LectureEnd | undefined;
   readonly introduction: Introduction | undefined;
   private readonly timedBookmarks = new Map<string, BookmarkWithTime>();
   /** Bookmarks whose event has not been executed yet, by branch and event. */

@@ -16,7 +16,12 @@ const RUN: LectureRun = {
 };
 
 it.each([1, 2, 3])('finds the lecture of a file without a stored end from branch %i', (current) => {
-  expect(findLecture({ ...RUN, current })).toEqual({ branch: 1, stops: RUN.bookmarks.slice(0, 2), end: { branch: 1, event: 30 } });
+  expect(findLecture({ ...RUN, current })).toEqual({
+    branch: 1,
+    stops: RUN.bookmarks.slice(0, 2),
+    isSelection: true,
+    end: { branch: 1, event: 30 },
+  });
 });
 
 it('follows the stored end if two branches have selected steps, and otherwise the current branch', () => {
@@ -30,7 +35,7 @@ it('survives the removal of the branch that it ended on', () => {
 });
 
 it('is the current branch while no step is selected', () => {
-  expect(findLecture({ ...RUN, bookmarks: [], current: 3 })).toEqual({ branch: 3, stops: [], end: undefined });
+  expect(findLecture({ ...RUN, bookmarks: [], current: 3 })).toEqual({ branch: 3, stops: [], isSelection: false, end: undefined });
 });
 
 it('starts a run at its first selected step, or else where its scenario opens, or else at its first step', () => {
@@ -45,4 +50,11 @@ it('does not start at an opening that the branch never reaches, or that lies aft
   const scenario = { branches: RUN.branches, current: 1, bookmarks: [], introduction: { event: 15 } };
   expect(findRunStart({ ...scenario, current: 3 })).toEqual({ branch: 1, event: 0 });
   expect(findRunStart({ ...scenario, bookmarks: [stop(1, 10)] })).toEqual(stop(1, 10));
+});
+
+it('keeps a lecture without a selection on its stored branch, up to its stored end', () => {
+  const { lecture: _, ...edited } = { ...RUN, current: 2 };
+  const stored = findLecture({ ...edited, lectureEnd: { branch: 1, event: 20 } });
+  expect(stored).toEqual({ branch: 1, stops: [RUN.bookmarks[0]], isSelection: false, end: { branch: 1, event: 20 } });
+  expect(findLecture({ ...edited, bookmarks: [], lectureEnd: { branch: 3 } })).toMatchObject({ branch: 3, end: undefined });
 });

@@ -6,6 +6,7 @@ import {
   type BookmarkLocation,
   type BranchPoint,
   type Introduction,
+  type LectureEnd,
   type RunAnnotations,
 } from './run-annotations.ts';
 import type { RunBranch } from './run.ts';
@@ -45,36 +46,69 @@ export interface Lecture<B extends Bookmark = Bookmark> {
   readonly branch: number;
   /** The selected steps, in order. */
   readonly stops: readonly B[];
-  /** The last stop, if the teacher has made a selection. Otherwise the lecture has all steps of its branch. */
+  /** Whether the lecture runs from its first stop to its last. Otherwise its stops only annotate the steps of its branch. */
+  readonly isSelection: boolean;
+  /** The last stop of a selection, or else the stored end. Without either, the lecture has all steps of its branch. */
   readonly end: BranchPoint | undefined;
 }
 
+export const listStops = <B extends Bookmark>(run: Pick<LectureRun<B>, 'bookmarks' | 'branches'>, branch: number): B[] =>
+  listPathBookmarks(run, branch).filter(({ skipped }) => !skipped);
+
+export const isOnBranchPath = (branches: readonly BranchLink[], id: number, { branch, event }: BranchPoint): boolean =>
+  event <= (branchPathOf(branches, id).get(branch) ?? -1);
+
+/** An end on a deleted branch does not count. It stays in the run, because Undo can restore that branch. */
+export const findStoredEnd = ({ lectureEnd, branches }: Pick<LectureRun, 'lectureEnd' | 'branches'>): LectureEnd | undefined =>
+  branches.some(({ id }) => id === lectureEnd?.branch) ? lectureEnd : undefined;
+
+/** A plain run has no lecture of its own. Whatever presents it follows its current branch. */
+export const isPlainRun = ({ stops, end }: Lecture): boolean => stops.length === 0 && end === undefined;
+
 /**
- * The lecture is the longest sequence of selected steps that includes those before the stored end. Files before trace version 8 store no
- * end, so their current branch takes its place.
+ * A selection is the longest sequence of selected steps that includes those before the stored end. Any other lecture is the stored branch.
+ * If nothing is stored, as in older files, the current branch takes its place.
  */
 export function findLecture<B extends Bookmark>(run: LectureRun<B>): Lecture<B> {
-  const stopsOf = (id: number): B[] => listPathBookmarks(run, id).filter(({ skipped }) => !skipped);
-  const anchor = run.lectureEnd ?? { branch: run.current, event: Infinity };
-  const anchorStops = stopsOf(anchor.branch);
-  const required = anchorStops.filter(({ event }) => event <= anchor.event);
-  const stops = [...new Set(run.bookmarks.map(({ branch }) => branch))]
-    .map(stopsOf)
+  const stored = findStoredEnd(run);
+  const { branch, event = Infinity } = stored ?? { branch: run.current };
+  const required = listStops(run, branch).filter((stop) => stop.event <= event);
+  const stops = [...new Set([branch, ...run.bookmarks.map((bookmark) => bookmark.branch)])]
+    .map((id) => listStops(run, id))
     .filter((candidate) => required.every((stop, i) => candidate[i] === stop))
-    .reduce((longest, candidate) => (candidate.length > longest.length ? candidate : longest), anchorStops);
+    .reduce((longest, candidate) => (candidate.length > longest.length ? candidate : longest));
   const last = stops.at(-1);
-  if (last === undefined) return { branch: run.current, stops, end: undefined };
-  if (run.lecture !== undefined) return { branch: last.branch, stops, end: { branch: last.branch, event: last.event } };
-  return { branch: stopsOf(run.current).includes(last) ? run.current : last.branch, stops, end: undefined };
+  if (last !== undefined && run.lecture !== undefined)
+    return { branch: last.branch, stops, isSelection: true, end: { branch: last.branch, event: last.event } };
+  if (stored !== undefined) return { branch, stops: required, isSelection: false, end: event === Infinity ? undefined : { branch, event } };
+  return { branch: last === undefined || required.includes(last) ? branch : last.branch, stops, isSelection: false, end: undefined };
 }
 
 /** Returns where a run is presented from: its first selected step, or else where its scenario opens, or else its first step. */
 export function findRunStart(run: LectureRun): BookmarkLocation {
-  const { branch, stops, end } = findLecture(run);
-  if (end !== undefined) return stops[0]!;
+  const { branch, stops, isSelection } = findLecture(run);
+  if (isSelection) return stops[0]!;
   const opening = findScenarioOpening(run, branch);
   // Without a selection, bookmarks only annotate steps. The start must not skip one of them.
   return stops[0] !== undefined && stops[0].event < opening.event ? stops[0] : opening;
+}
+
+/** Sorts before the substeps of an event, which count from 1. */
+export const OPENING_SUBSTEP = 0;
+
+/**
+ * Returns a stop for the scenario's caption, if the page shows that caption at the start of the lecture. An export treats it like a
+ * bookmark. `caption` is in the current notation.
+ */
+export function findOpeningStop(
+  run: LectureRun,
+  caption: Pick<Introduction, 'description'> & Pick<RunAnnotations, 'title'>,
+): Bookmark | undefined {
+  const { stops, isSelection } = findLecture(run);
+  const { branch, event } = findRunStart(run);
+  const startsWithStop = isSelection || (stops[0] !== undefined && compareBookmarkPositions(stops[0], { event }) <= 0);
+  if (startsWithStop || event !== run.introduction?.event || caption.description === '') return undefined;
+  return { branch, event, substep: OPENING_SUBSTEP, title: caption.title, explanation: caption.description, text: '' };
 }
 
 /** Returns the first step if the run has no scenario, or if `branch` leaves the scenario before it opens. */

@@ -45,6 +45,8 @@ export function* restoreTimeline(
   }
   t.switchWhileRestoring(run.current);
   placeBookmarks(t);
+  // A new branch could get the ID of the lecture's deleted branch.
+  if (t.branches.get(run.lectureEnd?.branch ?? root.id) === undefined) t.annotations.lectureEnd = undefined;
   return ok(t);
 }
 

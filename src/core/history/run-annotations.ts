@@ -42,6 +42,15 @@ export interface Bookmark {
 /** The state after `event` events of a branch. */
 export type BranchPoint = Pick<Bookmark, 'branch' | 'event'>;
 
+/**
+ * Ties a lecture to a branch, whichever branch is current. While the lecture is a draft, it has no `event`, and grows with that branch.
+ * The event is stored once the lecture is presented, shared or made a part. From then on, an action on that branch forks.
+ */
+export interface LectureEnd {
+  readonly branch: number;
+  readonly event?: EventNumber;
+}
+
 export type BookmarkLocation = Pick<Bookmark, 'branch' | 'event' | 'step' | 'substep'>;
 
 /** Orders the bookmarks of one branch path. */
@@ -89,8 +98,8 @@ export interface RunAnnotations {
   readonly bookmarks: readonly Bookmark[];
   /** Set once the teacher has selected steps. The run then opens at its first bookmark. Without it, a lecture shows all steps. */
   readonly lecture?: LectureContent;
-  /** The last selected step. It ties the lecture to a branch, whichever branch is current. Read it with `findLecture`. */
-  readonly lectureEnd?: BranchPoint | undefined;
+  /** Read it with `findLecture`. */
+  readonly lectureEnd?: LectureEnd | undefined;
   /** The notation in which the run is displayed, in the syntax of `parseNotation`. */
   readonly notation?: string;
   readonly introduction?: Introduction | undefined;

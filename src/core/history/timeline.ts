@@ -206,8 +206,8 @@ export class Timeline {
   }
 
   /**
-   * Records inputs from the displayed event on, as one action or `joined` to the previous one. Forks if the branch has later events or
-   * pending inputs, except that the pending inputs of the user's last script are replaced.
+   * Records inputs from the displayed event on, as one action or `joined` to the previous one. Forks if the branch has later events, pending
+   * inputs or the stored end of a lecture. Only the pending inputs of the user's last script are replaced.
    */
   record(inputs: readonly InputJournalEntry[], joined = false): Result<JournaledAction> {
     const { input } = inputs[0]!;
@@ -215,7 +215,7 @@ export class Timeline {
     if (rejection !== null) return errorResult(rejection);
     const pending = pendingInputs(this.current);
     const isReplaceable = pending.length <= this.userInputCountOf(this.current) && pending.every(({ script }) => script !== undefined);
-    const forked = !this.atTip || !isReplaceable;
+    const forked = !this.atTip || !isReplaceable || this.hasLectureEnd;
     if (forked) {
       const forkResult = this.fork(this.pastMoment ?? this.live.clone(), this.nameOf(input, false));
       if (!forkResult.ok) return forkResult;
@@ -225,6 +225,12 @@ export class Timeline {
     const entries = inputs.map((entry, i): InputJournalEntry => (joined || i > 0 ? { ...entry, joined: true } : entry));
     this.current.journal.push(...entries);
     return ok({ entries, branch: this.current, forked, replacedFrom: forked ? null : (pending[0]?.event ?? null) });
+  }
+
+  /** Whether the current branch has the stored end of a lecture, and therefore takes no further input. */
+  get hasLectureEnd(): boolean {
+    const { lectureEnd } = this.annotations;
+    return lectureEnd?.branch === this.current.id && lectureEnd.event !== undefined;
   }
 
   get userInputCount(): number {
@@ -379,7 +385,8 @@ export class Timeline {
     const left = this.current;
     left.end = this.live;
     if (this.isRestoring) return;
-    if (isEmptyBranch(left) && this.branches.subtree(left).length === 1) this.deleteBranch(left);
+    const isUnused = this.branches.subtree(left).length === 1 && this.annotations.lectureEnd?.branch !== left.id;
+    if (isEmptyBranch(left) && isUnused) this.deleteBranch(left);
     else this.options.persist?.(this, 'leaving');
   }
 

@@ -1,6 +1,6 @@
 // Makes the copy of a run that students receive. It edits the lines of the trace, so the copy keeps its engine, version and digests.
 import { assert, sameJson, type EventNumber } from '../../base/index.ts';
-import { branchPathOf, findLecture, listPathBookmarks, type LectureRun } from '../history/lecture.ts';
+import { branchPathOf, findLecture, listStops, type LectureRun } from '../history/lecture.ts';
 import type { Bookmark, RunAnnotations } from '../history/run-annotations.ts';
 import type { RunBranch } from '../history/run.ts';
 import { parseAssignment, printAssignment } from './assignment.ts';
@@ -13,8 +13,9 @@ export type PrivateContent = 'notes' | 'deselected' | 'later' | 'branches' | 'wo
 /**
  * What a student copy keeps: the lecture up to its end, the current branch and those with a selected step, or every branch. Only `work`,
  * which is otherwise like `run`, keeps the work on an assignment. `stored` is `lecture` if the trace stores the end of its lecture, or else `run`.
+ * `part` is like `lecture`, but keeps one branch even of a run that does not say that it is a lecture.
  */
-export type CopyExtent = 'lecture' | 'branch' | 'run' | 'work' | 'stored';
+export type CopyExtent = 'lecture' | 'part' | 'branch' | 'run' | 'work' | 'stored';
 
 interface HeaderLine extends Omit<RunAnnotations, 'bookmarks'> {
   readonly type?: undefined;
@@ -44,7 +45,8 @@ const holdsAssignment = ({ text }: Bookmark): boolean => parseAssignment(text) !
 /** A bookmark's text is a private note, unless it holds an assignment. */
 export const hasPrivateNote = (bookmark: Bookmark): boolean => bookmark.text !== '' && !holdsAssignment(bookmark);
 
-const mayHavePrivateContent = (trace: string): boolean => /"(bookmark|privateNotes|student|submittedCode)"/.test(trace);
+const mayHavePrivateContent = (trace: string, extent?: CopyExtent): boolean =>
+  extent === 'part' || /"(bookmark|lectureEnd|privateNotes|student|submittedCode)"/.test(trace);
 
 /** A trace that stores no end of its lecture keeps every branch, because it may be a student copy that includes the rest of the run. */
 const resolveExtent = (extent: CopyExtent, lines: readonly TraceLine[]): CopyExtent =>
@@ -75,36 +77,41 @@ function hasWork({ student, author, notes, submittedCode, bookmarks, branches }:
 
 /** Returns an empty list if the student copy has all inputs and texts of the run. */
 export function listPrivateContent(trace: string, requestedExtent: CopyExtent = 'stored'): PrivateContent[] {
-  if (!mayHavePrivateContent(trace)) return [];
+  if (!mayHavePrivateContent(trace, requestedExtent)) return [];
   const lines = parseLines(trace);
   const extent = resolveExtent(requestedExtent, lines);
   const { privateNotes = '', bookmarks } = outlineOf(lines);
-  const kept = extent === 'lecture' ? endWithLecture(lines) : lines;
+  const kept = endWithLecture(lines, extent);
   const countInputs = (counted: readonly TraceLine[]): number => counted.filter(({ type }) => type === 'input').length;
   return [
     ...(privateNotes !== '' || bookmarks.some(hasPrivateNote) ? (['notes'] as const) : []),
     ...(bookmarks.some(({ skipped }) => skipped) ? (['deselected'] as const) : []),
     ...(countInputs(kept) < countInputs(lines) ? (['later'] as const) : []),
-    ...(!keepsBranches(extent) && findAbandonedBranches(outlineOf(kept)).size > 0 ? (['branches'] as const) : []),
+    ...(findAbandonedBranches(outlineOf(kept), extent).size > 0 ? (['branches'] as const) : []),
     ...(extent !== 'work' && hasWork(outlineOf(lines)) ? (['work'] as const) : []),
   ];
 }
 
-const keepsBranches = (extent: CopyExtent): boolean => extent === 'run' || extent === 'work';
+const endsWithLecture = (run: LectureRun, extent: CopyExtent): boolean =>
+  (extent === 'lecture' || extent === 'part') && !run.bookmarks.some(holdsAssignment);
+
+/** Whether the copy has nothing but the lecture's branch. An edited run of an older file also keeps the other branches that have steps. */
+const keepsOneBranch = (run: LectureRun, extent: CopyExtent): boolean =>
+  endsWithLecture(run, extent) && (extent === 'part' || run.lectureEnd !== undefined || findLecture(run).isSelection);
 
 /**
  * Removes the private notes, the deselected bookmarks and everything beyond the extent from a valid trace. An assignment becomes the
  * unstarted assignment. Undoing the renaming of a variant needs the engine, so a trace that may be a variant goes through `makeStudentCopy`.
  */
 export function toStudentTrace(trace: string, requestedExtent: CopyExtent = 'stored'): string {
-  if (!mayHavePrivateContent(trace)) return trace;
+  if (!mayHavePrivateContent(trace, requestedExtent)) return trace;
   const original = parseLines(trace);
   const extent = resolveExtent(requestedExtent, original);
   if (extent !== 'work' && hasWork(outlineOf(original))) return printLines(withoutWork(original));
-  let lines = (extent === 'lecture' ? endWithLecture(original) : original).flatMap(toStudentLines);
+  let lines = endWithLecture(original, extent).flatMap(toStudentLines);
   if (extent !== 'work') lines = withoutStudent(lines);
-  if (!keepsBranches(extent)) lines = withoutBranches(lines, findAbandonedBranches(outlineOf(lines)));
-  const copy = withUpdatedCounts(lines, original);
+  lines = withoutBranches(lines, findAbandonedBranches(outlineOf(lines), extent));
+  const copy = withUpdatedCounts(withEndOfCopy(lines, extent), original);
   return sameJson(copy, original) ? trace : printLines(copy);
 }
 
@@ -113,7 +120,7 @@ export function toBranchTrace(trace: string): string {
   const original = parseLines(trace);
   const outline = outlineOf(original);
   const { lecture: _lecture, lectureEnd: _lectureEnd, ...header } = original[0] as HeaderLine;
-  const stops = listPathBookmarks(outline, outline.current).filter(({ skipped }) => !skipped);
+  const stops = listStops(outline, outline.current);
   const lines = [header, ...original.slice(1).filter((line) => line.type !== 'bookmark' || stops.includes(line))];
   return printLines(withUpdatedCounts(withoutBranches(lines, findUnneededBranches(outlineOf(lines))), original));
 }
@@ -171,16 +178,16 @@ function withUpdatedCounts(lines: readonly TraceLine[], original: readonly Trace
   });
 }
 
-/** Makes the lecture's branch current. With a selection, ends that branch at the last step, and drops the bookmarks of other branches. */
-function endWithLecture(lines: readonly TraceLine[]): readonly TraceLine[] {
+/** Makes the lecture's branch current, cuts it at the lecture's end, and drops the bookmarks of other branches. */
+function endWithLecture(lines: readonly TraceLine[], extent: CopyExtent): readonly TraceLine[] {
   const outline = outlineOf(lines);
-  if (outline.bookmarks.some(holdsAssignment)) return lines;
+  if (!endsWithLecture(outline, extent)) return lines;
   const { branch, stops, end } = findLecture(outline);
+  const keepsOtherStops = !keepsOneBranch(outline, extent);
   return lines.flatMap((line): TraceLine[] => {
     if (line.type === 'end') return [{ ...line, current: branch }];
-    if (end === undefined) return [line];
-    if (line.type === 'bookmark') return stops.includes(line) ? [line] : [];
-    if (branchIdOf(line) !== branch) return [line];
+    if (line.type === 'bookmark') return keepsOtherStops || stops.includes(line) ? [line] : [];
+    if (end === undefined || branchIdOf(line) !== branch) return [line];
     return line.type === 'branch' ? [{ ...line, tip: end.event }] : 'event' in line && precedes(line, end.event) ? [line] : [];
   });
 }
@@ -188,11 +195,21 @@ function endWithLecture(lines: readonly TraceLine[]): readonly TraceLine[] {
 /** An input belongs to the event that follows it, and a digest to the event before it. */
 const precedes = ({ type, event }: EventLine, end: EventNumber): boolean => (type === 'input' ? event < end : event <= end);
 
-/** The copy stores no end of the lecture, so that nothing is cut from it again when it is published. */
+/**
+ * A copy with the rest of the run stores no end, so that nothing is cut from it when it is published. A selection needs none, because its
+ * last step is its end. Merging branches may have changed the ID of the lecture's branch, which is the current one.
+ */
+function withEndOfCopy(lines: readonly TraceLine[], extent: CopyExtent): TraceLine[] {
+  const outline = outlineOf(lines);
+  const { lectureEnd, ...header } = lines[0] as HeaderLine;
+  const keepsEnd = lectureEnd !== undefined && endsWithLecture(outline, extent) && !findLecture(outline).isSelection;
+  return [keepsEnd ? { ...(lines[0] as HeaderLine), lectureEnd: { ...lectureEnd, branch: outline.current } } : header, ...lines.slice(1)];
+}
+
 function toStudentLines(line: TraceLine): TraceLine[] {
   if (line.type === 'bookmark') return line.skipped ? [] : [hasPrivateNote(line) ? { ...line, text: '' } : line];
   if (line.type !== undefined) return [line];
-  const { privateNotes: _privateNotes, lectureEnd: _lectureEnd, ...header } = line;
+  const { privateNotes: _privateNotes, ...header } = line;
   return [header];
 }
 
@@ -200,10 +217,11 @@ function toStudentLines(line: TraceLine): TraceLine[] {
 const printLines = (lines: readonly TraceLine[]): string =>
   lines.map((line) => `${JSON.stringify(line).replaceAll('\ufffd', '\\ufffd')}\n`).join('');
 
-/** Only a lecture has abandoned branches. A run without bookmarks or with an assignment is no lecture. */
-function findAbandonedBranches(run: LectureRun): ReadonlyMap<number, number | null> {
+/** Only a lecture has abandoned branches. A plain run and an assignment keep theirs. */
+function findAbandonedBranches(run: LectureRun, extent: CopyExtent): ReadonlyMap<number, number | null> {
   const bookmarks = run.bookmarks.filter(({ skipped }) => !skipped);
-  return bookmarks.length === 0 || bookmarks.some(holdsAssignment) ? new Map() : findUnneededBranches({ ...run, bookmarks });
+  const isLecture = keepsOneBranch(run, extent) || (bookmarks.length > 0 && !bookmarks.some(holdsAssignment));
+  return isLecture && extent !== 'run' && extent !== 'work' ? findUnneededBranches({ ...run, bookmarks }) : new Map();
 }
 
 /**

@@ -1,4 +1,4 @@
-// The file of a lecture with several parts: a title, and a run file for each part. docs/reference/lectures.md describes the format.
+// The file of a lecture with several parts: a title, and a run file for each part. docs/reference/files.md describes the format.
 import * as v from 'valibot';
 import { errorResult, ok, type Result } from '../../base/index.ts';
 import { ANNOTATION_LIMITS } from '../history/run-annotations.ts';

@@ -194,7 +194,7 @@ export const bookmarkSchema = v.strictObject({
   skipped: v.exactOptional(v.literal(true)),
 });
 export const lectureSchema = v.picklist(LECTURE_CONTENTS);
-export const lectureEndSchema = v.pick(bookmarkSchema, ['branch', 'event']);
+export const lectureEndSchema = v.strictObject({ branch: bookmarkSchema.entries.branch, event: v.exactOptional(event) });
 export const notationSchema = v.pipe(
   singleLineText(400),
   v.check((line) => parseNotation(line).ok, 'expected a notation, such as names=S1 ballots=2.5'),

@@ -265,6 +265,7 @@ const requestSchema = v.variant('type', [
   withFields('lecture', { lecture: lectureSchema, bookmarks: v.optional(v.array(bookmarkSchema)) }),
   // Makes the selected steps of the current branch the lecture.
   withoutFields('move-lecture'),
+  withFields('store-lecture-end', { session: v.string() }),
   // Adds a bookmark, or replaces the bookmark at that step.
   withFields('put-bookmark', { bookmark: bookmarkSchema }),
   withFields('remove-bookmark', { ...v.pick(bookmarkSchema, ['step', 'substep']).entries, branch, event: eventNumberSchema }),

@@ -5,7 +5,7 @@ import { LAST_STEP_INDEX } from '../../core/view/board/step.ts';
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
-const substep = v.optional(v.pipe(count, v.minValue(1), v.maxValue(MAX_SUBSTEPS)));
+const substep = v.optional(v.pipe(count, v.maxValue(MAX_SUBSTEPS)));
 
 export const stepPositionSchema = v.object({ event: count, index: v.pipe(count, v.maxValue(LAST_STEP_INDEX)), substep });
 

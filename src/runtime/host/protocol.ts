@@ -1,7 +1,7 @@
 // Messages between the page and the engine worker. Every request gets exactly one reply with its ID, carrying a value or an error. The page
 // imports only the types in this file from the worker. The requests are declared in check-request.ts.
 import type { EventNumber, Micros, NodeId, Slot } from '../../base/units.ts';
-import type { Bookmark, BranchPoint, LectureContent } from '../../core/history/run-annotations.ts';
+import type { Bookmark, LectureContent, LectureEnd } from '../../core/history/run-annotations.ts';
 import type { Repair } from '../../core/scripts/user-faults.ts';
 import type { ScriptPreparation } from '../../core/scripts/plan-script.ts';
 import type { TrendSeries } from '../../core/metrics/trend.ts';
@@ -270,7 +270,7 @@ export interface RunViewModel {
   readonly privateNotes?: string;
   readonly submittedCode?: string;
   readonly lecture?: LectureContent;
-  readonly lectureEnd?: BranchPoint;
+  readonly lectureEnd?: LectureEnd;
   /** Where the run's scenario opens. */
   readonly introduction?: { readonly event: EventNumber };
   /** The `try` lines of the run's scenario. Never empty. */

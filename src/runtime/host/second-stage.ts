@@ -1,6 +1,7 @@
 // The part of the engine worker that the first steps do not need. Importing it registers the remaining protocols and request handlers.
 import '../../protocols/register/current-engine.ts';
 import { actionHandlers } from './actions/action-handlers.ts';
+import { lectureHandlers } from './actions/lecture-handlers.ts';
 import { addSecondStageHandlers } from './host.ts';
 import { storageHandlers } from './persistence/storage-handlers.ts';
 import { advanceHandlers } from './playback/advance-handlers.ts';
@@ -13,6 +14,7 @@ export { timelineFromTrace } from './runs/replay-trace.ts';
 
 addSecondStageHandlers({
   ...actionHandlers,
+  ...lectureHandlers,
   ...advanceHandlers,
   ...openHandlers,
   ...identifyHandlers,

@@ -36,10 +36,14 @@ export interface SharedExtent extends LectureCounts {
   readonly last: CaptionedStep;
   /** The event from which the run is presented. It lies after the first step if a scenario opens later. */
   readonly startEvent: EventNumber;
+  /** The scenario's caption, if the run is presented from there. */
+  readonly opening?: Bookmark | undefined;
   /** Lies after the last step if the run has been played further. */
   readonly endEvent: EventNumber;
   /** Whether the teacher's selection sets the first and the last step. */
   readonly isSelection: boolean;
+  /** Whether this is only a branch of the run, and no prepared lecture. */
+  readonly isPlain: boolean;
 }
 
 export interface SharedSteps {

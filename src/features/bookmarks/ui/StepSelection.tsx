@@ -82,8 +82,11 @@ export function StepSelection({ run }: { readonly run: RunViewModel }): ReactNod
   // The steps ahead could answer a lesson's question.
   const listsSteps = !isInLesson && assignedBookmark(run) === undefined;
   const extent = useLectureExtent(run, listsSteps);
-  const { stops } = lectureOf(run);
-  const isDetour = listsSteps && stops.some((stop) => !isOnCurrentBranchPath(run, stop));
+  const { branch, stops, isSelection, end } = lectureOf(run);
+  const isDetour = listsSteps && (end === undefined ? branch !== currentBranchOf(run) : !isOnCurrentBranchPath(run, end));
+  // Without a selection, a stored end moves only on request.
+  const storedEnd = isSelection ? undefined : end;
+  const isPastEnd = useRunState(({ frame }) => listsSteps && (frame?.event ?? 0) > (storedEnd?.event ?? Infinity));
   const { steps, isPartial } = useListedSteps(run, listsSteps, isDetour ? 0 : (extent?.endEvent ?? 0));
   const allItems = listLectureSteps(steps, bookmarksOnBranchPath(run, { includeSkipped: true }), extent?.last);
   const concealment = useConcealment(bookmarksOnBranchPath(run));
@@ -106,7 +109,13 @@ export function StepSelection({ run }: { readonly run: RunViewModel }): ReactNod
           ? 'The part starts where its scenario opens. Select steps to change that.'
           : describeSelection(subject, count, listsSteps && (count === 0 || run.lecture !== 'bookmarks'))}
       </p>
-      {isDetour ? <DetourNote run={run} /> : <OtherBranchWarning />}
+      {isDetour ? (
+        <DetourNote run={run} subject={subject} />
+      ) : isPastEnd ? (
+        <PastEndNote run={run} subject={subject} />
+      ) : (
+        <OtherBranchWarning />
+      )}
       {items.length > 0 && (
         // Adding the run to a lecture makes this list shorter. `key` then changes, and the new list scrolls the displayed step into view.
         <ol key={subject} className="notes-steps" aria-label="Steps of the lecture">
@@ -114,7 +123,7 @@ export function StepSelection({ run }: { readonly run: RunViewModel }): ReactNod
             <li key={positionKeyOf(item)}>
               {item === afterOpening && <p className="notes-group notes-end">Start of the part</p>}
               {item === firstUnplayed && (
-                <p className="notes-group notes-end">{`End of the ${subject}. Click a later step to extend it.`}</p>
+                <p className="notes-group notes-end">{`End of the ${subject}.${storedEnd === undefined ? ' Click a later step to extend it.' : ''}`}</p>
               )}
               {item.step !== null && item.step.episode !== items[i - 1]?.step?.episode && (
                 <p className="notes-group">{item.step.episode}</p>
@@ -177,13 +186,27 @@ function OtherBranchSteps({ run, bookmarks }: { readonly run: RunViewModel; read
   );
 }
 
-function DetourNote({ run }: { readonly run: RunViewModel }): ReactNode {
-  const hasSelectedStep = listUnreachedSteps(run).some((step) => isOnCurrentBranchPath(run, step));
+interface NoteProps {
+  readonly run: RunViewModel;
+  readonly subject: 'lecture' | 'part';
+}
+
+function DetourNote({ run, subject }: NoteProps): ReactNode {
+  const canMove = !lectureOf(run).isSelection || listUnreachedSteps(run).some((step) => isOnCurrentBranchPath(run, step));
   return (
     <div className="kit-actions" role="note">
-      <p className="kit-sentence">This branch is not part of the lecture. Selecting one of its own steps moves the lecture here.</p>
+      <p className="kit-sentence">{`This branch is not in the ${subject}. Selecting one of its own steps moves the ${subject} here.`}</p>
       <DetourButton />
-      {hasSelectedStep && !run.readOnly && <Button onClick={() => void moveLectureToCurrentBranch()}>Move the lecture here</Button>}
+      {canMove && !run.readOnly && <Button onClick={() => void moveLectureToCurrentBranch()}>{`Move the ${subject} here`}</Button>}
+    </div>
+  );
+}
+
+function PastEndNote({ run, subject }: NoteProps): ReactNode {
+  return (
+    <div className="kit-actions" role="note">
+      <p className="kit-sentence">{`This step comes after the end of the ${subject}.`}</p>
+      {!run.readOnly && <Button onClick={() => void moveLectureToCurrentBranch()}>{`Extend the ${subject}`}</Button>}
     </div>
   );
 }

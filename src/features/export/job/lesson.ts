@@ -3,7 +3,7 @@ import type { TraceOperationInput } from '../../../runtime/traces/trace-operatio
 import { convertRunToLessonText } from '../model/run-to-lesson.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { readTraceOrThrow } from '../../../runtime/traces/open-source.ts';
-import { findLecture, listPathBookmarks } from '../../../core/history/lecture.ts';
+import { findLecture, listStops } from '../../../core/history/lecture.ts';
 import type { Run } from '../../../core/history/run.ts';
 import { makeRunCursor } from '../../../runtime/traces/run-walker.ts';
 import type { StepRange } from '../../../core/view/board/shared-steps.ts';
@@ -16,7 +16,7 @@ const findLessonBranch = (run: Run): number => (run.lectureEnd === undefined ? r
 /** Says which of the trace's questions its lesson cannot ask. Returns '' if there are none. */
 export function describeLessonLimits(source: TraceOperationInput): string {
   const { run } = readTraceOrThrow(source);
-  return describeUnaskedQuestions(listPathBookmarks(run, findLessonBranch(run)).filter(({ skipped }) => !skipped));
+  return describeUnaskedQuestions(listStops(run, findLessonBranch(run)));
 }
 
 /** The lesson has each step of `range`, or else the bookmarks. Throws if the run cannot be converted. */

@@ -98,10 +98,14 @@ eachByTier(
   });
   const trace = await page.request('shared-trace', { scope: 'lecture' });
   const steps = await page.request('shared-steps', { scope: 'lecture' });
-  const source = startAtOpening({ ...steps, extent: trace.extent, stops: [], shownEvent: trace.event });
+  const source = startAtOpening({ ...steps, extent: trace.extent, stops: [trace.extent.opening ?? []].flat(), shownEvent: trace.event });
   const { items } = planExport(source, findDefaultRange(source, 'steps'));
   if (steps.isPartial || items.length >= MAX_EXPORTED_STEPS) return;
   const { pauses } = planRunDeck(trace, { audience: 'teacher' }).parts[0]!;
   expect(pauses.map(positionOf)).toEqual(items.map(positionOf));
-  if (id === 'failover') expect(pauses[0]!.step!.headline).toBe('The leader n5 crashes.');
+  if (id === 'failover')
+    expect(pauses.slice(0, 2).map(({ stills }) => stills[0]!.shown)).toMatchObject([
+      { reason: page.frame.frame.openingCaption!.description },
+      { sentence: 'The leader n5 crashes.' },
+    ]);
 });

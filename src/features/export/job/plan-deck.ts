@@ -1,7 +1,8 @@
 // Finds the slides of a lecture's parts from their traces alone. They are the slides that the export dialog offers for each run.
 import { notationOf, pluralize, withNotation, type Notation } from '../../../base/index.ts';
-import { findFirstQuestion, findLecture, findRunStart, type LectureRun } from '../../../core/history/lecture.ts';
+import { findFirstQuestion, findLecture, findRunStart, isPlainRun } from '../../../core/history/lecture.ts';
 import { formatRunTitle } from '../../../core/history/run-annotations.ts';
+import type { Run } from '../../../core/history/run.ts';
 import { findAssignmentBookmark, toStudentTrace } from '../../../core/scenario/student-copy.ts';
 import { listLectureSteps, positionOfStop } from '../../../core/view/board/sequence.ts';
 import { compareStepPositions, LAST_STEP_INDEX, type StepPosition } from '../../../core/view/board/step.ts';
@@ -11,6 +12,7 @@ import { makeRunCursor } from '../../../runtime/traces/run-walker.ts';
 import type { ProgressCallback, RunCursor, TraceOperationInput } from '../../../runtime/traces/trace-operations.ts';
 import { describeQuestions, STOPS_AT_QUESTION } from '../model/export-plan.ts';
 import { findOpeningItem } from '../model/lecture-slides.ts';
+import { listOpeningStop } from '../model/opening-stop.ts';
 import type { DeckJob } from './export-types.ts';
 import { listPauses } from './lecture-pauses.ts';
 import { countDeckSlides, toRunDeck, type Deck, type DeckPart } from './slide-deck.ts';
@@ -28,7 +30,7 @@ export function planLectureDeck(
 ): Deck {
   const parts = traces.map((trace, i): DeckPart => {
     report('Reading the parts', i, traces.length);
-    const part = planRunSlides(trace, options);
+    const part = planRunSlides(trace, options, true);
     const titleSlides = [
       ...(i === 0 ? [{ title, subtitle: traces.length === 1 ? part.title : pluralize(traces.length, 'part') }] : []),
       ...(traces.length > 1 ? [{ title: part.title, subtitle: `Part ${i + 1} of ${traces.length}` }] : []),
@@ -48,17 +50,17 @@ const PARTS_STOP_AT_QUESTION = 'Each part stops at its first question, because t
 
 /** A single run has no title slide. */
 export function planRunDeck(trace: TraceOperationInput, options: DeckOptions): Deck {
-  return toRunDeck(planRunSlides(trace, options), options.audience);
+  return toRunDeck(planRunSlides(trace, options, false), options.audience);
 }
 
-function planRunSlides(trace: TraceOperationInput, options: DeckOptions): DeckPart {
+function planRunSlides(trace: TraceOperationInput, options: DeckOptions, isPart: boolean): DeckPart {
   const { run } = readTraceOrThrow(trace);
   // An action after the lecture could change its last step, so the slides of both copies replay the student copy.
   const replayed = { ...trace, text: findAssignmentBookmark(trace.text) === undefined ? toStudentTrace(trace.text) : trace.text };
   const { branch } = findLecture(replayed.text === trace.text ? run : readTraceOrThrow(replayed).run);
   const notation = { ...notationOf(run.notation), ...options.notation };
   try {
-    const slides = withNotation(notation, () => listLectureSlides(run, makeRunCursor({ ...replayed, branch }), options));
+    const slides = withNotation(notation, () => listLectureSlides(run, makeRunCursor({ ...replayed, branch }), options, isPart));
     return { ...slides, title: formatRunTitle(run.title), notation, titleSlides: [] };
   } catch (error) {
     throw error instanceof UserFacingError ? new UserFacingError(`${trace.name}, “${formatRunTitle(run.title)}”: ${error.message}`) : error;
@@ -66,18 +68,22 @@ function planRunSlides(trace: TraceOperationInput, options: DeckOptions): DeckPa
 }
 
 function listLectureSlides(
-  run: LectureRun,
+  run: Run,
   cursor: RunCursor,
   { audience, view }: DeckOptions,
+  isPart: boolean,
 ): Pick<DeckPart, 'cursor' | 'pauses' | 'endNote'> {
-  const { stops, end } = findLecture(run);
-  const items = end === undefined ? listLectureSteps([...cursor.steps(0, cursor.end)], stops) : [];
-  const first: StepPosition = findOpeningItem(items, findRunStart(run).event) ?? positionOfStop(stops[0] ?? { event: 0 });
-  const lectureEnd = items.at(-1) ?? (end === undefined ? { event: cursor.end, index: LAST_STEP_INDEX } : positionOfStop(stops.at(-1)!));
+  const lecture = findLecture(run);
+  const { isSelection } = lecture;
+  const stops = [...listOpeningStop(run), ...lecture.stops];
+  const items = isSelection ? [] : listLectureSteps([...cursor.steps(0, cursor.end)], stops);
+  const start = { startEvent: findRunStart(run).event, isPlain: !isPart && isPlainRun(lecture) };
+  const first: StepPosition = findOpeningItem(items, start) ?? positionOfStop(stops[0] ?? { event: 0 });
+  const lectureEnd = items.at(-1) ?? (isSelection ? positionOfStop(stops.at(-1)!) : { event: cursor.end, index: LAST_STEP_INDEX });
   const question = audience === 'students' ? findFirstQuestion(stops) : undefined;
   const last = question === undefined ? lectureEnd : positionOfStop(question);
   const included = stops.filter((stop) => compareStepPositions(positionOfStop(stop), last) <= 0);
-  const steps = run.lecture === 'bookmarks' && end !== undefined ? { bookmarks: included } : { first, last, stops: included };
+  const steps = run.lecture === 'bookmarks' && isSelection ? { bookmarks: included } : { first, last, stops: included };
   const pauses = listPauses({ ...steps, ...(view && { view }) }, cursor, audience);
   return { cursor, pauses, endNote: compareStepPositions(last, lectureEnd) < 0 ? STOPS_AT_QUESTION : '' };
 }

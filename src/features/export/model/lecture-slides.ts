@@ -1,10 +1,10 @@
 // Decides which slides the items of a sequence become, in a presentation and in a student copy.
-import type { EventNumber } from '../../../base/index.ts';
 import type { Audience } from '../../../core/scenario/student-copy.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import type { StepMarker } from '../../../core/view/board/board-frame.ts';
 import { composeSlide, type LectureSlideContent } from '../../../core/view/board/draw-slide.ts';
 import { listLectureSteps, type SequenceItem } from '../../../core/view/board/sequence.ts';
+import type { SharedExtent } from '../../../core/view/board/shared-steps.ts';
 import { readingSeconds, stepSeconds, type Step } from '../../../core/view/board/step.ts';
 
 /** A slide, and how long a video shows it. */
@@ -28,11 +28,14 @@ export function listLectureItems<T extends StepMarker>(
 }
 
 /**
- * Returns the item with which the slides of a run begin: the one that is displayed at `startEvent` (see `findRunStart`). A scenario that
+ * Returns the item with which the slides of a run begin: the one that is displayed at `startEvent` (see `findRunStart`). A plain run that
  * opens at its end has no steps after that, so its slides begin with the first item.
  */
-export function findOpeningItem<T extends SequenceItem>(items: readonly T[], startEvent: EventNumber): T | undefined {
-  const goesOn = items.some(({ event, step }) => event > startEvent && step?.kind !== 'summary');
+export function findOpeningItem<T extends SequenceItem>(
+  items: readonly T[],
+  { startEvent, isPlain }: Pick<SharedExtent, 'startEvent' | 'isPlain'>,
+): T | undefined {
+  const goesOn = !isPlain || items.some(({ event, step }) => event > startEvent && step?.kind !== 'summary');
   const displayed = goesOn ? items.findLast(({ event }) => event <= startEvent) : undefined;
   return items.find(({ event }) => event === displayed?.event) ?? items[0];
 }

@@ -1,6 +1,6 @@
 // Exports a run with bookmarks as lesson text. Each bookmark becomes a lesson stop with the same text and question, and the inputs between
 // bookmarks become scenario lines.
-import { listPathBookmarks } from '../../../core/history/lecture.ts';
+import { listStops, OPENING_SUBSTEP } from '../../../core/history/lecture.ts';
 import { ok, errorResult, titleToLessonId, type Result, type Micros } from '../../../base/index.ts';
 import { type Bookmark, type BookmarkQuestion } from '../../../core/history/run-annotations.ts';
 import type { Run } from '../../../core/history/run.ts';
@@ -28,9 +28,7 @@ export function convertRunToLessonText(
   run: Run,
   frameAt: (bookmark: Bookmark) => CaptionSource = () => ({ sentence: '' }),
 ): Result<string> {
-  const framed = listPathBookmarks(run, run.current)
-    .filter(({ skipped }) => !skipped)
-    .map((bookmark) => ({ bookmark, frame: frameAt(bookmark) }));
+  const framed = listStops(run, run.current).map((bookmark) => ({ bookmark, frame: frameAt(bookmark) }));
   const bookmarks = framed.map(({ bookmark, frame }) => withCaptionAsText(bookmark, frame));
   if (bookmarks.length === 0)
     return errorResult('The run has no selected steps. Select the lesson’s steps under Teach > Lecture and notes.');
@@ -127,7 +125,7 @@ function writeStop(
   const speedMillis = 10 * Math.ceil(micros / MAX_SEGMENT_SECONDS / 10_000);
   const fields = [
     ...(speedMillis > DEFAULT_SPEED_MILLIS ? [writeSpeed(speedMillis)] : []),
-    `- Board: step ${step + 1} of this event${substep === undefined ? '' : `, substep ${substep}`}`,
+    `- Board: step ${step + 1} of this event${substep === undefined || substep === OPENING_SUBSTEP ? '' : `, substep ${substep}`}`,
     ...(question?.hide === undefined ? [] : [`- Hide: ${question.hide.join(', ') || 'nothing'}`]),
     ...(view === 'both' ? [] : [`- Look at only ${view}: the ${view === 'space-time' ? 'space-time diagram' : view}`]),
     ...(worksheetText === null ? [] : [wrap(`- Worksheet text: ${escapeParagraph(oneLine(worksheetText))}`, '  ')]),

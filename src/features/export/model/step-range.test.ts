@@ -21,6 +21,7 @@ function makeSource(count: number, shownEvent: number | null): RangeSource {
     startEvent: 0,
     endEvent: 10 * count - 5,
     isSelection: false,
+    isPlain: true,
     stepCount: count,
     questionCount: 0,
   };

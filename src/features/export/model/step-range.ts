@@ -74,8 +74,8 @@ export function listRangeBounds(source: RangeSource, kind: RangeKind): RangeBoun
 /** Leaves out the steps that lead up to a scenario's opening. Slides, video and lessons take their default range from the rest. */
 export function startAtOpening(source: RangeSource): RangeSource {
   const { extent, steps, stops } = source;
-  const opening = findOpeningItem(listLectureSteps(steps, stops, extent.last), extent.startEvent);
-  if (opening === undefined || opening.event > extent.startEvent || compareStepPositions(opening, extent.first) <= 0) return source;
+  const opening = findOpeningItem(listLectureSteps(steps, stops, extent.last), extent);
+  if (opening === undefined || opening.event > extent.startEvent) return source;
   const first = { ...positionOf(opening), caption: sharedCaptionOf(opening.step, opening.stop) };
   return { ...source, extent: { ...extent, first }, steps: steps.filter((step) => compareStepPositions(step, first) >= 0) };
 }

@@ -56,7 +56,7 @@ import { useDeck } from './use-deck.ts';
 import { useOpenPart } from '../../../ui/state/lecture/open-lecture.ts';
 import { formatPartialLectureNote, LectureOrPartField } from '../../../ui/panels/share/LectureFields.tsx';
 import { RunBranchField, RunTitleField } from '../../../ui/panels/share/RunFields.tsx';
-import { readExportedTrace, useExportedRun, type ExportedRun } from './use-exported-run.ts';
+import { FORMATS_FROM_OPENING, readExportedTrace, useExportedRun, type ExportedRun } from './use-exported-run.ts';
 import type { DiagramSource } from './load-diagram.ts';
 import { LectureSummary, OtherBranchWarning } from '../../../ui/panels/LectureSummary.tsx';
 import { ConcealmentNote } from '../../../ui/panels/ConcealmentNote.tsx';
@@ -96,8 +96,6 @@ function findPassedQuestion({ stops, extent }: ExportedRun, frame: Frame): Figur
   return position && compareToPlayhead(position, frame) < 0 ? { ...position, branch: extent.branch } : undefined;
 }
 
-const FORMATS_FROM_OPENING: readonly ExportFormatId[] = ['slides', 'video', 'lesson'];
-
 /** A diagram without answers ends at the figure's moment. */
 function findInitialRange(content: ContentSettings, exported: ExportedRun, figureMoment: StepPosition): StepRange {
   const kind = rangeKindOf(content);
@@ -112,7 +110,8 @@ function ExportForm({ frame }: { readonly frame: Frame }) {
   const playbackSpeed = useRunState((s) => s.speed);
   const title = useRunState(({ run }) => run?.title ?? '');
   const { exported, error } = useExportedRun(options.format);
-  const isSelection = useRunState(({ run }) => run?.lecture === 'bookmarks') && exported?.leavesOutLecture !== true;
+  const isSelection =
+    useRunState(({ run }) => run?.lecture === 'bookmarks') && exported?.leavesOutLecture !== true && exported?.extent.opening === undefined;
   const content = { options, bookmarks: exported?.stops ?? [], isSelection };
   const [chosenRanges, setChosenRanges] = useState<Readonly<Record<string, StepRange>>>({});
   // A range that was chosen for an export with answers must not apply to one without.

@@ -1,4 +1,5 @@
 // Loads the run that the export dialog exports: its trace, its selected steps and the steps from which a range is chosen.
+import { useMemo } from 'react';
 import { pickBookmarkFields, type Bookmark } from '../../../core/history/run-annotations.ts';
 import type { PrivateContent } from '../../../core/scenario/student-copy.ts';
 import type { ShareScope } from '../../../runtime/host/protocol.ts';
@@ -24,14 +25,24 @@ export interface ExportedRun extends RangeSource {
   readonly privateContent: readonly PrivateContent[];
 }
 
+export const FORMATS_FROM_OPENING: readonly ExportFormatId[] = ['slides', 'video', 'lesson'];
+
 /** `exported` is null while it loads. */
 export function useExportedRun(format: ExportFormatId): { readonly exported: ExportedRun | null; readonly error: string } {
   const choices = useShareChoices();
   const scope = isEventFormat(format) && shareScopeOf(choices) === 'lecture' ? 'branch' : shareScopeOf(choices);
+  const startsAtOpening = FORMATS_FROM_OPENING.includes(format);
   const key = `${scope} ${leavesOutLecture(choices)}`;
   const { reply, error } = useLatestReply(key, async () => ({ key, exported: await loadExportedRun(choices, scope) }));
-  return { exported: reply?.key === key ? reply.exported : null, error };
+  const exported = reply?.key === key ? reply.exported : null;
+  return {
+    exported: useMemo(() => (exported && startsAtOpening ? withOpeningStop(exported) : exported), [exported, startsAtOpening]),
+    error,
+  };
 }
+
+const withOpeningStop = (run: ExportedRun): ExportedRun =>
+  run.extent.opening === undefined ? run : { ...run, stops: [run.extent.opening, ...run.stops] };
 
 async function loadExportedRun(choices: ShareChoices, scope: ShareScope): Promise<ExportedRun> {
   const { title, text, event, extent } = await requestSharedRun(choices, { scope });

@@ -1,14 +1,12 @@
-// Handlers that change the open run: its inputs, branches, title, notes and bookmarks. Each change is persisted before the reply.
+// Handlers that change the open run: its inputs, branches, title and notes. Each change is persisted before the reply.
 import { findForkParent } from '../../../core/history/branch.ts';
-import { findLecture } from '../../../core/history/lecture.ts';
-import type { Timeline } from '../../../core/history/timeline.ts';
 import { restoreDeletedBranches } from '../../../core/history/restore.ts';
 import { describeInput } from '../../../core/narration/describe-input.ts';
 import { describeNodeRefusal } from '../../../core/narration/describe.ts';
 import { modeOf, termsOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import { queueMutation, queueQuery, queuePausedMutation, type HandlerContext, type RequestHandlerMap } from '../handler-context.ts';
 import { assertRunOwned, assertRunWritable, type LiveRun } from '../live-run.ts';
-import { updateRunListEntry } from '../runs/open-run.ts';
+import { updateMetadata } from './update-metadata.ts';
 import { UserFacingError, unwrapOrReject } from '../rejected-error.ts';
 import type { RunAnnotations } from '../../../core/history/run-annotations.ts';
 import { applyInputs, resumeScript, advanceToChapterProposal } from './apply-action.ts';
@@ -158,22 +156,10 @@ export const actionHandlers = {
 
   notation: (context, { notation }) => annotate(context, { notation }),
 
-  lecture: (context, { lecture, bookmarks = [] }) =>
-    editLecture(context, (timeline) => {
-      for (const bookmark of bookmarks) unwrapOrReject(timeline.putBookmark(bookmark));
-      timeline.annotations.lecture = lecture;
-    }),
-
-  'move-lecture': (context) => editLecture(context, ({ annotations }) => void (annotations.lectureEnd = undefined)),
-
   'submit-code': (context, { submittedCode }) => annotate(context, { submittedCode }),
 
   about: (context, { title, author, notes, privateNotes }) =>
     annotate(context, { title, author, notes, ...(privateNotes !== undefined && { privateNotes }) }),
-
-  'put-bookmark': (context, { bookmark }) => editLecture(context, (timeline) => unwrapOrReject(timeline.putBookmark(bookmark))),
-
-  'remove-bookmark': (context, location) => editLecture(context, ({ annotations }) => unwrapOrReject(annotations.remove(location))),
 } satisfies Partial<RequestHandlerMap>;
 
 function retryProposers(run: LiveRun, at: Micros): void {
@@ -188,27 +174,3 @@ async function persistBranchChange({ recorder, timeline }: LiveRun): Promise<voi
 
 const annotate = (context: HandlerContext, fields: Partial<Omit<RunAnnotations, 'bookmarks'>>): Promise<void> =>
   updateMetadata(context, ({ timeline }) => void Object.assign(timeline.annotations, fields));
-
-/** Also stores the end before the edit, so that a note on a detour does not move a lecture from an earlier release. */
-function editLecture<T>(context: HandlerContext, edit: (timeline: Timeline) => T): Promise<T> {
-  return updateMetadata(context, ({ timeline }) => {
-    timeline.annotations.lectureEnd = findLecture(timeline.run()).end;
-    const result = edit(timeline);
-    timeline.annotations.lectureEnd = findLecture(timeline.run()).end;
-    return result;
-  });
-}
-
-function updateMetadata<T>(context: HandlerContext, change: (run: LiveRun) => T): Promise<T> {
-  return queueQuery(context, async (run) => {
-    assertRunOwned(run);
-    const { title } = run.timeline.annotations;
-    const done = change(run);
-    run.recorder.markMetadataChanged();
-    await run.recorder.commitAtTip(run.timeline);
-    if (run.timeline.annotations.title !== title) await updateRunListEntry(context);
-    void run.recorder.store.past.keepBookmarks(run.timeline);
-    context.sender.scheduleUpdate(true);
-    return done;
-  });
-}

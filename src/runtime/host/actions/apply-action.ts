@@ -69,7 +69,7 @@ export function advanceToChapterProposal(run: LiveRun, input: SimulationInput): 
 /** Plans the inputs that the script at the branch's tip still needs. They are missing after an undo, and in a run from a file. */
 export function resumeScript(run: LiveRun): void {
   const { timeline } = run;
-  if (run.isAssignment || pendingInputs(timeline.current).length > 0) return;
+  if (run.isAssignment || timeline.hasLectureEnd || pendingInputs(timeline.current).length > 0) return;
   const origin = scriptOriginOf(run, timeline.live.at, timeline.live);
   const plan = timeline.tipEvent === 0 ? planStoryOpening(timeline.header, origin.world) : planContinuation(origin, []);
   if (plan === null || plan.length === 0) return;

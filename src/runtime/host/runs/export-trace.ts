@@ -1,12 +1,17 @@
 // Turns a timeline into the content of a trace file.
 import { titleToFileName } from '../../../base/index.ts';
-import { toReplayableBranch, type Branch, type TraceDigest } from '../../../core/history/branch.ts';
+import { toReplayableBranch, uninheritedInputs, type Branch, type TraceDigest } from '../../../core/history/branch.ts';
+import { findLecture, findStoredEnd } from '../../../core/history/lecture.ts';
+import type { BranchPoint } from '../../../core/history/run-annotations.ts';
+import { tryToAdvance } from '../../../core/steps/block-scan.ts';
 import type { Moment } from '../../../core/history/moment.ts';
 import type { Run, RunBranch } from '../../../core/history/run.ts';
 import type { Timeline } from '../../../core/history/timeline.ts';
 import { writeTrace } from '../../../core/trace/trace-writer.ts';
 import { MAX_EVENTS_BETWEEN_DIGESTS, type TraceFile } from '../../../core/trace/version.ts';
 import { queueQuery, type RequestHandler } from '../handler-context.ts';
+
+const EVENTS_BETWEEN_DIGESTS = 1000;
 
 export const handleSave: RequestHandler<'save'> = (context) =>
   queueQuery(context, ({ timeline }) => toTraceFile(prepareTraceExport(timeline)));
@@ -17,16 +22,37 @@ export function toTraceFile({ run, digests }: TraceFile): { readonly name: strin
 
 /**
  * Returns the run and state digests for a trace file: periodic digests, thinned toward `maxDigests` per branch, and one per tip. A branch
- * halted by an engine bug gets one extra event, so replay halts too.
+ * halted by an engine bug gets one extra event, so replay halts too. The trace has the whole lecture, even if it has not been played.
  */
-export function prepareTraceExport(t: Timeline, maxDigests = Infinity, lectureEnd = t.annotations.lectureEnd): TraceFile {
+export function prepareTraceExport(t: Timeline, maxDigests = Infinity, lectureEnd = findStoredEnd(t.run()) ?? null): TraceFile {
   const branches = [...t.branches.all()];
   const digests = new Map(branches.map((b) => [b.id, digestsOf(b, t.endOf(b), maxDigests)]));
+  const run = withBranches({ ...t.run(), lectureEnd: lectureEnd ?? undefined }, branches.map(toReplayableBranch));
+  const end = lectureEnd === null ? undefined : findLecture(run).end;
+  if (end === undefined) return { run, digests };
   // A student copy ends with the lecture, and needs a digest there.
-  const lectureBranch = branches.find(({ id }) => id === lectureEnd?.branch);
-  if (lectureEnd && lectureBranch && lectureEnd.event > lectureBranch.forkEvent && lectureEnd.event < lectureBranch.tipEvent)
-    digests.set(lectureBranch.id, withDigestOf(t.momentOf(lectureBranch, lectureEnd.event), digests.get(lectureBranch.id)!));
-  return { run: withBranches({ ...t.run(), ...(lectureEnd && { lectureEnd }) }, branches.map(toReplayableBranch)), digests };
+  const branch = t.branches.get(end.branch)!;
+  if (end.event > branch.forkEvent && end.event < branch.tipEvent)
+    digests.set(branch.id, withDigestOf(t.momentOf(branch, end.event), digests.get(branch.id)!));
+  return executeAhead(t, { run, digests }, end);
+}
+
+/** Extends a branch of the file up to a point that the user may not have played yet. Its events are executed on a copy. */
+export function executeAhead(t: Timeline, file: TraceFile, { branch: id, event: tip }: BranchPoint): TraceFile {
+  const { run } = file;
+  const written = run.branches.find((each) => each.id === id)!.tip;
+  if (tip <= written) return file;
+  const branch = t.branches.get(id)!;
+  // The file does not depend on how far the branch has been played.
+  const isNeeded = (event: number): boolean => event % EVENTS_BETWEEN_DIGESTS === 0 || event === findLecture(run).end?.event;
+  const digests = file.digests.get(id)!.filter(({ event }) => event < written || isNeeded(event));
+  const moment = t.momentOf(branch, branch.tipEvent);
+  while (moment.event < tip && tryToAdvance(moment, branch.journal))
+    if (moment.event > written && (moment.event === tip || moment.event % EVENTS_BETWEEN_DIGESTS === 0))
+      digests.push({ event: moment.event, digest: moment.world.digest() });
+  const inputs = uninheritedInputs(branch).filter(({ event }) => event < tip);
+  const branches = run.branches.map((each) => (each.id === id ? { ...each, tip } : each));
+  return { run: { ...run, branches, journal: new Map(run.journal).set(id, inputs) }, digests: new Map(file.digests).set(id, digests) };
 }
 
 const withDigestOf = ({ event, world }: Moment, digests: readonly TraceDigest[]): TraceDigest[] =>

@@ -1,13 +1,12 @@
 // Decides which branch and steps of the open run are shared. Events that the user has not played yet are executed on a copy.
 import type { EventNumber } from '../../../base/index.ts';
-import { pendingInputs, uninheritedInputs, type Branch, storedEndOf } from '../../../core/history/branch.ts';
-import { findLecture, findRunStart, listPathBookmarks } from '../../../core/history/lecture.ts';
+import { pendingInputs, type Branch, storedEndOf } from '../../../core/history/branch.ts';
+import { findLecture, findOpeningStop, findRunStart, isPlainRun, listStops, type Lecture } from '../../../core/history/lecture.ts';
 import type { Bookmark, BranchPoint } from '../../../core/history/run-annotations.ts';
 import type { Timeline } from '../../../core/history/timeline.ts';
 import { parseAssignment } from '../../../core/scenario/assignment.ts';
 import { isOldEngine } from '../../../core/sim/engines.ts';
 import { scriptEndOf } from '../../../core/sim/script-mark.ts';
-import { tryToAdvance } from '../../../core/steps/block-scan.ts';
 import { toMarker } from '../../../core/steps/display/project-board.ts';
 import { BLOCK_EVENTS } from '../../../core/steps/step-detector.ts';
 import type { StepIndex } from '../../../core/steps/step-index.ts';
@@ -15,7 +14,8 @@ import type { TraceFile } from '../../../core/trace/version.ts';
 import type { StepMarker } from '../../../core/view/board/board-frame.ts';
 import { attachStops, listLectureSteps } from '../../../core/view/board/sequence.ts';
 import { LAST_STEP_INDEX } from '../../../core/view/board/step.ts';
-import { prepareTraceExport } from './export-trace.ts';
+import { executeAhead, prepareTraceExport } from './export-trace.ts';
+import { wordIntroduction } from './introduction.ts';
 import type { LiveRun } from '../live-run.ts';
 import { StepCursor } from '../playback/step-cursor.ts';
 import type { ShareScope } from '../protocol.ts';
@@ -33,7 +33,6 @@ import {
 const MAX_SETTLING_EVENTS = 2 * BLOCK_EVENTS;
 /** An endless run is shared with this many steps after its last input, unless it has been played further. */
 const STEPS_OF_ENDLESS_RUN = 40;
-const EVENTS_BETWEEN_DIGESTS = 1000;
 
 /** Beyond either limit, only the steps near the playhead are listed. */
 const MAX_LISTED_STEPS = 400;
@@ -51,10 +50,8 @@ export const toSharedSource = (timeline: Timeline): SharedSource => ({
   isAssignment: timeline.annotations.bookmarks().some(({ text }) => parseAssignment(text) !== null),
 });
 
-interface SharedBranch {
+interface SharedBranch extends Omit<Lecture, 'branch'> {
   readonly branch: Branch;
-  readonly stops: readonly Bookmark[];
-  readonly lectureEnd: BranchPoint | undefined;
   /** The branch's last event in a complete copy. */
   readonly tip: EventNumber;
 }
@@ -66,13 +63,21 @@ function findSharedBranch(run: SharedSource, scope: ShareScope): SharedBranch {
   const isPlayedOnly = scope === 'played' || run.isAssignment;
   if (isPlayedOnly || scope === 'branch') {
     const { current } = timeline;
-    const stops = listPathBookmarks(data, current.id).filter(({ skipped }) => !skipped);
-    return { branch: current, stops, lectureEnd: undefined, tip: isPlayedOnly ? current.tipEvent : findListedEnd(run, current) };
+    const tip = isPlayedOnly ? current.tipEvent : findListedEnd(run, current);
+    return { branch: current, stops: listStops(data, current.id), isSelection: false, end: undefined, tip };
   }
-  const { branch: id, stops, end } = findLecture(data);
-  const branch = timeline.branches.get(id)!;
-  const isComplete = end !== undefined && pendingInputs(branch).length === 0;
-  return { branch, stops, lectureEnd: end, tip: isComplete ? branch.tipEvent : findListedEnd(run, branch) };
+  const lecture = findLecture(data);
+  const branch = timeline.branches.get(lecture.branch)!;
+  const { end, isSelection } = lecture;
+  const isOpenEnded = end === undefined || (isSelection && pendingInputs(branch).length > 0);
+  const tip = isOpenEnded ? findListedEnd(run, branch) : Math.max(branch.tipEvent, end.event);
+  return { ...lecture, branch, tip, end: isPlainRun(lecture) ? undefined : (end ?? { branch: branch.id, event: tip }) };
+}
+
+/** Returns the end that the lecture has now, whether or not it is stored. */
+export function findLectureEnd(run: SharedSource): BranchPoint {
+  const { branch, end, tip } = findSharedBranch(run, 'lecture');
+  return end ?? { branch: branch.id, event: tip };
 }
 
 /**
@@ -99,12 +104,12 @@ const findFirstAppliedEvent = (index: StepIndex): EventNumber =>
   index.after({ event: 0, index: 0 }, STEPS_OF_ENDLESS_RUN, 0).find(({ kind }) => kind === 'applied')?.event ?? 0;
 
 export function findSharedExtent(run: LiveRun, scope: ShareScope): SharedExtent {
-  const { branch, stops, lectureEnd, tip } = findSharedBranch(run, scope);
+  const { branch, stops, isSelection, end, tip } = findSharedBranch(run, scope);
   const index = run.steps.indexOf(branch);
-  const isSelection = lectureEnd !== undefined;
+  const endEvent = end?.event ?? tip;
   const outerSteps = isSelection
-    ? [...new Set([stops[0]!.event, lectureEnd.event])].flatMap((event) => index.at(event, 'all'))
-    : [...index.at(0), ...index.upTo({ event: tip, index: LAST_STEP_INDEX }, 1, 0, 'whole')];
+    ? [...new Set([stops[0]!.event, endEvent])].flatMap((event) => index.at(event, 'all'))
+    : [...index.at(0), ...index.upTo({ event: endEvent, index: LAST_STEP_INDEX }, 1, 0, 'whole')];
   const items = attachStops(outerSteps, stops)
     .filter(({ stop }) => !isSelection || stop !== null)
     .map(({ step, stop, ...position }): CaptionedStep => ({ ...position, caption: sharedCaptionOf(step, stop) }));
@@ -112,12 +117,16 @@ export function findSharedExtent(run: LiveRun, scope: ShareScope): SharedExtent 
   const first = isSelection || items[0]?.event === 0 ? items[0]! : start;
   const range = { first, last: items.at(-1) ?? start };
   const skipsSteps = run.timeline.annotations.lecture === 'bookmarks' && stops.length > 0;
+  const presented = { ...run.timeline.run(), current: branch.id };
+  const caption = wordIntroduction(run);
   return {
     ...range,
     branch: branch.id,
-    startEvent: findRunStart({ ...run.timeline.run(), current: branch.id }).event,
-    endEvent: lectureEnd?.event ?? tip,
+    startEvent: findRunStart(presented).event,
+    opening: caption && findOpeningStop(presented, caption),
+    endEvent,
     isSelection,
+    isPlain: end === undefined,
     stepCount: skipsSteps ? stops.length : countLectureSteps(index, range, stops),
     questionCount: countQuestions(stops),
   };
@@ -132,21 +141,12 @@ function countLectureSteps(index: StepIndex, range: StepRange, stops: readonly B
 
 /** Returns the complete run. Its current branch is the shared one, executed to the end of its listed steps. */
 export function prepareSharedTrace(run: SharedSource, scope: ShareScope, maxDigests: number): TraceFile {
-  const { branch, lectureEnd, tip } = findSharedBranch(run, scope);
-  const played = prepareTraceExport(run.timeline, maxDigests, lectureEnd);
-  const shared = { ...played.run, current: branch.id };
-  if (tip === branch.tipEvent) return { ...played, run: shared };
-  const digests = [...played.digests.get(branch.id)!];
-  const moment = run.timeline.momentOf(branch, branch.tipEvent);
-  while (moment.event < tip && tryToAdvance(moment, branch.journal))
-    if (moment.event === tip || moment.event % EVENTS_BETWEEN_DIGESTS === 0)
-      digests.push({ event: moment.event, digest: moment.world.digest() });
-  const inputs = uninheritedInputs(branch).filter(({ event }) => event < tip);
-  const branches = shared.branches.map((each) => (each.id === branch.id ? { ...each, tip } : each));
-  return {
-    run: { ...shared, branches, journal: new Map(shared.journal).set(branch.id, inputs) },
-    digests: new Map(played.digests).set(branch.id, digests),
-  };
+  const { timeline } = run;
+  const { branch, end, tip } = findSharedBranch(run, scope);
+  // The branch of a draft must not replace another branch that the user has chosen to share.
+  const lectureEnd = end ?? findLecture(timeline.run()).end;
+  const file = executeAhead(timeline, prepareTraceExport(timeline, maxDigests, lectureEnd ?? null), { branch: branch.id, event: tip });
+  return { ...file, run: { ...file.run, current: branch.id } };
 }
 
 /** Lists the steps of an extent, and yields after each block of events. */

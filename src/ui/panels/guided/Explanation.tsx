@@ -144,6 +144,6 @@ export function BookmarkSlot({ children }: { readonly children?: ReactNode }) {
 
 /** All panels lists the branches, so there only a prepared lecture gets the button. */
 function DetourCard() {
-  const isPrepared = useRunState(({ run }) => run?.lecture !== undefined);
+  const isPrepared = useRunState(({ run }) => (run?.lecture ?? run?.lectureEnd?.event) !== undefined);
   return useDetour()?.from === 'lecture' && isPrepared && <DetourButton />;
 }

@@ -1,7 +1,15 @@
 // Finds a run's bookmarks by branch and position.
 import type { EventNumber } from '../../../base/index.ts';
 import type { BookmarkViewModel, RunViewModel } from '../../../runtime/host/protocol.ts';
-import { branchPathOf, findLecture, listPathBookmarks, type Lecture } from '../../../core/history/lecture.ts';
+import {
+  branchPathOf,
+  findLecture,
+  findRunStart,
+  isOnBranchPath,
+  listPathBookmarks,
+  listStops,
+  type Lecture,
+} from '../../../core/history/lecture.ts';
 import type { BookmarkLocation, BranchPoint } from '../../../core/history/run-annotations.ts';
 import { compareToPlayhead, positionOfStop, sequenceAround, type SequenceFrame } from '../../../core/view/board/sequence.ts';
 
@@ -11,7 +19,7 @@ export const currentBranchOf = ({ branches }: Run): number => branches.find(({ c
 
 const currentPathOf = (run: Run): ReadonlyMap<number, EventNumber> => branchPathOf(run.branches, currentBranchOf(run));
 
-export const isOnCurrentBranchPath = (run: Run, { branch, event }: BranchPoint): boolean => event <= (currentPathOf(run).get(branch) ?? -1);
+export const isOnCurrentBranchPath = (run: Run, point: BranchPoint): boolean => isOnBranchPath(run.branches, currentBranchOf(run), point);
 
 /** Returns the oldest branch on the current path that has the event. */
 export const branchOfEvent = (run: Run, event: EventNumber): number => [...currentPathOf(run)].findLast(([, last]) => event <= last)![0];
@@ -22,9 +30,11 @@ export const bookmarksOnBranchPath = (run: Run, { includeSkipped = false } = {})
 
 export const lectureOf = (run: RunViewModel): Lecture<BookmarkViewModel> => findLecture({ ...run, current: currentBranchOf(run) });
 
+export const startOf = (run: RunViewModel): BookmarkLocation => findRunStart({ ...run, current: currentBranchOf(run) });
+
 /** Returns the selected steps of any branch, in order. */
 export const listStopsOfBranch = (run: Run | null, branch: number): readonly BookmarkViewModel[] =>
-  run === null ? [] : listPathBookmarks(run, branch).filter(({ skipped }) => !skipped);
+  run === null ? [] : listStops(run, branch);
 
 export const bookmarkAt = (run: Run, frame: SequenceFrame): BookmarkViewModel | undefined =>
   sequenceAround(frame, bookmarksOnBranchPath(run)).current?.stop ?? undefined;
@@ -43,14 +53,13 @@ export const findUpcomingStop = (run: RunViewModel, frame: SequenceFrame): Bookm
 /** Returns where the class starts, or undefined if the run is no lecture. A run with questions must not open on their answers. */
 export function findLectureStart(run: RunViewModel | null): BookmarkLocation | undefined {
   if (run === null || assignedBookmark(run) !== undefined) return undefined;
-  const bookmarks = lectureOf(run).stops;
-  if (run.lecture !== undefined) return bookmarks[0];
-  return bookmarks.some(({ question }) => question !== undefined) ? { branch: branchOfEvent(run, 0), event: 0 } : undefined;
+  const { stops, end } = lectureOf(run);
+  return end !== undefined || stops.some(({ question }) => question !== undefined) ? startOf(run) : undefined;
 }
 
 /** Lists the selected steps that are not on the lecture's branch. */
 export function listUnreachedSteps(run: RunViewModel | null): readonly BookmarkViewModel[] {
-  if (run?.lecture === undefined) return [];
+  if (run === null || (run.lecture ?? run.lectureEnd) === undefined) return [];
   const { stops } = lectureOf(run);
   return run.bookmarks.filter((bookmark) => !bookmark.skipped && !stops.includes(bookmark));
 }

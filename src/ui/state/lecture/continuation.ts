@@ -1,5 +1,4 @@
 // Takes Next and Back from one run to another: between the parts of a lecture, and between the runs of a presented lesson. Loaded on demand.
-import { findRunStart } from '../../../core/history/lecture.ts';
 import { compareBookmarkPositions, type BookmarkLocation } from '../../../core/history/run-annotations.ts';
 import { compareToPlayhead, positionOfStop, toStopPosition } from '../../../core/view/board/sequence.ts';
 import { showsPlainState } from '../../../core/history/step-position.ts';
@@ -13,11 +12,10 @@ import { pausePlayback } from '../playback/playback.ts';
 import { finishMotion } from '../playback/step-motion.ts';
 import { moveInSequence } from '../playback/step-playback.ts';
 import { runTransition } from '../playback/transitions.ts';
-import { rememberRecordedEnd } from '../runs/detour.ts';
 import type { OpenRunResult } from '../runs/open-run.ts';
 import { markRunSaved } from '../runs/unsaved-changes.ts';
 import { useUiState } from '../ui-state.ts';
-import { assignedBookmark, currentBranchOf, isOnCurrentBranchPath, lectureOf } from './bookmark-queries.ts';
+import { assignedBookmark, currentBranchOf, isOnCurrentBranchPath, lectureOf, startOf } from './bookmark-queries.ts';
 import { revealAnswer } from './open-question.ts';
 
 /** The run that comes before or after the open one. */
@@ -32,12 +30,6 @@ export interface Continuation {
 /** The run's first step, its last step, or the position at which it was left. */
 export type RunEntry = 'start' | 'end' | 'as left';
 
-/** Where the open run ended when the user entered it. A run with clients grows with every press of Next, so its end must be remembered. */
-interface PlannedEnd extends Pick<RunViewModel, 'session' | 'acts'> {
-  readonly location: BookmarkLocation;
-}
-
-let plannedEnd: PlannedEnd | null = null;
 let lastMove = Promise.resolve(true);
 
 const openRun = (): RunViewModel => useRunState.getState().run!;
@@ -68,11 +60,9 @@ export const continueIn = ({ open }: Pick<Continuation, 'open'>, entry: RunEntry
   });
 
 async function enterOpenRun(entry: RunEntry): Promise<void> {
-  const { location } = await planEnd();
-  const run = openRun();
-  rememberRecordedEnd();
   if (entry === 'as left') return;
-  const target = entry === 'end' ? location : findStart(run);
+  const run = openRun();
+  const target = entry === 'end' ? await findLastStep() : findStart(run);
   const { branch } = lectureOf(run);
   if (branch !== currentBranchOf(run)) await switchBranch(branch);
   // This also clears the step at which the run was left, which a seek to the same event would keep.
@@ -80,27 +70,32 @@ async function enterOpenRun(entry: RunEntry): Promise<void> {
   await (showsPlainState(target) ? seekToEvent(target.event) : moveInSequence(positionOfStop(target)));
 }
 
-const findStart = (run: RunViewModel): BookmarkLocation => assignedBookmark(run) ?? findRunStart({ ...run, current: currentBranchOf(run) });
+const findStart = (run: RunViewModel): BookmarkLocation => assignedBookmark(run) ?? startOf(run);
+
+/** Finding the last step of a long run takes too long to repeat for each press of Next. */
+let knownLastStep: { readonly key: string; readonly location: BookmarkLocation } | null = null;
 
 /** The last step is also the run's last slide. */
-async function planEnd(): Promise<PlannedEnd> {
-  const { branch, last } = await engine.request('shared-extent', { scope: 'lecture' });
+async function findLastStep(): Promise<BookmarkLocation> {
   const run = openRun();
+  const { stops, isSelection, end } = lectureOf(run);
+  if (isSelection) return stops.at(-1)!;
+  const key = JSON.stringify([run.session, end, stops.at(-1)]);
+  if (knownLastStep?.key === key) return knownLastStep.location;
+  const { branch, last } = await engine.request('shared-extent', { scope: 'lecture' });
   const [start, lastStep] = [findStart(run), { branch, ...toStopPosition(last) }];
   // A scenario with clients may open after its last step.
-  plannedEnd = { session: run.session, acts: run.acts, location: compareBookmarkPositions(lastStep, start) < 0 ? start : lastStep };
-  return plannedEnd;
+  knownLastStep = { key, location: compareBookmarkPositions(lastStep, start) < 0 ? start : lastStep };
+  return knownLastStep.location;
 }
 
-/** After an action of the user, Next shows its consequences instead of leaving the run. */
+/** After an action of the user, which forks, Next shows its consequences instead of leaving the run. */
 async function isAtEnd(): Promise<boolean> {
-  const planned = plannedEnd?.session === openRun().session ? plannedEnd : await planEnd();
+  const last = await findLastStep();
   const run = openRun();
-  const { stops, end } = lectureOf(run);
-  const last = end === undefined ? planned.location : stops.at(-1)!;
   const order = compareToPlayhead(positionOfStop(last), latestSimFrame()!);
   if (!isOnCurrentBranchPath(run, last) || order > 0) return false;
-  return run.acts === planned.acts || (order === 0 && end !== undefined);
+  return order === 0 || lectureOf(run).branch === currentBranchOf(run);
 }
 
 function isAtStart(): boolean {

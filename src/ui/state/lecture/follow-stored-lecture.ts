@@ -9,6 +9,7 @@ import { readLocalJson, STORAGE_AREAS, writeLocalJson } from '../persistence/loc
 import { openStoredRun } from '../runs/open-run.ts';
 import { useUiState } from '../ui-state.ts';
 import { getOpenPart, useOpenLecture, type OpenLecture } from './open-lecture.ts';
+import { watchOpenPart } from './store-lecture-end.ts';
 import { findStoredLecture, formatLectureTitle, listLecturesWithRun, listStoredLectures, type StoredLecture } from './stored-lectures.ts';
 import { requestOrShowError } from '../controls/actions.ts';
 import type { StoredRunSummary } from '../../../runtime/host/protocol.ts';
@@ -65,6 +66,7 @@ let isFollowing = false;
 export function followStoredLectures(): void {
   if (isFollowing) return;
   isFollowing = true;
+  watchOpenPart();
   useContentItems.subscribe(updateOpenLecture);
   usePartTitles.subscribe(updateOpenLecture);
   useRunState.subscribe(({ run }, before) => {

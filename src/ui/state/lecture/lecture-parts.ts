@@ -46,10 +46,10 @@ export async function collectLecture(
 
 const lectureForAudience = async (audience: Audience, { title, parts }: LectureFile): Promise<LectureFile> => ({
   title,
-  parts: await Promise.all(parts.map((trace) => traceForAudience({ audience }, trace))),
+  parts: await Promise.all(parts.map((trace) => traceForAudience({ audience }, trace, 'part'))),
 });
 
 /** Lists what the student copy of a teacher copy leaves out. */
 export const listPrivateLectureContent = ({ parts }: LectureFile): PrivateContent[] => [
-  ...new Set(parts.flatMap((trace) => listPrivateTraceContent(trace))),
+  ...new Set(parts.flatMap((trace) => listPrivateTraceContent(trace, 'part'))),
 ];

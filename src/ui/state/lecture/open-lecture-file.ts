@@ -17,6 +17,7 @@ import { useUiState } from '../ui-state.ts';
 import { refreshPartTitles, selectStoredLecture } from './follow-stored-lecture.ts';
 import { useOpenLecture } from './open-lecture.ts';
 import { resumeLecture, showPart } from './show-part.ts';
+import { watchOpenPart } from './store-lecture-end.ts';
 import { formatLectureTitle, listStoredLectures, storeLecture, type StoredLecture } from './stored-lectures.ts';
 
 interface ReceivedLecture extends LectureFile {
@@ -91,6 +92,7 @@ function keepInMemory({ title, parts, identities }: ReceivedLecture): void {
     const isStored = part.run !== null && useRunState.getState().run?.storage.kind === 'indexeddb';
     return isStored ? openStoredRun(part.run, part.title) : openTraceFile({ name: `Part ${index + 1}`, text: parts[index]! });
   };
+  watchOpenPart();
   useOpenLecture.setState({
     lecture: {
       title: formatLectureTitle({ title }),

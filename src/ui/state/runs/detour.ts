@@ -39,12 +39,12 @@ export function useDetour(): Detour | undefined {
 }
 
 function findLectureDetour(run: RunViewModel, frame: Frame): Detour | undefined {
-  const { branch, stops, end } = lectureOf(run);
+  const { branch, stops, isSelection, end } = lectureOf(run);
+  const hasWholeLecture = end === undefined ? branch === currentBranchOf(run) : isOnCurrentBranchPath(run, end);
+  if (hasWholeLecture && frame.event <= (end?.event ?? Infinity)) return undefined;
   const reached = stops.filter((stop) => isOnCurrentBranchPath(run, stop));
-  if (reached.length === stops.length && frame.event <= (end?.event ?? Infinity)) return undefined;
-  const fork = findFork(run, branch);
-  const isForkInLecture = run.lecture === undefined || (run.lecture === 'steps' && reached.length > 0 && reached.length < stops.length);
-  const target = isForkInLecture ? fork : (reached.at(-1) ?? stops[0]!);
+  const isForkInLecture = !hasWholeLecture && (!isSelection || (run.lecture === 'steps' && reached.length > 0));
+  const target = isForkInLecture ? findFork(run, branch) : isSelection ? (reached.at(-1) ?? stops[0]!) : end!;
   return { from: 'lecture', goBack: () => goToBookmark(target, branch) };
 }
 

@@ -17,19 +17,8 @@ interface ReplacePromptState {
 export const useReplaceRunPrompt = create<ReplacePromptState>()(() => ({ question: null, savedFingerprint: '' }));
 
 /** Fingerprint of a run's user content. Excludes playback progress, which is reproducible. */
-const contentFingerprint = ({
-  session,
-  acts,
-  branches,
-  title,
-  author,
-  notes,
-  privateNotes,
-  bookmarks,
-  lecture,
-  lectureEnd,
-}: RunViewModel): string =>
-  JSON.stringify([session, acts, branches.map((b) => [b.id, b.name]), title, author, notes, privateNotes, bookmarks, lecture, lectureEnd]);
+const contentFingerprint = ({ session, acts, branches, title, author, notes, privateNotes, bookmarks, lecture }: RunViewModel): string =>
+  JSON.stringify([session, acts, branches.map((b) => [b.id, b.name]), title, author, notes, privateNotes, bookmarks, lecture]);
 
 export function markRunSaved(): void {
   const { run } = useRunState.getState();

@@ -32,7 +32,7 @@ export function makeSharedLecture(): SharedLecture {
     return files.get(key)!;
   };
   const readCopy = async (copy: SharedCopy, isForLink = false): Promise<LectureFile> => ({
-    parts: await Promise.all((await readTeacherCopy(isForLink)).parts.map((trace) => traceForAudience(copy, trace))),
+    parts: await Promise.all((await readTeacherCopy(isForLink)).parts.map((trace) => traceForAudience(copy, trace, 'part'))),
     title: useOpenLecture.getState().lecture!.title,
   });
   return {

@@ -1,6 +1,6 @@
 // The open run as a shared item: its branch, its starting point, its link and its file. Loaded on demand.
 import { formatFragment } from '../../../base/index.ts';
-import { findRunStart, findScenarioOpening } from '../../../core/history/lecture.ts';
+import { findFirstQuestion, findScenarioOpening } from '../../../core/history/lecture.ts';
 import { toBranchTrace, findAssignmentBookmark, type CopyExtent } from '../../../core/scenario/student-copy.ts';
 import { revealsCode } from '../../../core/syntax/has-rule-code.ts';
 import { compareToPlayhead, displayedPositionOf, positionOfStop } from '../../../core/view/board/sequence.ts';
@@ -10,7 +10,7 @@ import type { EngineReplies, RunViewModel, ShareScope } from '../../../runtime/h
 import { engine } from '../engine/engine-client.ts';
 import { latestSimFrame } from '../engine/frame-source.ts';
 import { useRunState } from '../engine/run-state.ts';
-import { assignedBookmark, currentBranchOf, findLectureStart, lectureOf, listUnreachedSteps } from '../lecture/bookmark-queries.ts';
+import { assignedBookmark, currentBranchOf, lectureOf, listUnreachedSteps, startOf } from '../lecture/bookmark-queries.ts';
 import { getOpenPart } from '../lecture/open-lecture.ts';
 import { showNotice } from '../page/notices.ts';
 import { saveCompleteTrace, SAVED_WORK } from '../runs/save-run.ts';
@@ -71,12 +71,16 @@ export function listStartingPoints(choices: ShareChoices, extent: SharedExtent):
   const displayed = { kind: 'displayed', position: { ...displayedPositionOf(frame), event: frame.event } } as const;
   if (opensDialog() || assignedBookmark(run) !== undefined) return [displayed];
   const isBranchOnly = leavesOutLecture(choices);
-  const lectureStart = isBranchOnly ? undefined : findLectureStart(run);
-  if (lectureStart !== undefined) return [{ kind: 'lecture', position: positionOfStop(lectureStart) }];
+  const isOnSharedBranch = extent.branch === currentBranchOf(run);
+  if (!isBranchOnly && (!extent.isPlain || findFirstQuestion(lectureOf(run).stops) !== undefined)) {
+    const start = { kind: 'lecture', position: positionOfStop(startOf(run)) } as const;
+    const mayStartHere = !extent.isSelection && extent.questionCount === 0 && isOnSharedBranch && frame.event <= extent.endEvent;
+    return mayStartHere ? [start, displayed] : [start];
+  }
   const first = { kind: 'first', position: { event: 0, index: 0 } } as const;
-  const opening = isBranchOnly ? findScenarioOpening(run, extent.branch) : findRunStart({ ...run, current: currentBranchOf(run) });
+  const opening = isBranchOnly ? findScenarioOpening(run, extent.branch) : startOf(run);
   const fixed = opening.event === 0 ? [first] : [{ kind: 'opening', position: positionOfStop(opening) } as const, first];
-  if (extent.branch !== currentBranchOf(run)) return fixed;
+  if (!isOnSharedBranch) return fixed;
   // At the end, a recipient would see the outcome first, and could not press Next.
   return compareToPlayhead(extent.last, frame) <= 0 ? [...fixed, displayed] : [displayed, ...fixed];
 }

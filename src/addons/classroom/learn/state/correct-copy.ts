@@ -17,6 +17,7 @@ import type { RunChange, RunCorrection } from '../job/correct-run.ts';
 import { kindLabelOf, type CourseItem } from '../model/course.ts';
 import { positionOf } from '../../../../core/view/board/step.ts';
 import { discardRun } from '../../../../ui/state/runs/discard-run.ts';
+import { startOf } from '../../../../ui/state/lecture/bookmark-queries.ts';
 import { isLecturePart } from '../../../../ui/state/lecture/stored-lectures.ts';
 
 export interface NewVersion extends Pick<CourseItem, 'title' | 'kind' | 'text'> {
@@ -40,7 +41,7 @@ export const earlierWorkAction = ({ id, title }: Pick<RunViewModel, 'id' | 'titl
 
 /** Null stands for the start of the lecture or the run. */
 export async function showCopyAt(event: number | null): Promise<void> {
-  if (!(await goToLectureStart(event))) await seekToEvent(Math.min(event ?? 0, currentRun().tipEvent));
+  if (!(await goToLectureStart(event))) await seekToEvent(Math.min(event ?? startOf(currentRun()).event, currentRun().tipEvent));
 }
 
 /** Resolves to `abandoned` if the user has opened another run meanwhile. Rejects with a message for the user. */

@@ -2,6 +2,7 @@
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { getOpenPart, useOpenLecture } from '../../../../ui/state/lecture/open-lecture.ts';
+import { watchOpenPart } from '../../../../ui/state/lecture/store-lecture-end.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { findRunOrigin } from '../../lessons/state/run-origins.ts';
 import { findLectureOfPart, listLectureParts, type Course, type CourseItem, type CourseLecture } from '../model/course.ts';
@@ -15,6 +16,7 @@ export function selectCourseLecture(course: Course | null): void {
   const lecture = findLectureOfPart(course, id);
   if (lecture === undefined) return;
   const items = listLectureParts(course, lecture);
+  watchOpenPart();
   useOpenLecture.setState({
     lecture: {
       title: lecture.title,

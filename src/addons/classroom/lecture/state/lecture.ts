@@ -2,6 +2,7 @@
 // starts.
 import { create } from 'zustand';
 import { sameJson } from '../../../../base/index.ts';
+import { isPlainRun } from '../../../../core/history/lecture.ts';
 import type { BookmarkLocation } from '../../../../core/history/run-annotations.ts';
 import type { BookmarkViewModel } from '../../../../runtime/host/protocol.ts';
 import { currentBranchOf, findUpcomingStop, lectureOf } from '../../../../ui/state/lecture/bookmark-queries.ts';
@@ -9,6 +10,7 @@ import { continueIn, enqueueMove, moveBackward, moveForward, type Continuation }
 import { openPart } from '../../../../ui/state/lecture/lecture-parts.ts';
 import { getOpenPart, useOpenLecture } from '../../../../ui/state/lecture/open-lecture.ts';
 import { findAdjacentPart } from '../../../../ui/state/lecture/show-part.ts';
+import { storeLectureEnd } from '../../../../ui/state/lecture/store-lecture-end.ts';
 import type { OpenRunResult } from '../../../../ui/state/runs/open-run.ts';
 import { useAnnouncements } from '../../../../ui/state/page/announcements.ts';
 import { dismissNotice, showNotice } from '../../../../ui/state/page/notices.ts';
@@ -69,22 +71,17 @@ export async function startLecture(where: 'two' | 'one', opened: Window | null):
   if (!signal.aborted) useLecture.setState({ isStarting: false });
 }
 
-/**
- * A lecture with parts begins with its first part, and a prepared lecture at its first bookmark. Any other run begins there or at the
- * playhead, whichever is earlier.
- */
+/** A lecture begins at the start of its first part, like its slides. A plain run begins at the playhead. */
 async function showBeginning(signal: AbortSignal): Promise<boolean> {
   useBookmarkResponses.setState({}, true);
   await pausePlayback();
-  const { run, frame } = useRunState.getState();
-  if (signal.aborted || run === null || frame === null) return false;
+  const { run } = useRunState.getState();
+  if (signal.aborted || run === null) return false;
   const lesson = useUiState.getState().lesson !== '' && run.bookmarks.length === 0;
   const stop = lesson ? (await import('./lesson-lecture.ts')).getActiveLessonStop() : null;
-  const { branch, stops } = lectureOf(run);
-  const [first] = stops;
   if (stop !== null) await presentLesson(stop, signal);
   else if (getOpenPart() !== null) await continueIn({ open: () => openPart(0) }, 'start');
-  else if (first !== undefined && (run.lecture !== undefined || first.event <= frame.event)) await goToBookmark(first, branch);
+  else if (!isPlainRun(lectureOf(run))) await continueIn({ open: () => Promise.resolve({ ok: true }) }, 'start');
   finishMotion();
   return true;
 }
@@ -156,6 +153,7 @@ export function initLecture({ isStarting = false } = {}): void {
     useOpenLecture.subscribe(updateGuide),
     useRunState.subscribe(({ run, held }, before) => {
       if (run !== before.run) updateGuide();
+      if (run !== before.run) protectLecture();
       if (run?.session === before.run?.session) return;
       useLecture.setState({ jumps: [] });
       if (held === undefined) void recognizeLessonRun();
@@ -163,7 +161,14 @@ export function initLecture({ isStarting = false } = {}): void {
   ];
   watch.stop = () => unsubscribers.forEach((stop) => stop());
   updateGuide();
+  protectLecture();
   void recognizeLessonRun();
+}
+
+/** A lesson that is about to be presented gets a run of its own. */
+function protectLecture(): void {
+  const { run } = useRunState.getState();
+  if (run !== null && useUiState.getState().lesson === '' && !isPlainRun(lectureOf(run))) storeLectureEnd();
 }
 
 /** Next and Back stay available beyond the run's steps if the lecture continues on another branch or in another run. */

@@ -34,6 +34,8 @@ import { QuestionCaption } from '../../../../ui/panels/guided/QuestionCaption.ts
 import { PartMenu } from '../../../../ui/panels/guided/PartMenu.tsx';
 import { isBrokenOnPurpose } from '../../../../core/sim/config/unsafe-config.ts';
 import { useOpenPart } from '../../../../ui/state/lecture/open-lecture.ts';
+import { DetourButton } from '../../../../ui/panels/DetourButton.tsx';
+import { useDetour } from '../../../../ui/state/runs/detour.ts';
 import { StartProgress } from './StartProgress.tsx';
 import { SpeedControl } from '../../../../ui/panels/transport/SpeedControls.tsx';
 
@@ -125,6 +127,7 @@ function LectureControls() {
   const notices = useRunState((s) => s.notices);
   const hasBookmarks = useRunState((s) => selectDisplayedRun(s)?.bookmarks.length !== 0);
   const hasParts = useOpenPart() !== null;
+  const isOnDetour = useDetour()?.from === 'lecture';
   const showsRule = usePseudocodeVisibility((s) => s.isShown);
   return (
     <div className="hall-acts" role="group" aria-label="Lecture">
@@ -142,6 +145,7 @@ function LectureControls() {
       )}
       <SpeedControl />
       <PartMenu />
+      {isOnDetour && <DetourButton />}
       <div className="hall-notices">
         <NoticeBar notices={notices.filter((notice) => notice.tone === 'error' || warnsOfLoss(notice))} />
       </div>
