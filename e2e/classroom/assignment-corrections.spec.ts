@@ -48,7 +48,9 @@ for (const id of ['prof', null])
     await expect(editor.getByText('2 arrangements of the nodes, and each has a verified solution')).toBeVisible();
     await expect(editor.getByText('Earlier submissions still count.')).toBeVisible();
     const saved = await saveDraft(lab);
-    expect(saved).toContain(String.raw`n1 has voted for x=4.\n\ngoal leader n3 and crashed n1\nby 900500us\nvariants nodes:123,213"`);
+    expect(saved).toContain(
+      String.raw`n1 has voted for x=4.\n\ngoal leader n3 and crashed n1\nby 900500us\nallow commands elections crashes partitions messages\nsolvers off\nvariants nodes:123,213"`,
+    );
     expect(saved).toContain('"tip":0');
     expect(saved).toContain('"value":"4"');
   });

@@ -65,8 +65,8 @@ test('a student sees the time that is left, and hands in the best branch', async
   await page.getByRole('textbox', { name: 'Your name' }).fill('Ada');
   const { text } = await lab.download(() => page.getByRole('button', { name: 'Save submission' }).click());
   expect(text).toContain('{"type":"end","current":1,');
-  await expect(lab.notice('Saved as Ada')).toContainText('“First run”, not the displayed one. It reaches 1 of 1 goal (4 points).');
-  await lab.notice('Saved as Ada').getByRole('button', { name: 'Show that branch' }).click();
+  await expect(lab.notice('Saved your best branch')).toContainText('“First run” reaches 1 of 1 goal (4 points).');
+  await lab.notice('Saved your best branch').getByRole('button', { name: 'Show that branch' }).click();
   await expect(page.getByText('Reached · 4 points')).toBeVisible();
 
   await page.setViewportSize({ width: 390, height: 664 });

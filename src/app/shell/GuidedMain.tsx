@@ -49,7 +49,9 @@ export function GuidedMain({ mode }: { readonly mode: LayoutMode }) {
           aria-expanded={isReading}
           onClick={() => selectPhoneTab(isReading ? 'log' : 'lesson')}
         >
-          {isReading ? `Show the ${guide.coversBoard ? 'board' : 'caption and actions'}` : `Show the ${guide.tabLabel.toLowerCase()}`}
+          <span>
+            {isReading ? `Show the ${guide.coversBoard ? 'board' : 'caption and actions'}` : `Show the ${guide.tabLabel.toLowerCase()}`}
+          </span>
           <NoticeBoundary>{guide.Badge && <guide.Badge />}</NoticeBoundary>
         </Button>
       )}

@@ -19,7 +19,7 @@ it.each([
   [50_000, 'Time left: 100 ms'],
   [149_500, 'Time left: 0.5 ms'],
   [150_000, 'Time left: 0 ms'],
-  [160_250, '10.25 ms over the time limit'],
+  [160_250, '10.25 ms past the limit'],
 ])('describes the time %i before a deadline at 150 ms', (now, text) => expect(describeTimeLeft(now, 150_000)).toBe(text));
 
 it('states the limit from the start of the assignment', () =>

@@ -17,4 +17,4 @@ export const describeTimeLimit = (startAt: Micros, by: Micros): string =>
   `Time limit: ${formatMillis(Math.max(0, by - startAt))} of simulated time, from ${formatMillis(startAt)} until ${formatMillis(by)}.`;
 
 export const describeTimeLeft = (now: Micros, by: Micros): string =>
-  now <= by ? `Time left: ${formatMillis(by - now)}` : `${formatMillis(now - by)} over the time limit`;
+  now <= by ? `Time left: ${formatMillis(by - now)}` : `${formatMillis(now - by)} past the limit`;

@@ -102,19 +102,21 @@ export async function downloadSubmission(assigned: BookmarkViewModel, author: st
   if (saved === null) return;
   const name = `${sanitizeFileName(author)} - ${sanitizeFileName(assigned.title)}.synod.json`;
   downloadText(name, saved.trace);
-  const notice = { id: 'handed-in', title: `Saved as ${name}` };
   const { other } = saved;
   if (other === null)
     return showNotice({
-      ...notice,
+      id: 'handed-in',
+      title: `Saved as ${name}`,
       text: `This file contains your ${submittedCode === undefined ? 'run' : 'code'}, your answer and your name. Synod has not sent it anywhere, so submit it to your teacher.`,
     });
   const { name: branchName, tipEvent } = branches.find(({ id }) => id === other.branch)!;
   const goals = `${other.reachedGoals} of ${pluralize(assigned.assignment!.goals.length, 'goal')}`;
   const isStillOpen = useRunState.getState().run?.session === session;
   showNotice({
-    ...notice,
-    text: `The file hands in your best branch, “${branchName}”, not the displayed one. It reaches ${goals} (${formatPoints(other.hundredths / 100)}). Synod has not sent the file anywhere, so submit it to your teacher.`,
+    id: 'handed-in',
+    // A phone shows only the title.
+    title: 'Saved your best branch, not this one',
+    text: `“${branchName}” reaches ${goals} (${formatPoints(other.hundredths / 100)}). The file is ${name}. Synod has not sent it anywhere, so submit it to your teacher.`,
     action: isStillOpen ? { label: 'Show that branch', run: () => void showBranchEvent(other.branch, tipEvent) } : undefined,
   });
 }
