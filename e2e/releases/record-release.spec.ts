@@ -3,10 +3,12 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { contentOf, RELEASED_FILES_FOLDER, type ReleasedContent, type RunContent } from '../../src/app/released-files-testing.ts';
+import { contentKindFromKey, type ContentItemKind } from '../../src/ui/state/content/content-items.ts';
 import type { LabPage } from '../support/lab.ts';
 import { answerLesson, elect, expectHomework, visit, writeAnswer } from '../support/course-work.ts';
 import { dropFiles } from '../support/drop-files.ts';
 import { expect, test as base } from '../support/new-user.ts';
+import { fillInAssignment, gradeClass, prepareMaterial, prepareOwnLecture, useOtherFeatures, workOnMaterial } from './record-work.ts';
 import {
   backupPath,
   CHAPTER_STOP,
@@ -14,6 +16,7 @@ import {
   LEVEL_DRAFT,
   LEVEL_REPAIR,
   listRecordedCourseFiles,
+  OWN_LECTURE,
   RECORDED_COURSE_ID,
   RECORDS_FOLDER,
 } from './released-work.ts';
@@ -29,11 +32,32 @@ function record(path: string, text: string): void {
   writeFileSync(path, text, { flag: 'wx' });
 }
 
+/** A new kind of item does not compile until the profile has one. */
+const RECORDED_KINDS: Readonly<Record<ContentItemKind, true>> = {
+  lesson: true,
+  origin: true,
+  source: true,
+  lecture: true,
+  code: true,
+  progress: true,
+  position: true,
+  recall: true,
+  practice: true,
+  mark: true,
+  gradebook: true,
+};
+
+interface BackupItems {
+  readonly items: readonly { readonly data: readonly [key: string, value: unknown] }[];
+}
+
 const test = base.extend<CourseFixtures>(COURSE_FIXTURES);
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-test('records a profile and a backup', async ({ lab, page, context, server, publish }) => {
-  await publish(listRecordedCourseFiles(RECORDED_COURSE_ID));
+test('records a profile and a backup', async ({ lab, page, context, server, publish, openInNewProfile }) => {
+  test.slow();
+  const material = await test.step('a teacher prepares material', async () => prepareMaterial(await openInNewProfile()));
+  await publish(listRecordedCourseFiles(RECORDED_COURSE_ID, material.published));
 
   const submission = await test.step('course work', async () => {
     await visit(lab, `${server.address}#course=lecture`);
@@ -117,6 +141,11 @@ test('records a profile and a backup', async ({ lab, page, context, server, publ
     await expect.poll(async () => (await lab.run()).title).toBe('My scenario');
   });
 
+  const submissions = await workOnMaterial(lab, server.address, material.received);
+  await test.step('marks and a gradebook', () => gradeClass(lab, { ...material.received, ...submissions }));
+  const ownLecture = await test.step('a lecture with parts', () => prepareOwnLecture(lab));
+  await useOtherFeatures(lab, server.address);
+
   await lab.openDrawer('My runs');
   const backup = await lab.download(() => lab.button('Back up everything').click());
   await page.goto('about:blank');
@@ -125,7 +154,15 @@ test('records a profile and a backup', async ({ lab, page, context, server, publ
     expect([backup.text.includes(text), profile.includes(text)], text).toEqual([true, true]);
   for (const field of ['storyId', 'introduction', 'lectureEnd', 'isExercise', 'chosenPrefix'])
     expect(profile.includes(field), field).toBe(true);
+  const storedKinds = (JSON.parse(backup.text) as BackupItems).items.map(({ data: [key] }) => contentKindFromKey(key));
+  expect(new Set(storedKinds)).toEqual(new Set(Object.keys(RECORDED_KINDS)));
+  for (const field of ['isAttempt', 'original', 'synod form assignment', 'synod form slides', ' position ', 'synod.lecture'])
+    expect(profile.includes(field), field).toBe(true);
 
+  for (const [name, text] of Object.entries({ ...material.received, ...submissions }))
+    record(`${RECORDS_FOLDER}/${RELEASE}/received/${name}`, text);
+  for (const [name, text] of Object.entries(material.published)) record(`${RECORDS_FOLDER}/${RELEASE}/published/${name}`, text);
+  record(`${RECORDS_FOLDER}/${RELEASE}/${OWN_LECTURE.file}`, ownLecture);
   record(backupPath(RELEASE), backup.text);
   record(`${RECORDS_FOLDER}/${RELEASE}/profile.json`, profile);
   record(`${RECORDS_FOLDER}/${RELEASE}/course.json`, server.files.get('course.json')!.toString());
@@ -164,12 +201,7 @@ test('records the files of a trace format', async ({ lab, page, context }) => {
     { title: SAMPLE_STOPS[2].title, event: run.event, digest: run.digest },
   ];
 
-  await lab.choose('Teach', 'Make an assignment');
-  await page.getByRole('dialog').getByLabel('Question').fill('Make n5 the leader. Why does it win?');
-  await page.getByRole('combobox', { name: 'Goal type' }).click();
-  await page.getByRole('option', { name: 'Custom condition' }).click();
-  await page.getByLabel('Condition').fill('leader n5');
-  await page.keyboard.press('Enter');
+  await fillInAssignment(lab, 'Make n5 the leader. Why does it win?');
   const assignmentText = await save('Save as a file');
   recordFile('assignment.synod', assignmentText);
   await page.keyboard.press('Escape');

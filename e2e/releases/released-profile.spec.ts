@@ -1,21 +1,37 @@
 // The browser profile that `record-release.spec.ts` has recorded in a release opens whole.
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import type { RunAnnotations } from '../../src/core/history/run-annotations.ts';
+import type { RunViewModel } from '../../src/runtime/host/protocol.ts';
 import type { Course } from '../../src/addons/classroom/learn/model/course.ts';
-import { CORRECTED_FILES, expectHomework, expectLessonAnswer, listBookmarks } from '../support/course-work.ts';
+import { CORRECTED_FILES, expectHomework, expectLessonAnswer, listBookmarks, visit } from '../support/course-work.ts';
+import { listParts } from '../support/class-lecture.ts';
+import { dropFiles } from '../support/drop-files.ts';
 import { LabPage, watchErrors } from '../support/lab.ts';
 import { expect, test as base } from '../support/new-user.ts';
 import {
   backupPath,
   CHAPTER_STOP,
+  COURSE_LECTURE,
+  COURSE_PICTURE,
   DRAFT_TABLE,
+  DRAFTS,
+  GRADING,
   LEVEL_DRAFT,
   LEVEL_REPAIR,
   listRecordedCourseFiles,
+  noteOn,
+  openGrades,
   openReleasedProfile,
+  OWN_LECTURE,
   readRecord,
+  readRecordedFolder,
+  RECEIVED,
+  RECEIVED_ANSWERS,
+  RECEIVED_LESSON,
   RECORDED_COURSE_FILES,
+  RECORDED_COURSE_ID,
   RECORDS_FOLDER,
+  STUDENTS,
 } from './released-work.ts';
 import { COURSE_FIXTURES, type CourseFixtures } from '../support/sample-course.ts';
 import { FAILOVER_LECTURE } from '../support/sample-lecture.ts';
@@ -55,7 +71,8 @@ for (const release of readdirSync(RECORDS_FOLDER).filter((name) => /^\d+\./.test
     const course = readRecord(release, 'course.json');
     const backup = JSON.parse(readFileSync(backupPath(release), 'utf8')) as BackupJson;
     const lecture = RECORDED_COURSE_FILES['lecture.synod.json'].replace('Caption 0', 'Corrected');
-    await publish({ ...listRecordedCourseFiles((JSON.parse(course) as Course).id), ...CORRECTED_FILES, 'lecture.synod.json': lecture });
+    const files = listRecordedCourseFiles((JSON.parse(course) as Course).id, readRecordedFolder(release, 'published'));
+    await publish({ ...files, ...CORRECTED_FILES, 'lecture.synod.json': lecture });
     const correctedSite = server.files;
     server.files = new Map([...correctedSite, ['course.json', Buffer.from(course)]]);
     const profile = await openReleasedProfile(browser, release, server.address);
@@ -119,6 +136,99 @@ for (const release of readdirSync(RECORDS_FOLDER).filter((name) => /^\d+\./.test
       server.files = correctedSite;
       await page.goto('about:blank');
       await expectCourseWork('Corrected', '1 of 2', 'step 3 of 4');
+    });
+    await profile.close();
+    expect(errors).toEqual([]);
+  });
+
+// `released-copies.test.ts` checks the files, links and course in CI, with the backup of the same profile.
+for (const release of readdirSync(RECORDS_FOLDER).filter((name) => existsSync(`${RECORDS_FOLDER}/${name}/received`)))
+  test(`a profile of release ${release} continues its files, links, lectures and grading`, async ({ browser, server, publish }) => {
+    test.slow();
+    const received = readRecordedFolder(release, 'received');
+    await publish(listRecordedCourseFiles(RECORDED_COURSE_ID, readRecordedFolder(release, 'published')));
+    const republishedSite = server.files;
+    server.files = new Map([...republishedSite, ['course.json', Buffer.from(readRecord(release, 'course.json'))]]);
+    const profile = await openReleasedProfile(browser, release, server.address);
+    const page = await profile.newPage();
+    const [lab, errors] = [new LabPage(page), watchErrors(page)];
+    const expectRun = (expected: Partial<RunViewModel>): Promise<void> => expect.poll(() => lab.run()).toMatchObject(expected);
+    const expectAnswer = (): Promise<void> =>
+      expect(page.locator('.answer[aria-pressed="true"]')).toContainText(RECEIVED_ANSWERS.answers[0]!);
+    const storedRuns = Object.keys(contentByRunId(JSON.parse(readFileSync(backupPath(release), 'utf8')) as BackupJson));
+    const expectStoredRun = async (): Promise<void> => expect(storedRuns).toContain((await lab.run()).id);
+
+    await test.step('the preferences, the open run and its drafts', async () => {
+      await lab.open(server.address);
+      await expect(page.getByRole('link', { name: /^Quorum/ })).toHaveAttribute('href', new RegExp(COURSE_PICTURE));
+      await page.getByText('Open the laboratory').click();
+      await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+      await expectRun({ title: DRAFTS.run });
+      await lab.choose('Teach', 'Make an assignment');
+      await expect(page.getByRole('dialog').getByLabel('Question')).toHaveValue(DRAFTS.question);
+      await page.keyboard.press('Escape');
+      await lab.command('Export slides…');
+      await expect(page.getByRole('switch', { name: 'Fixed slot range' })).toBeChecked();
+      await page.keyboard.press('Escape');
+    });
+
+    await test.step('each file and link continues its copy', async () => {
+      for (const item of Object.values(RECEIVED))
+        for (const route of ['link', 'file']) {
+          if (route === 'link') await visit(lab, server.address + received[item.link]!.trim());
+          else {
+            await lab.choose('Scenarios', 'New run');
+            await expect.poll(async () => (await lab.run()).title).not.toContain(item.title);
+            await dropFiles(page, [[item.file, received[item.file]!]]);
+          }
+          if (item === RECEIVED.assignment) await expectRun({ student: STUDENTS[1].id, notes: STUDENTS[1].answer });
+          else {
+            await expectRun(item === RECEIVED.lecture ? { title: `${item.title} 1` } : { notes: noteOn(item.title) });
+            await expectAnswer();
+          }
+          await expectStoredRun();
+        }
+      await dropFiles(page, [[RECEIVED_LESSON.file, received[RECEIVED_LESSON.file]!]]);
+      await expectLessonAnswer(page, `${RECEIVED_LESSON.title} step 2 of 3`);
+    });
+
+    await test.step('the other student’s attempt', async () => {
+      await visit(lab, server.address + received[RECEIVED.assignment.link]!.trim());
+      await lab.button('Change ID').click();
+      await page.getByRole('textbox', { name: 'Student ID' }).fill(STUDENTS[0].id);
+      await lab.button('Start my variant').click();
+      await expect(page.getByLabel('Your answer')).toHaveValue(STUDENTS[0].answer);
+    });
+
+    await test.step('the course’s lecture, before and after this release has published it', async () => {
+      for (const site of [server.files, republishedSite]) {
+        server.files = site;
+        await visit(lab, `${server.address}#course=${COURSE_LECTURE.id}`);
+        await expectRun({ notes: noteOn(COURSE_LECTURE.title) });
+        await expectAnswer();
+        await expect(lab.button('Part 1 of 2')).toBeVisible();
+        await expectStoredRun();
+      }
+    });
+
+    await test.step('the user’s own lecture', async () => {
+      await lab.openDrawer('My runs');
+      await lab.button(OWN_LECTURE.title).click();
+      await expect(listParts(lab)).toHaveText([...OWN_LECTURE.parts]);
+      await listParts(lab).last().click();
+      await expectRun({ title: OWN_LECTURE.parts[2] });
+      expect((await lab.run()).branches.map(({ current }) => current)).toEqual([false, true]);
+    });
+
+    await test.step('the marks and the gradebook', async () => {
+      const grader = await openGrades(lab, received);
+      await grader.getByRole('radio', { name: /Written answers/ }).click();
+      const mark = grader.getByRole('group', { name: `Mark for ${STUDENTS[0].name}` });
+      await expect(mark.getByLabel(`Mark (of ${GRADING.maxMark})`)).toHaveValue(GRADING.mark);
+      await expect(mark.getByLabel('Comment')).toHaveValue(GRADING.comment);
+      await grader.getByRole('radio', { name: 'Gradebook' }).click();
+      await expect(grader.getByLabel('Grade for full points')).toHaveValue(GRADING.maxGrade);
+      await expect(grader.getByRole('region', { name: 'Filled in', exact: true })).toContainText('Ada Lovelace: 16');
     });
     await profile.close();
     expect(errors).toEqual([]);

@@ -15,6 +15,7 @@ import { BUILT_IN_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts
 
 interface BackupJson {
   readonly preferences: object;
+  readonly drafts?: readonly { readonly data: unknown }[];
   readonly items: readonly { readonly data: unknown }[];
   readonly runs: readonly { readonly data: { readonly id: string; readonly about: RunAnnotations; readonly cut: StorageCommitPoint } }[];
 }
@@ -32,6 +33,7 @@ it.each(readdirSync(FOLDER))('restores %s', async (name) => {
   const runs = saved.runs.map(({ data }) => data);
   const backup = unwrapOrReject(await readBackup(new Blob([text])));
   expect(backup).toMatchObject({ damaged: 0, preferences: saved.preferences, items: saved.items.map(({ data }) => data) });
+  expect(backup.drafts).toEqual(saved.drafts?.map(({ data }) => data) ?? []);
 
   // A run's ID includes the folder of its site, and changes if the run is restored in another folder.
   const home = decodeURIComponent(runs[0]!.id.split(' ')[1]!);
