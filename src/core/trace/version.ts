@@ -5,6 +5,8 @@ export const TRACE_FORMAT = 'synod-trace';
 /** Version of the trace file syntax. The reader supports all released versions. */
 export const TRACE_FILE_VERSION = 9;
 export const FIRST_TRACE_FILE_VERSION = 3;
+/** Browsers store checksums of received traces in this version. It never changes, or their files would no longer find their copies. */
+export const IDENTITY_FILE_VERSION = 9;
 
 /** Maximum events between digests in a saved branch, so that a forged file is detected early. */
 export const MAX_EVENTS_BETWEEN_DIGESTS = 10_000;

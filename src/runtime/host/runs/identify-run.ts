@@ -1,14 +1,17 @@
 // Identifies the content of a file or a stored run, so that the page can continue the stored copy of a file. A link has fewer digests than
 // its file, and a challenge is a scenario where its link is a trace, so the identity is derived from the run and never from the text.
-import { jsonChecksum } from '../../../base/index.ts';
+import { jsonChecksum, sameJson } from '../../../base/index.ts';
 import { pickAnnotations, type Bookmark } from '../../../core/history/run-annotations.ts';
 import type { Run } from '../../../core/history/run.ts';
 import { parseAssignment } from '../../../core/scenario/assignment.ts';
 import { isChallengeFileText } from '../../../core/scenario/challenge.ts';
 import { listPrivateContent } from '../../../core/scenario/student-copy.ts';
+import { settingsAddedAfter } from '../../../core/sim/config/config.ts';
 import { isScenarioFile } from '../../../core/syntax/detect-format.ts';
+import type { JsonObject } from '../../../core/trace/read-lines.ts';
 import { readTrace, writeTrace } from '../../../core/trace/trace-file.ts';
 import { truncateRun } from '../../../core/trace/truncate-run.ts';
+import { IDENTITY_FILE_VERSION } from '../../../core/trace/version.ts';
 import { loadCodeForText } from '../../engines/load-old-runs.ts';
 import { queueQuery, type HandlerContext, type RequestHandlerMap } from '../handler-context.ts';
 import { unwrapOrReject } from '../rejected-error.ts';
@@ -66,15 +69,19 @@ const findTaskBookmark = ({ bookmarks }: Run): Bookmark | undefined => bookmarks
 /** A student copy ends with the last selected step, and stores no end. That alone does not make it another lecture. */
 function versionOf(run: Run): string {
   const branches = run.lecture === undefined ? run.branches : run.branches.map((branch) => ({ ...branch, tip: 0 }));
-  return jsonChecksum(
-    writeTrace({ ...run, branches, lectureEnd: undefined }, new Map())
-      .split('\n')
-      .filter(Boolean)
-      .map(parseLine),
-  );
+  const [header, ...lines] = writeTrace({ ...run, branches, lectureEnd: undefined }, new Map())
+    .split('\n')
+    .filter(Boolean)
+    .map((line) => JSON.parse(line) as JsonObject);
+  return jsonChecksum([toIdentityHeader(header!), ...lines]);
 }
 
-const parseLine = (line: string): unknown => JSON.parse(line);
+/** Returns the header as `IDENTITY_FILE_VERSION` had it. A later setting counts only if the run uses it. */
+function toIdentityHeader(header: JsonObject): JsonObject {
+  const unused: JsonObject = settingsAddedAfter(IDENTITY_FILE_VERSION);
+  const settings = Object.entries(header['config'] as JsonObject).filter(([name, value]) => !sameJson(unused[name], value));
+  return { ...header, version: IDENTITY_FILE_VERSION, config: Object.fromEntries(settings) };
+}
 
 /** Changes with everything that a user adds to a run, but not with its title or with playing it. It is '' for an untouched assignment. */
 function workChecksumOf(run: Run): string {

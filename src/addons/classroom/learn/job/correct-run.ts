@@ -33,7 +33,12 @@ export function findTask({ bookmarks }: Pick<Run, 'bookmarks'>): (HomeworkAssign
 export const startingTraceOf = (trace: string, student: string | undefined): string =>
   student === undefined || findTask(readCourseTrace(trace).run)?.variants === undefined ? trace : makeVariantFile({ trace, student });
 
+/** Releases write different texts for the same run. */
+const toCurrentText = (trace: string): string => writeTrace(readCourseTrace(trace).run, new Map());
+
 export function correctRun(versions: Versions): RunCorrection {
+  if (versions.base !== '' && toCurrentText(versions.base) === toCurrentText(versions.published))
+    return { outcome: 'unchanged', trace: versions.copy, changes: [] };
   const copy = readCourseTrace(versions.copy);
   const start = startingTraceOf(versions.published, copy.run.header.student);
   const published = readCourseTrace(start);

@@ -1,6 +1,7 @@
 // The file in which `synod site` publishes a teacher's course (docs/reference/course-folder.md).
 import * as v from 'valibot';
 import { jsonChecksum, stripAccents } from '../../../../base/index.ts';
+import { IDENTITY_FILE_VERSION } from '../../../../core/trace/version.ts';
 
 export const COURSE_FILE = 'course.json';
 export const MEDIA_FOLDER = 'media/';
@@ -105,8 +106,14 @@ export function findByCourseId<Entry extends CourseEntry>(entries: readonly Entr
   return entries.find((entry) => matches(entry.id)) ?? entries.find(({ aliases = [] }) => aliases.some(matches));
 }
 
-/** A course item's version is the checksum of its text. */
-export const versionOf = ({ text }: Pick<CourseItem, 'text'>): string => jsonChecksum(text);
+/** The start of every trace that Synod writes. */
+const TRACE_VERSION = /^(\{"format":"synod-trace","version":)(\d+)/;
+
+/** A course item's version is the checksum of its text. Publishing it in a later trace version does not change it. */
+export const versionOf = ({ text }: Pick<CourseItem, 'text'>): string =>
+  jsonChecksum(
+    text.replace(TRACE_VERSION, (_, start: string, version: string) => start + Math.min(Number(version), IDENTITY_FILE_VERSION)),
+  );
 
 /** Finds the item of a stored lesson or run. Its ID may since have become an alias, and may now be the ID of another item too. */
 export function findItemOfCopy(
