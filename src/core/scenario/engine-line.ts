@@ -1,5 +1,6 @@
 // The `engine N` line of a scenario or challenge, and the `engine` field of a JSON scenario. These functions do not parse the rest of
 // the text.
+import { MAX_JSON_SCENARIO_CHARACTERS } from '../../base/index.ts';
 import { ENGINE_VERSION } from '../sim/engines.ts';
 
 const ENGINE_LINE = /^engine\s+(\S+)$/;
@@ -57,6 +58,7 @@ function findEngineLine(lines: readonly string[]): { readonly index: number; rea
 export const looksLikeJsonObject = (text: string): boolean => /^\s*\{/.test(text);
 
 function parseObject(text: string): Readonly<Record<string, unknown>> | null {
+  if (text.length > MAX_JSON_SCENARIO_CHARACTERS) return null;
   try {
     return JSON.parse(text) as Record<string, unknown>;
   } catch {

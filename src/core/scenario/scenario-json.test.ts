@@ -63,7 +63,7 @@ const json = (steps: readonly unknown[], overrides: object = {}): string =>
 describe('invalid JSON scenarios', () => {
   it('reports the location and the found and expected values', () => {
     for (const [text, expectedError] of [
-      ['{', /is not valid JSON: .*JSON/],
+      ['{', /line 1, column 2: found the end of the file/],
       ['{}', /format/],
       [json([], { version: 2 }), /version/],
       [json([], { title: 'a\ncrash n1' }), /title.*one line/],
@@ -91,7 +91,8 @@ describe('invalid JSON scenarios', () => {
       [json([{ input: { kind: 'command', operation: { op: 'put', key: 'x y', value: '1' } } }]), /^Step 1: /],
       [json(Array.from({ length: 4_001 }, () => ({ step: 1 }))), /steps/],
       [json(Array.from({ length: 2_001 }, () => ({ step: 1 }))), /2002 directives; expected at most 2000/],
-      [`{"format":"synod-scenario","version":1,"steps":[${'['.repeat(100_000)}${']'.repeat(100_000)}]}`, /^Step 1: found “a list”/],
+      [`{"format":"synod-scenario","version":1,"steps":[${'['.repeat(100_000)}${']'.repeat(100_000)}]}`, /nested too deeply/],
+      ['{"format":"synod-scenario","version":1,"steps":[[]]}', /^Step 1: found “a list”/],
       [`{"__proto__":{"a":1},"format":"synod-scenario","version":1,"steps":[]}`, /__proto__/],
       [`{"format":"synod-scenario","version":1,"steps":[],"about":"${'x'.repeat(1_000_000)}"}`, /at most 1000000/],
     ] as const) {

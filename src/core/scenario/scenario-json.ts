@@ -1,11 +1,13 @@
 // The JSON form of a scenario (docs/reference/scenarios.md), for programs that generate scenarios. The reader validates the JSON,
 // converts it to scenario lines and parses those, so both forms share the same limits, errors and behavior.
 import * as v from 'valibot';
-import { errorResult, ok, printNotation, type Result } from '../../base/index.ts';
+import { errorResult, MAX_JSON_SCENARIO_CHARACTERS, ok, printNotation, type Result } from '../../base/index.ts';
 import { toStoredConfig, type StoredConfig } from '../sim/config/config.ts';
 import type { SimulationInput } from '../sim/types.ts';
 import { ParseError, throwUnexpectedToken, TokenReader, tryParse } from '../syntax/token-reader.ts';
 import { parseHoldsLine, printHoldsLine } from '../table/holds-line.ts';
+import { parseJsonFile } from '../trace/parse-json-file.ts';
+import { MAX_JSON_DEPTH } from '../trace/read-lines.ts';
 import { sanitizeForTerminal } from '../trace/sanitize-terminal.ts';
 import { partialConfigSchema, simInputSchema, titleSchema, validateWithSchema } from '../trace/schema.ts';
 import { integerSchema, microsSchema, nodeIdSchema } from '../trace/value-schemas.ts';
@@ -24,7 +26,6 @@ import { RUN_SUBJECTS, STORY_IDS } from '../sim/story-id.ts';
 const SCENARIO_FORMAT = 'synod-scenario';
 const SCENARIO_VERSION = 1;
 
-const MAX_CHARACTERS = 1_000_000;
 const MAX_STEPS = 4_000;
 const CONTROL_CHARACTER = /[\p{Cc}\u2028\u2029]/u;
 
@@ -58,20 +59,16 @@ export const readScenario = (text: string, parseText = parseScenario): Result<Sc
 
 /** On failure, the error message gives the step and the found and expected values. */
 export function readScenarioJson(text: string, parseText = parseScenario): Result<Scenario> {
-  if (text.length > MAX_CHARACTERS) return errorResult(`The scenario has ${text.length} characters; expected at most ${MAX_CHARACTERS}.`);
-  let parsed: unknown;
-  try {
-    parsed = JSON.parse(text);
-  } catch (error) {
-    const reason = error instanceof Error ? sanitizeForTerminal(error.message).replaceAll('\n', ' ') : String(error);
-    return errorResult(`The scenario is not valid JSON: ${reason}.`);
-  }
+  if (text.length > MAX_JSON_SCENARIO_CHARACTERS)
+    return errorResult(`The scenario has ${text.length} characters; expected at most ${MAX_JSON_SCENARIO_CHARACTERS}.`);
+  const parsed = parseJsonFile(text, 'The scenario', { depth: MAX_JSON_DEPTH });
+  if (!parsed.ok) return parsed;
   const duplicate = findDuplicateKey(text);
   if (duplicate !== null)
     return errorResult(
       `Line ${duplicate.line}: found the field ${sanitizeForTerminal(JSON.stringify(duplicate.key.slice(0, 40)))} a second time; expected it once.`,
     );
-  const read = validateWithSchema(schema, 'The scenario', parsed);
+  const read = validateWithSchema(schema, 'The scenario', parsed.value);
   return read.ok ? assemble(read.value, parseText) : read;
 }
 

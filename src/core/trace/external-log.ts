@@ -9,9 +9,12 @@ const FLAT_OBJECT = /\{\s*\\?"[^{}]*\}/g;
 const MAX_SCAN_LENGTH = 50_000;
 const MAX_OBJECTS_PER_LINE = 20;
 const HEAD_LINES = 12;
+/** Far more than the hosts of a log need. It bounds the memory of `JSON.parse`. */
+const MAX_CLOCK_LENGTH = 100_000;
 
 /** Parses a JSON object of event counts by host. Like ShiViz, also accepts escaped quotes, which the TLC model checker prints. */
 export function parseVectorClock(text: string): VectorClock | null {
+  if (text.length > MAX_CLOCK_LENGTH) return null;
   for (const json of [text, text.replaceAll('\\"', '"')])
     try {
       const parsed: unknown = JSON.parse(json);

@@ -16,7 +16,20 @@ describe('a lecture file', () => {
 
   it('is refused if it is cut anywhere', () => {
     const text = writeLectureFile(LECTURE).trimEnd();
-    for (let length = 0; length < text.length; length++) expect(errorOf(text.slice(0, length))).toMatch(/incomplete or damaged/);
+    for (let length = 0; length < text.length; length++) expect(errorOf(text.slice(0, length))).toMatch(/^week3, line \d/);
+    expect(errorOf(text.slice(0, -20))).toContain('incomplete or damaged');
+  });
+
+  it('names the line of a typing error, and the field with a wrong type', () => {
+    const text = writeLectureFile(LECTURE);
+    expect(errorOf(text.replace('"\n ]', '",\n ]'))).toMatch(/^week3, line 7, column \d+: found a comma before/);
+    expect(errorOf(text.replace('"version": 1', '"version": "1"'))).toBe('week3, at version: found "1"; expected number.');
+  });
+
+  it('is refused before it is parsed if it is nested deeply or has many values', () => {
+    const head = '{"format":"synod-lecture","version":1,"title":"","parts":[';
+    expect(errorOf(head + '['.repeat(20))).toContain('at most 12 levels');
+    for (const part of ['{},', '0,', '"",']) expect(errorOf(head + part.repeat(20_000))).toContain('too many values');
   });
 
   it('names a newer version, and each limit', () => {

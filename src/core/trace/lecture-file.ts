@@ -2,6 +2,9 @@
 import * as v from 'valibot';
 import { errorResult, ok, type Result } from '../../base/index.ts';
 import { ANNOTATION_LIMITS } from '../history/run-annotations.ts';
+import { parseJsonFile, type JsonLimits } from './parse-json-file.ts';
+import { MAX_JSON_DEPTH } from './read-lines.ts';
+import { validateWithSchema } from './schema.ts';
 
 const FORMAT = 'synod-lecture';
 const VERSION = 1;
@@ -21,14 +24,18 @@ export const writeLectureFile = ({ title, parts }: LectureFile): string =>
 const HeaderSchema = v.object({ format: v.literal(FORMAT), version: v.pipe(v.number(), v.integer(), v.minValue(1)) });
 const BodySchema = v.object({ title: v.string(), parts: v.array(v.string()) });
 
+/** A valid file has little more than one value for each part. */
+const JSON_LIMITS: JsonLimits = { depth: MAX_JSON_DEPTH, values: 100 * MAX_LECTURE_PARTS };
+
 /** Checks the list only. The reader of traces checks each part when it opens. */
 export function readLectureFile(text: string, name: string): Result<LectureFile> {
-  const damaged = errorResult(`${name} is incomplete or damaged. Copy or download it again.`);
-  const json = v.safeParse(v.pipe(v.string(), v.parseJson()), text);
-  if (!json.success || !v.is(HeaderSchema, json.output)) return damaged;
-  if (json.output.version > VERSION) return errorResult(`${name} was made by a newer version of Synod. Update Synod and try again.`);
-  if (!v.is(BodySchema, json.output)) return errorResult(`${name} needs a text in "title", and a list of texts in "parts".`);
-  const { title, parts } = json.output;
+  const json = parseJsonFile(text, name, JSON_LIMITS);
+  if (!json.ok) return json;
+  const header = validateWithSchema(HeaderSchema, name, json.value);
+  if (!header.ok) return header;
+  if (header.value.version > VERSION) return errorResult(`${name} was made by a newer version of Synod. Update Synod and try again.`);
+  if (!v.is(BodySchema, json.value)) return errorResult(`${name} needs a text in "title", and a list of texts in "parts".`);
+  const { title, parts } = json.value;
   if (title.length > ANNOTATION_LIMITS.title)
     return errorResult(`The title in ${name} is longer than the limit of ${ANNOTATION_LIMITS.title} characters.`);
   if (parts.length === 0) return errorResult(`${name} has no parts.`);

@@ -2,7 +2,7 @@
 import { MAX_TRACE_CHARACTERS, errorMessageOf, formatInteger, truncateText } from '../../base/index.ts';
 
 const MAX_TRACE_LINE_LENGTH = 4_000_000;
-const MAX_DEPTH = 12;
+export const MAX_JSON_DEPTH = 12;
 
 export type JsonObject = Readonly<Record<string, unknown>>;
 
@@ -31,7 +31,7 @@ export function* parseJsonLines(text: string): Generator<JsonObject> {
 function parseJsonLine(line: string, where: string): JsonObject {
   if (line.length > MAX_TRACE_LINE_LENGTH)
     rejectTrace(`${where} has ${formatInteger(line.length)} characters; expected at most ${formatInteger(MAX_TRACE_LINE_LENGTH)}.`);
-  if (isTooDeep(line)) rejectTrace(`${where} is nested too deeply; expected at most ${MAX_DEPTH} levels.`);
+  if (isTooDeep(line)) rejectTrace(`${where} is nested too deeply; expected at most ${MAX_JSON_DEPTH} levels.`);
   let parsed: unknown;
   try {
     parsed = JSON.parse(line);
@@ -69,7 +69,7 @@ function isTooDeep(line: string): boolean {
       else if (c === 0x22) inString = false;
     } else if (c === 0x22) inString = true;
     else if (c === 0x7b || c === 0x5b) {
-      if (++depth > MAX_DEPTH) return true;
+      if (++depth > MAX_JSON_DEPTH) return true;
     } else if (c === 0x7d || c === 0x5d) depth--;
   }
   return false;

@@ -1,3 +1,4 @@
+import { parseJsonLines } from '../../core/trace/read-lines.ts';
 import { TRACE_FORMAT } from '../../core/trace/version.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 
@@ -5,7 +6,8 @@ import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 export function detectTraceEngine(text: string): number {
   if (!isTraceText(text)) return ENGINE_VERSION;
   try {
-    const { engine } = JSON.parse(firstLine(text)) as { readonly engine?: unknown };
+    const [header] = parseJsonLines(text);
+    const engine = header!['engine'];
     return Number.isSafeInteger(engine) ? (engine as number) : ENGINE_VERSION;
   } catch {
     return ENGINE_VERSION;

@@ -35,6 +35,18 @@ it('reports why a backup was rejected', async () => {
   expect(await readBackup({ size: MAX_BACKUP_BYTES + 1 } as Blob)).toMatchObject({ error: expect.stringContaining('500 MB') });
 });
 
+it('names the line of a syntax error, and refuses deep nesting', async () => {
+  expect(await read(TEXT.replace('"runs":[', '"runs":[,'))).toMatchObject({
+    error: expect.stringMatching(/^The backup, line 6, column 9/),
+  });
+  expect(await read(TEXT.replace('"runs":', '"runs":' + '['.repeat(200)))).toMatchObject({ error: expect.stringContaining('too deeply') });
+});
+
+it('refuses millions of empty objects', { tags: ['soak'] }, async () => {
+  const dense = TEXT.replace('"runs":[', `"runs":[${'{},'.repeat(2_000_000)}`);
+  expect(await read(dense)).toMatchObject({ error: expect.stringContaining('too many objects') });
+});
+
 it('returns only intact entries of a corrupted file, and counts the others', { tags: ['slow'] }, async () => {
   await fc.assert(
     fc.property(fc.nat(TEXT.length), fc.nat(5), fc.string({ maxLength: 3 }), async (at, removed, inserted) => {

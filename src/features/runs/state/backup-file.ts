@@ -1,6 +1,7 @@
 // The backup file: one JSON document with a checksum for each entry. docs/reference/browser-storage.md describes the format.
 import * as v from 'valibot';
 import { jsonChecksum, ok, errorResult, type Result } from '../../../base/index.ts';
+import { parseJsonFile, type JsonLimits } from '../../../core/trace/parse-json-file.ts';
 import { isValidContentItem } from '../../../ui/state/content/content-items.ts';
 import type { NamedDraft } from '../../../ui/state/persistence/form-drafts.ts';
 import { decodeText, decodeTextStart, describeInvalidText } from '../../../runtime/files/decode-text.ts';
@@ -61,12 +62,17 @@ const ItemSchema = v.tuple([v.string(), v.unknown()]);
 const DraftSchema = v.tuple([v.string(), v.looseObject({})]);
 const DAMAGED = 'The backup is incomplete or damaged. Copy or download it again.';
 
+/** The records of Synod have more than 20 characters for each object or list, so only another file is that dense. */
+const jsonLimitsOf = (text: string): JsonLimits => ({ depth: 100, containers: 1_000_000 + Math.floor(text.length / 10) });
+
 export async function readBackup(file: Blob): Promise<Result<ParsedBackup>> {
   if (file.size > MAX_BACKUP_BYTES) return errorResult(`The backup is larger than the limit of ${MAX_BACKUP_BYTES / 1e6} MB.`);
   try {
     const text = decodeText(await readBytes(file));
     if (text === null) return errorResult(describeInvalidText('The backup'));
-    const found: unknown = JSON.parse(text);
+    const json = parseJsonFile(text, 'The backup', jsonLimitsOf(text));
+    if (!json.ok) return json;
+    const found = json.value;
     if (!v.is(HeaderSchema, found)) return errorResult(DAMAGED);
     if (found.version > VERSION) return errorResult('The backup was made by a newer version of Synod. Update Synod and try again.');
     if (!v.is(BodySchema, found)) return errorResult(DAMAGED);

@@ -5,6 +5,7 @@ import { isTraceText } from '../../../../runtime/engines/trace-engine.ts';
 import { isChallengeFileText } from '../../../../core/scenario/challenge.ts';
 import { looksLikeScenario } from '../../../../core/syntax/detect-format.ts';
 import { fromBase64url, inflateText } from '../../../../core/trace/compression.ts';
+import { parseJsonLines, type JsonObject } from '../../../../core/trace/read-lines.ts';
 import { EMBEDDED_RUN_ELEMENT_ID } from '../../../../core/trace/standalone-page.ts';
 import { readAnswersFile } from '../../lessons/state/answers.ts';
 import { decodeText } from '../../../../runtime/files/decode-text.ts';
@@ -63,7 +64,7 @@ function classify(text: string, name: string): SubmissionContent | null {
 function readEmbedded(raw: string, name: string): readonly SubmissionContent[] {
   const isHtml = /\.html?$/i.test(name);
   const text = isHtml ? htmlToText(raw) : raw;
-  const jsonLines = text.match(/^[^\S\r\n]*\{.*\}[^\S\r\n]*$/gm) ?? [];
+  const jsonLines = text.match(/(?<![^\r\n])[^\S\r\n]*\{[^\r\n]*\}[^\S\r\n]*(?![^\r\n])/g) ?? [];
   const pasted = cleanImportedText(jsonLines.map((line) => `${line.trim()}\n`).join(''), name);
   if (pasted.ok && isTraceText(pasted.value)) return [{ kind: 'embedded', text: pasted.value, refusal: '' }];
   const linked = readLinks(`${raw}\n${text}`, name);
@@ -117,7 +118,9 @@ function excerpt(text: string): string {
 export function submissionAuthorOf({ kind, text }: SubmissionContent): string | null {
   if (text === null || kind === 'challenge' || kind === 'scenario') return null;
   try {
-    const { author } = JSON.parse(kind === 'answers' ? text : text.split('\n', 1)[0]!) as { readonly author?: unknown };
+    // A file of answers has already passed its reader.
+    const [header] = kind === 'answers' ? [JSON.parse(text) as JsonObject] : parseJsonLines(text);
+    const author = header!['author'];
     return typeof author === 'string' ? author : '';
   } catch {
     return '';

@@ -35,7 +35,7 @@ test('rejects a file that is damaged or not an answers file', () => {
   for (const damaged of [valid.slice(0, -5), valid.replace('"chosen": 0', '"chosen": 7'), '{}', ''])
     expect(readAnswersFile(damaged, 'ada.json')).toMatchObject({
       ok: false,
-      error: expect.stringMatching(/^ada\.json is not a valid Synod answers file/),
+      error: expect.stringMatching(/^ada\.json( is not a valid Synod answers file|, line \d+, .* incomplete)/),
     });
 });
 

@@ -2,6 +2,8 @@
 // read without the lesson.
 import * as v from 'valibot';
 import { errorResult, ok, replaceUnsafeFileNameCharacters, type Result } from '../../../../base/index.ts';
+import { parseJsonFile, type JsonLimits } from '../../../../core/trace/parse-json-file.ts';
+import { MAX_JSON_DEPTH } from '../../../../core/trace/read-lines.ts';
 
 const text = (max: number): v.GenericSchema<string> => v.pipe(v.string(), v.maxLength(max));
 const name = v.pipe(
@@ -39,14 +41,15 @@ export function nameAnswersFile(author: string, lessonTitle: string): string {
   return `${clean(author)} - ${clean(lessonTitle) || 'Lesson'}.synod-answers.json`;
 }
 
+/** The largest valid file has about 32,000 values. */
+const JSON_LIMITS: JsonLimits = { depth: MAX_JSON_DEPTH, values: 100_000 };
+
 export function readAnswersFile(json: string, name: string): Result<LessonAnswersFile> {
   const errorMessage = `${name} is not a valid Synod answers file. It may have been edited.`;
-  try {
-    const read = v.safeParse(AnswersSchema, JSON.parse(json));
-    return read.success && read.output.answers.every((a) => a.chosen < a.options.length) ? ok(read.output) : errorResult(errorMessage);
-  } catch {
-    return errorResult(errorMessage);
-  }
+  const parsed = parseJsonFile(json, name, JSON_LIMITS);
+  if (!parsed.ok) return parsed;
+  const read = v.safeParse(AnswersSchema, parsed.value);
+  return read.success && read.output.answers.every((a) => a.chosen < a.options.length) ? ok(read.output) : errorResult(errorMessage);
 }
 
 export interface QuestionTally {
