@@ -19,6 +19,8 @@ export interface PauseOnBoard extends LecturePause {
   readonly slots: LogViewport | undefined;
 }
 
+export class TooManyStepsError extends UserFacingError {}
+
 export function listPauses(source: LectureSource, cursor: RunCursor, audience: Audience): readonly PauseOnBoard[] {
   const bookmarks = 'bookmarks' in source ? source.bookmarks : source.stops?.filter((stop) => isInRange(source, positionOfStop(stop)));
   const steps = 'bookmarks' in source ? readBookmarkedSteps(cursor, source.bookmarks) : readSteps(cursor, source);
@@ -50,7 +52,7 @@ function readSteps(cursor: RunCursor, range: StepRange): Step[] {
   for (const step of cursor.steps(range.first.event, range.last.event)) {
     if (!isInRange(range, step)) continue;
     steps.push(step);
-    if (isSteppedStep(step) && ++steppedCount > MAX_EXPORTED_STEPS) throw new UserFacingError(TOO_MANY_STEPS_MESSAGE);
+    if (isSteppedStep(step) && ++steppedCount > MAX_EXPORTED_STEPS) throw new TooManyStepsError(TOO_MANY_STEPS_MESSAGE);
   }
   return steps;
 }

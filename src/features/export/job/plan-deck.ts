@@ -13,8 +13,9 @@ import type { ProgressCallback, RunCursor, TraceOperationInput } from '../../../
 import { describeQuestions, STOPS_AT_QUESTION } from '../model/export-plan.ts';
 import { findOpeningItem } from '../model/lecture-slides.ts';
 import { listOpeningStop } from '../model/opening-stop.ts';
+import { MAX_EXPORTED_STEPS } from '../model/video-timing.ts';
 import type { DeckJob } from './export-types.ts';
-import { listPauses } from './lecture-pauses.ts';
+import { listPauses, TooManyStepsError } from './lecture-pauses.ts';
 import { countDeckSlides, toRunDeck, type Deck, type DeckPart } from './slide-deck.ts';
 
 export interface DeckOptions extends Pick<DeckJob, 'audience' | 'view'> {
@@ -53,6 +54,9 @@ export function planRunDeck(trace: TraceOperationInput, options: DeckOptions): D
   return toRunDeck(planRunSlides(trace, options, false), options.audience);
 }
 
+/** These exports have no range of steps, so only a change of the run can shorten them. */
+const SELECT_FEWER_STEPS = `It has more than ${MAX_EXPORTED_STEPS} steps, which is the limit for slides. Open it in the page, select the steps to show under Teach > Lecture and notes, and turn on “Skip the other steps”.`;
+
 function planRunSlides(trace: TraceOperationInput, options: DeckOptions, isPart: boolean): DeckPart {
   const { run } = readTraceOrThrow(trace);
   // An action after the lecture could change its last step, so the slides of both copies replay the student copy.
@@ -63,7 +67,9 @@ function planRunSlides(trace: TraceOperationInput, options: DeckOptions, isPart:
     const slides = withNotation(notation, () => listLectureSlides(run, makeRunCursor({ ...replayed, branch }), options, isPart));
     return { ...slides, title: formatRunTitle(run.title), notation, titleSlides: [] };
   } catch (error) {
-    throw error instanceof UserFacingError ? new UserFacingError(`${trace.name}, “${formatRunTitle(run.title)}”: ${error.message}`) : error;
+    if (!(error instanceof UserFacingError)) throw error;
+    const reason = error instanceof TooManyStepsError ? SELECT_FEWER_STEPS : error.message;
+    throw new UserFacingError(`${trace.name}, “${formatRunTitle(run.title)}”: ${reason}`);
   }
 }
 
