@@ -81,15 +81,18 @@ function paintText(context: Context, t: TextShape): void {
   }
   if (t.coloredRanges !== undefined) return paintColoredText(context, t);
   context.fillStyle = t.fill;
-  context.fillText(t.text, t.x, t.y);
+  context.fillText(t.text, t.x, t.y, t.maxWidth);
 }
 
 function paintColoredText(context: Context, t: TextShape): void {
   context.textAlign = 'left';
-  let left = t.x - context.measureText(t.text).width * ANCHOR_SHARES[t.anchor ?? 'start'];
+  const { width } = context.measureText(t.text);
+  const stretch = Math.min(1, (t.maxWidth ?? Infinity) / width);
+  let left = t.x - width * ANCHOR_SHARES[t.anchor ?? 'start'];
   for (const { text, fill } of splitByColor(t)) {
+    const partWidth = context.measureText(text).width * stretch;
     context.fillStyle = fill;
-    context.fillText(text, left, t.y);
-    left += context.measureText(text).width;
+    context.fillText(text, left, t.y, partWidth);
+    left += partWidth;
   }
 }

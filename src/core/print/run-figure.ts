@@ -13,8 +13,8 @@ import { drawBoardCluster } from '../view/board/draw-cluster.ts';
 import { boardLogOf, cellAt, shownCellAt } from '../view/board/log-content.ts';
 import type { StepMessage } from '../view/board/step.ts';
 import type { DiskCell } from '../view/disk-contents.ts';
-import { makeGroupShape, rectShape, textShape, type VectorImage } from '../view/drawing/shapes.ts';
-import { BOLD_WIDTH_FACTOR, wrapToWidth } from '../view/drawing/text-width.ts';
+import { makeGroupShape, rectShape, type VectorImage } from '../view/drawing/shapes.ts';
+import { drawProse, wrapProse } from '../view/drawing/prose.ts';
 import type { Frame, LogViewModel, NodeViewModel } from '../view/frame.ts';
 import { isKnownChosen, spellOutCell } from '../view/labels.ts';
 import {
@@ -149,10 +149,9 @@ function drawOneValueParts(scene: BoardScene, view: BoardView): FigurePart[] {
 }
 
 function drawText(text: string, size: number, weight: 400 | 700, width: number): FigurePart[] {
-  const lines = wrapToWidth(text, size * (weight === 700 ? BOLD_WIDTH_FACTOR : 1), width - 2, Infinity);
-  if (lines.length === 0) return [];
-  const shapes = lines.map((line, i) => textShape(1, size * (0.95 + i * 1.25), line, size, PRINT_COLORS.ink, { weight }));
-  return [{ width, height: lines.length * size * 1.25, shapes, description: text }];
+  const wrapped = wrapProse(text, size, width - 2, { lineHeight: 1.25, isBold: weight === 700 });
+  if (wrapped.lines.length === 0) return [];
+  return [{ width, height: wrapped.height, shapes: drawProse(wrapped, 1, size * 0.95, PRINT_COLORS.ink, weight), description: text }];
 }
 
 const PREFERRED_TEXT_SIZE = 7.3;

@@ -125,8 +125,8 @@ function renderTable(table: PrintTable): string {
 
 const renderText = (text: PrintText): string => `\\leavevmode{}${toSpans(text).map(renderSpan).join('%\n{}')}`;
 
-/** Matches 20 characters of an ASCII word that has at least 5 more. */
-const LONG_WORD_PIECE = /[!-~]{20}(?=[!-~]{5})/g;
+/** Matches 20 characters of a word that has at least 5 more, without parting a letter from its accent. */
+const LONG_WORD_PIECE = /\S{20}(?=(?!\p{M})\S{5})/gu;
 
 /** Lets TeX break a long word, such as a URL, which would otherwise run off the page. */
 function escapeBreakable(line: string): string {

@@ -86,9 +86,10 @@ export class PdfFile {
   }
 
   #drawText(shape: TextShape, opacity: number): void {
-    const { text, x, y, size, weight = 400, anchor = 'start', halo } = shape;
+    const { text, x, y, size, weight = 400, anchor = 'start', halo, maxWidth = Infinity } = shape;
     const bold = weight >= 600;
-    const width = anchor === 'start' && halo === undefined ? 0 : this.text.measure([{ text, bold }], size);
+    const width = anchor === 'start' && halo === undefined && maxWidth === Infinity ? 0 : this.text.measure([{ text, bold }], size);
+    if (width > maxWidth) this.#pdf.scale(maxWidth / width, 1, { origin: [x, y] });
     let left = x - width * ANCHOR_SHARES[anchor];
     if (opacity < 1) this.#pdf.fillOpacity(opacity);
     // The halo is a rectangle, because outlined text would appear twice in searches.

@@ -37,7 +37,7 @@ export interface PdfFonts extends Readonly<Record<PdfFontStyle, Uint8Array>> {
 
 const bidi = createBidi();
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/;
-const CONTROL_CHARACTERS = /[\p{Cc}\p{Cs}]/gu;
+const CONTROL_CHARACTERS = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}]/gu;
 /** These characters are part of the preceding character, so they use its font. */
 const ATTACHED = /^[\p{Variation_Selector}\p{Join_Control}]/u;
 /** Text with an emoji needs a color image. Other text is a mask with one bit per pixel, which is much smaller. */

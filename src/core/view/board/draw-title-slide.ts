@@ -1,7 +1,7 @@
 // Draws the slides of a deck that have only text: its title, and the title of each part.
 import { THEME_COLORS, type ImageTheme } from '../drawing/colors.ts';
-import { rectShape, textShape, type VectorImage } from '../drawing/shapes.ts';
-import { BOLD_WIDTH_FACTOR, fitFontSize, wrapToWidth } from '../drawing/text-width.ts';
+import { drawProse, fitProse } from '../drawing/prose.ts';
+import { rectShape, type VectorImage } from '../drawing/shapes.ts';
 import { drawFooter, SLIDE_SIZE, SMALL_TEXT, type SlideBox, type SlideFooter, type SlideText } from './slide-text.ts';
 
 export interface TitleSlideContent {
@@ -18,15 +18,13 @@ const LINE_HEIGHT = 1.25;
 /** The title ends at the bottom of its box, so that the subtitle follows it closely. */
 export function layOutTitleSlide({ title, subtitle }: TitleSlideContent, theme: ImageTheme): SlideText[] {
   const { ink, ink2 } = THEME_COLORS[theme];
-  const size = fitFontSize(title, SMALL_TEXT * 3.75, TITLE_BOX, { lineHeight: LINE_HEIGHT, isBold: true });
-  const lines = wrapToWidth(title, size * BOLD_WIDTH_FACTOR, TITLE_BOX.w, Infinity);
-  const top = TITLE_BOX.y + TITLE_BOX.h - lines.length * size * LINE_HEIGHT;
-  const shapes = lines.map((line, i) => textShape(SIDE, top + size * (1 + i * LINE_HEIGHT), line, size, ink, { weight: 600 }));
-  const smaller = SMALL_TEXT * 1.75;
-  const subtitleShapes = [textShape(SIDE, SUBTITLE_BOX.y + smaller, subtitle, smaller, ink2)];
+  const large = fitProse(title, SMALL_TEXT * 3.75, TITLE_BOX, { lineHeight: LINE_HEIGHT, isBold: true });
+  const small = fitProse(subtitle, SMALL_TEXT * 1.75, SUBTITLE_BOX, { lineHeight: LINE_HEIGHT });
+  const titleShapes = drawProse(large, SIDE, TITLE_BOX.y + TITLE_BOX.h - large.height + large.size, ink, 600);
+  const subtitleShapes = drawProse(small, SIDE, SUBTITLE_BOX.y + small.size, ink2);
   return [
-    { name: 'Title', text: title, box: TITLE_BOX, size, color: ink, isBold: true, shapes },
-    { name: 'Subtitle', text: subtitle, box: SUBTITLE_BOX, size: smaller, color: ink2, shapes: subtitleShapes },
+    { name: 'Title', text: title, box: TITLE_BOX, size: large.size, color: ink, isBold: true, shapes: titleShapes },
+    { name: 'Subtitle', text: subtitle, box: SUBTITLE_BOX, size: small.size, color: ink2, shapes: subtitleShapes },
   ];
 }
 

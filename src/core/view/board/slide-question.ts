@@ -1,8 +1,8 @@
 // The layout of a question on a slide: in the header, or in a panel beside the board.
 import type { BookmarkQuestion } from '../../history/run-annotations.ts';
 import type { ThemeColors } from '../drawing/colors.ts';
+import { drawProse, fitProse, wrapProse } from '../drawing/prose.ts';
 import { makeGroupShape, pathShape, rectShape, textShape } from '../drawing/shapes.ts';
-import { BOLD_WIDTH_FACTOR, truncateToWidth, wrapToWidth } from '../drawing/text-width.ts';
 import { answerOptionLetter } from '../labels.ts';
 import { HEADER_HEIGHT, makeWideBox, MARGIN, SLIDE_SIZE, SMALL_TEXT, TEXT_WIDTH, type SlideBox, type SlideText } from './slide-text.ts';
 
@@ -32,22 +32,20 @@ const bottomOf = ({ box }: SlideText): number => box.y + box.h;
 
 function layOutParagraph(name: 'Question' | 'Answer', text: string, place: Place, size: number, c: ThemeColors): SlideText {
   const isBold = name === 'Question';
-  const step = size * QUESTION_LINE_HEIGHT;
-  const lines = wrapToWidth(text, size * (isBold ? BOLD_WIDTH_FACTOR : 1), place.w, Infinity);
-  const shapes = lines.map((line, i) => textShape(place.x, place.y + size + i * step, line, size, c.ink, { weight: isBold ? 700 : 400 }));
-  return { name, text, box: { ...place, h: lines.length * step }, size, color: c.ink, isBold, shapes };
+  const wrapped = wrapProse(text, size, place.w, { lineHeight: QUESTION_LINE_HEIGHT, isBold });
+  const shapes = drawProse(wrapped, place.x, place.y + size, c.ink, isBold ? 700 : 400);
+  return { name, text, box: { ...place, h: wrapped.height }, size, color: c.ink, isBold, shapes };
 }
 
 function layOutOption({ answers }: BookmarkQuestion, i: number, revealed: boolean, place: Place, size: number, c: ThemeColors): SlideText {
   const { text, right } = answers[i]!;
   const isMarked = revealed && right;
-  const step = size * QUESTION_LINE_HEIGHT;
   const indent = size * 2;
   // Every option is wrapped as if it were bold, so that its line breaks do not reveal the answer.
-  const lines = wrapToWidth(text, size * BOLD_WIDTH_FACTOR, place.w - size * 2.3, Infinity);
-  const box = { ...place, h: lines.length * step + size * 0.75 };
+  const wrapped = wrapProse(text, size, place.w - size * 2.3, { lineHeight: QUESTION_LINE_HEIGHT, isBold: true });
+  const box = { ...place, h: wrapped.height + size * 0.75 };
   const color = revealed && !isMarked ? c.ink3 : c.ink;
-  const baseline = size * 0.37 + step * 0.72;
+  const baseline = size * 0.37 + wrapped.step * 0.72;
   const outline = rectShape(0, 0, box.w, box.h, size * 0.4, {
     fill: c.surface,
     stroke: isMarked ? c.ok : c.line,
@@ -58,7 +56,7 @@ function layOutOption({ answers }: BookmarkQuestion, i: number, revealed: boolea
     isMarked
       ? pathShape(checkPath(size * 0.6, baseline - size * 0.72, size * 0.8), { stroke: c.ok, width: size * 0.16, round: true })
       : textShape(size, baseline, answerOptionLetter(i), size, revealed ? c.ink3 : c.ink2, { weight: 700, anchor: 'middle' }),
-    ...lines.map((line, k) => textShape(indent, baseline + k * step, line, size, color, { weight: isMarked ? 700 : 400 })),
+    ...drawProse(wrapped, indent, baseline, color, isMarked ? 700 : 400),
   ];
   const option = { outline, mark: isMarked ? '✓' : answerOptionLetter(i), indent };
   return { name: 'Option', text, box, size, color, isBold: isMarked, option, shapes: [makeGroupShape(box.x, box.y, shapes)] };
@@ -71,14 +69,16 @@ const checkPath = (x: number, y: number, w: number): string =>
 export function layOutQuestionHeader(title: string, question: BookmarkQuestion, revealed: boolean, c: ThemeColors): SlideText[] | null {
   const gap = SMALL_TEXT * 0.4;
   const pitch = (TEXT_WIDTH + gap) / question.answers.length;
-  // The title always has one line, because the question slide may hide it.
+  // The title always has the height of one line, because the question slide may hide it.
+  const titleBox = makeWideBox(gap, SMALL_TEXT * QUESTION_LINE_HEIGHT);
+  const fitted = fitProse(title, SMALL_TEXT, titleBox, { lineHeight: QUESTION_LINE_HEIGHT });
   const heading: SlideText = {
     name: 'Title',
     text: title,
-    box: makeWideBox(gap, SMALL_TEXT * QUESTION_LINE_HEIGHT),
+    box: titleBox,
     size: SMALL_TEXT,
     color: c.ink2,
-    shapes: [textShape(MARGIN, gap + SMALL_TEXT, truncateToWidth(title, SMALL_TEXT, TEXT_WIDTH), SMALL_TEXT, c.ink2)],
+    shapes: drawProse(fitted, MARGIN, gap + fitted.size, c.ink2),
   };
   for (const size of [1.4, 1.2, 1].map((scale) => SMALL_TEXT * scale)) {
     const ask = layOutParagraph('Question', question.ask, { x: MARGIN, y: bottomOf(heading), w: TEXT_WIDTH }, size * 1.15, c);

@@ -1,7 +1,7 @@
 // The measures of a slide, and the layout of its caption and footer.
 import type { ThemeColors } from '../drawing/colors.ts';
+import { drawProse, fitProse, toProseLine, wrapProse } from '../drawing/prose.ts';
 import { textShape, type ColoredRange, type ImageShape, type RectShape, type TextShape } from '../drawing/shapes.ts';
-import { BOLD_WIDTH_FACTOR, estimateTextWidth, truncateToWidth, wrapToWidth } from '../drawing/text-width.ts';
 import { findColoredRanges, type NameColors } from './caption-colors.ts';
 
 /** The size of a 16:9 slide. */
@@ -45,17 +45,24 @@ export interface SlideFooter {
 /** The footer's width without the room for the slide's number. */
 export const FOOTER_TITLE_WIDTH = TEXT_WIDTH - SMALL_TEXT * 8;
 
-export const drawFooter = ({ title, page }: SlideFooter, c: ThemeColors): ImageShape[] => [
-  textShape(MARGIN, height - SMALL_TEXT * 0.65, truncateToWidth(title, SMALL_TEXT, FOOTER_TITLE_WIDTH), SMALL_TEXT, c.ink3),
-  textShape(width - MARGIN, height - SMALL_TEXT * 0.65, page, SMALL_TEXT, c.ink3, { anchor: 'end' }),
-];
+export function drawFooter({ title, page }: SlideFooter, c: ThemeColors): ImageShape[] {
+  const fitted = fitProse(title, SMALL_TEXT, { w: FOOTER_TITLE_WIDTH, h: SMALL_TEXT * 1.5 }, { lineHeight: 1.1 });
+  const baseline = height - SMALL_TEXT * 0.65;
+  return [
+    ...drawProse(fitted, MARGIN, baseline - (fitted.height - fitted.step) * 0.65, c.ink3),
+    textShape(width - MARGIN, baseline, page, SMALL_TEXT, c.ink3, { anchor: 'end' }),
+  ];
+}
 
+const LINE_HEIGHT = 1.25;
+const HEADLINE_STYLE = { lineHeight: LINE_HEIGHT, isBold: true };
 const SENTENCE_BOX = makeWideBox(CARD_SPACE, HEADER_HEIGHT - 2 * CARD_SPACE);
-const HEADLINE_BOX = makeWideBox(SMALL_TEXT * 1.7, SMALL_TEXT * 2.9);
+const HEADLINE_BOX = makeWideBox(SMALL_TEXT * 0.9, SMALL_TEXT * 3.7);
 const REASON_BOX = makeWideBox(SMALL_TEXT * 4.7, SMALL_TEXT * 4.5);
 
 export function layOutCaption(headline: string, reason: string, names: NameColors, c: ThemeColors): SlideText[] {
-  const layOut = (name: SlideText['name'], text: string, box: SlideBox, lines: readonly TextShape[]): SlideText => {
+  const layOut = (name: SlideText['name'], typed: string, box: SlideBox, lines: readonly TextShape[]): SlideText => {
+    const text = toProseLine(typed);
     // Parts of a line are drawn from left to right, which would reorder the words of a right-to-left script.
     const coloredRanges = RIGHT_TO_LEFT.test(text) ? [] : findColoredRanges(text, names);
     const { size = SMALL_TEXT, fill: color = c.ink } = lines[0] ?? {};
@@ -63,7 +70,7 @@ export function layOutCaption(headline: string, reason: string, names: NameColor
   };
   if (reason === '') return [layOut('Title', headline, SENTENCE_BOX, drawSentence(headline, c))];
   return [
-    layOut('Title', headline, HEADLINE_BOX, [drawHeadline(headline, c)]),
+    layOut('Title', headline, HEADLINE_BOX, drawHeadline(headline, c)),
     layOut('Explanation', reason, REASON_BOX, drawReason(reason, c)),
   ];
 }
@@ -72,10 +79,8 @@ export function layOutCaption(headline: string, reason: string, names: NameColor
 function colorLines(lines: readonly TextShape[], text: string, ranges: readonly ColoredRange[]): TextShape[] {
   let lineEnd = 0;
   return lines.map((line) => {
-    const content = line.text.replace(/…$/, '');
-    const lineStart = text.indexOf(content, lineEnd);
-    if (lineStart < 0) return line;
-    lineEnd = lineStart + content.length;
+    const lineStart = text.indexOf(line.text, lineEnd);
+    lineEnd = lineStart + line.text.length;
     const coloredRanges = ranges
       .filter(({ start, end }) => start < lineEnd && end > lineStart)
       .map(({ start, end, color }) => ({ start: Math.max(start, lineStart) - lineStart, end: Math.min(end, lineEnd) - lineStart, color }));
@@ -84,26 +89,21 @@ function colorLines(lines: readonly TextShape[], text: string, ranges: readonly 
 }
 
 function drawSentence(sentence: string, c: ThemeColors): TextShape[] {
-  // The largest font size at which the text fits is used. More lines need a smaller size.
-  const sizes = [1.9, 1.6, 1.2].map((scale) => SMALL_TEXT * scale);
-  const layouts = sizes.map((size, i) => [size, wrapToWidth(sentence, size * BOLD_WIDTH_FACTOR, TEXT_WIDTH, i + 1)] as const);
-  const [size, lines] = layouts.find(([, wrapped]) => wrapped.at(-1)?.endsWith('…') !== true) ?? layouts.at(-1)!;
-  const step = size * 1.25;
-  const top = (HEADER_HEIGHT - lines.length * step) / 2 + size * 0.95;
-  return lines.map((line, i) => textShape(MARGIN, top + i * step, line, size, c.ink, { weight: 600 }));
+  const oneLine = wrapProse(sentence, SMALL_TEXT * 1.9, TEXT_WIDTH, HEADLINE_STYLE);
+  const fitted = oneLine.lines.length <= 1 ? oneLine : fitProse(sentence, SMALL_TEXT * 1.6, SENTENCE_BOX, HEADLINE_STYLE);
+  return drawProse(fitted, MARGIN, (HEADER_HEIGHT - fitted.height) / 2 + fitted.size * 0.95, c.ink, 600);
 }
 
-function drawHeadline(headline: string, c: ThemeColors): TextShape {
-  const size = Math.max(SMALL_TEXT * 1.1, Math.min(SMALL_TEXT * 2.1, TEXT_WIDTH / estimateTextWidth(headline, BOLD_WIDTH_FACTOR)));
-  return textShape(MARGIN, SMALL_TEXT * 3.9, truncateToWidth(headline, size * BOLD_WIDTH_FACTOR, TEXT_WIDTH + 1), size, c.ink, {
-    weight: 600,
-  });
+/** The last line has the same baseline on every slide. */
+function drawHeadline(headline: string, c: ThemeColors): TextShape[] {
+  const fitted = fitProse(headline, SMALL_TEXT * 2.1, HEADLINE_BOX, HEADLINE_STYLE);
+  return drawProse(fitted, MARGIN, SMALL_TEXT * 3.9 - (fitted.height - fitted.step), c.ink, 600);
 }
 
-/** The reason below the headline has two lines, or up to three lines of smaller text if it is longer. */
+/** The reason below the headline has two lines, or more lines of smaller text if it is longer. */
 function drawReason(reason: string, c: ThemeColors): TextShape[] {
-  const fitsTwoLines = wrapToWidth(reason, SMALL_TEXT * 1.25, TEXT_WIDTH, Infinity).length <= 2;
-  const [scale, top, step] = fitsTwoLines ? [1.25, 6, 1.6] : [1, 5.5, 1.25];
-  const lines = wrapToWidth(reason, SMALL_TEXT * scale, TEXT_WIDTH, 3);
-  return lines.map((line, i) => textShape(MARGIN, SMALL_TEXT * (top + i * step), line, SMALL_TEXT * scale, c.ink2));
+  const large = wrapProse(reason, SMALL_TEXT * 1.25, TEXT_WIDTH, { lineHeight: 1.28 });
+  if (large.lines.length <= 2) return drawProse(large, MARGIN, SMALL_TEXT * 6, c.ink2);
+  const small = fitProse(reason, SMALL_TEXT, REASON_BOX, { lineHeight: LINE_HEIGHT });
+  return drawProse(small, MARGIN, REASON_BOX.y + small.size * 0.8, c.ink2);
 }

@@ -53,6 +53,8 @@ export interface TextShape {
   readonly fill: string;
   readonly weight?: 400 | 500 | 600 | 700;
   readonly anchor?: 'start' | 'middle' | 'end';
+  /** A renderer that can measure the text condenses it to this width if it is wider. Only for text that is anchored at its start. */
+  readonly maxWidth?: number;
   /** Color of an outline around the glyphs, usually the background color, which separates the text from lines behind it. */
   readonly halo?: string;
   /** The parts that have another color than `fill`, in order. TikZ figures are black and white, and ignore them. */

@@ -65,20 +65,6 @@ export function truncateToWidth(content: string, size: number, width: number): s
   return `${splitToWidth(content, size, width - estimateTextWidth('…', size))[0]!.trimEnd()}…`;
 }
 
-/** Returns the largest font size up to `maxSize` at which all of the text fits in a box. `lineHeight` is a multiple of the size. */
-export function fitFontSize(
-  content: string,
-  maxSize: number,
-  { w, h }: { readonly w: number; readonly h: number },
-  { lineHeight, isBold = false }: { readonly lineHeight: number; readonly isBold?: boolean | undefined },
-): number {
-  const heightAt = (size: number): number =>
-    wrapToWidth(content, size * (isBold ? BOLD_WIDTH_FACTOR : 1), w, Infinity).length * size * lineHeight;
-  let size = maxSize;
-  while (size > 1 && heightAt(size) > h) size *= 0.95;
-  return size;
-}
-
 export type TextBox = Readonly<Record<'left' | 'right' | 'top' | 'bottom', number>>;
 
 /** The share of a text's width that lies to the left of its anchor. */

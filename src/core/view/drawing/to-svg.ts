@@ -86,9 +86,15 @@ function printText(t: TextShape): string {
   return `${halo}${open} fill="${t.fill}">${parts.join('')}</text>`;
 }
 
-/** Escapes text for an XML element or attribute and removes characters that XML forbids. */
+/** Escapes text for an XML element or attribute and removes characters that XML forbids. Those that separate words become spaces. */
 export const escapeXml = (s: string): string =>
-  [...s].filter(isXmlCharacter).join('').replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
+  [...s.replace(/[\v\f\r]/g, ' ')]
+    .filter(isXmlCharacter)
+    .join('')
+    .replaceAll('&', '&amp;')
+    .replaceAll('<', '&lt;')
+    .replaceAll('>', '&gt;')
+    .replaceAll('"', '&quot;');
 
 const isXmlCharacter = (c: string): boolean =>
   (c >= ' ' && c !== '\uFFFE' && c !== '\uFFFF' && !isLoneSurrogate(c)) || c === '\n' || c === '\t';

@@ -91,7 +91,7 @@ export function renderHtmlIndex(title: string, theme: ImageTheme, slides: readon
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${name}</title>
 <style>
-  body { max-width: 76rem; margin: 2rem auto; padding: 0 1rem; background: ${c.surface}; color: ${c.ink}; font: 1rem/1.5 Inter, system-ui, sans-serif; }
+  body { max-width: 76rem; margin: 2rem auto; padding: 0 1rem; overflow-wrap: break-word; background: ${c.surface}; color: ${c.ink}; font: 1rem/1.5 Inter, system-ui, sans-serif; }
   figure { margin: 2.5rem 0; break-inside: avoid; }
   img { display: block; width: 100%; height: auto; border: 1px solid ${c.line}; border-radius: 0.5rem; }
   figcaption { margin-top: 0.5rem; }

@@ -27,7 +27,7 @@ img { display: block; }
 .options li { display: flex; gap: 2mm; }
 .options span { min-width: 0; }
 .options li::before { content: ''; flex: none; width: 3mm; height: 3mm; margin-top: 0.6mm; border: 0.25mm solid #141922; }
-.facts { display: grid; grid-template-columns: 32mm 1fr; gap: 1mm 4mm; margin: 3mm 0; }
+.facts { display: grid; grid-template-columns: 32mm minmax(0, 1fr); gap: 1mm 4mm; margin: 3mm 0; }
 .facts dt { color: #5a6473; }
 .facts dd { margin: 0; }
 .note { color: #5a6473; }

@@ -1,8 +1,9 @@
 // Converts the texts of a slide to text boxes of PptxGenJS.
 import type PptxGenJS from 'pptxgenjs';
+import { NON_LF_LINE_ENDINGS } from '../../../../core/scenario/clean-text.ts';
 import { RIGHT_TO_LEFT, type SlideBox, type SlideText } from '../../../../core/view/board/slide-text.ts';
+import { fitProse } from '../../../../core/view/drawing/prose.ts';
 import { splitByColor, textShape, type RectShape } from '../../../../core/view/drawing/shapes.ts';
-import { fitFontSize } from '../../../../core/view/drawing/text-width.ts';
 
 /** A wide slide measures 13⅓ by 7½ inches, so one unit of a slide is a CSS pixel. */
 const UNITS_PER_INCH = 96;
@@ -17,10 +18,7 @@ const UNPRINTABLE = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\ufffe\uffff]/gu;
 export const toPrintableLine = (text: string): string => text.replaceAll(UNPRINTABLE, ' ');
 
 export const toPrintableLines = (text: string): string =>
-  text
-    .split(/\r\n?|\n/)
-    .map(toPrintableLine)
-    .join('\n');
+  text.replace(NON_LF_LINE_ENDINGS, '\n').split('\n').map(toPrintableLine).join('\n');
 
 export const toInches = ({ x, y, w, h }: SlideBox): SlideBox => ({
   x: x / UNITS_PER_INCH,
@@ -40,7 +38,7 @@ export function toTextRuns({ text, box, size, color, isBold = false, coloredRang
   const room = { w: box.w - (option === undefined ? 0 : option.indent + size * 0.3), h: box.h };
   // An option has the same size before and after it is marked as right.
   const fontSize =
-    Math.floor(2 * toPoints(fitFontSize(line, size, room, { lineHeight: LINE_HEIGHT, isBold: isBold || option !== undefined }))) / 2;
+    Math.floor(2 * toPoints(fitProse(line, size, room, { lineHeight: LINE_HEIGHT, isBold: isBold || option !== undefined }).size)) / 2;
   const bullet = option && {
     characterCode: option.mark.charCodeAt(0).toString(16).padStart(4, '0'),
     indent: toPoints(option.indent - optionPaddingOf(size)),

@@ -117,7 +117,7 @@ it('shows a question without its answer, and then with it', () => {
 it('has speaker notes only in a teacher copy, and answers only on request', async () => {
   const notesOf = (number: number): string[] =>
     listParagraphs(findShapes(teacherCopy[`ppt/notesSlides/notesSlide${number}.xml`]!, /type="body"/)[0]!);
-  expect([notesOf(3), notesOf(4), notesOf(11)]).toEqual([[PRIVATE_NOTE], [''], [AWKWARD_TEXT, 'Second  line ']]);
+  expect([notesOf(3), notesOf(4), notesOf(11)]).toEqual([[PRIVATE_NOTE], [''], [AWKWARD_TEXT, 'Second', ' line ']]);
   for (const audience of ['teacher', 'students'] as const) {
     const content = Object.values(await writePackage(audience, false)).join('');
     expect([content.includes(PRIVATE_NOTE), content.includes(ANSWER)]).toEqual([false, audience === 'teacher']);
