@@ -37,6 +37,7 @@ import { lastLessonStopPerRun } from '../../addons/classroom/lessons/model/stop-
 import { titleOfFile } from './item-names.ts';
 import { describeVisibleNote, toStudentLesson } from '../../addons/classroom/lessons/model/student-lesson.ts';
 import { hasRuleCode } from '../../core/syntax/has-rule-code.ts';
+import { cleanTypedLine } from '../../core/scenario/typed-text.ts';
 
 export interface Material {
   /** What students receive. */
@@ -76,7 +77,7 @@ export async function prepareMaterial(path: string, text: string, reporter: Prog
 /** Gives an untitled run the default title, in the list and in its trace. */
 export function withTitle({ item }: Material, defaultTitle: string): Material['item'] {
   if (item.kind !== 'Run' || item.title !== '') return item;
-  const title = defaultTitle.slice(0, ANNOTATION_LIMITS.title);
+  const title = truncateText(defaultTitle, ANNOTATION_LIMITS.title);
   const { run, digests } = readTraceOrThrow({ name: title, text: item.text });
   return { ...item, title, text: writeTrace({ ...run, title }, digests) };
 }
@@ -136,7 +137,7 @@ async function challengeToTrace(path: string, assignment: GradableAssignment, re
   const cursor = makeRunCursor(source);
   cursor.to(end ?? cursor.end, () => undefined);
   const bookmark = {
-    title: (title === path ? run.title || titleOfFile(path) : title).slice(0, ANNOTATION_LIMITS.bookmarkTitle),
+    title: cleanTypedLine((title === path ? run.title || titleOfFile(path) : title).slice(0, ANNOTATION_LIMITS.bookmarkTitle)),
     text: printAssignment(assignment),
   };
   const digests = truncatedRunDigests(cursor.moment.world.digest(), cursor.event);

@@ -94,3 +94,7 @@ describe('a goal as a sentence', () => {
     ['adoption 3', 'A node adopts a reported value in slot 3'],
   ])('%s', (goal, sentence) => expect(describeGoal(goal)).toBe(sentence));
 });
+
+it('keeps a hint with a line separator out of the question', () => {
+  expect(parseAssignment('Why?\n\ngoal leader n2\nhint Look\u2028twice.')).toMatchObject({ question: 'Why?', hints: ['Look\u2028twice.'] });
+});

@@ -91,7 +91,7 @@ export function parseAssignment(text: string): HomeworkAssignment | null {
   let options: AssignmentOptions = {};
   let by: Micros | null = null;
   for (const line of text.split('\n')) {
-    const [, word = '', rest = ''] = /^([a-z-]+)(?: +(.*))?$/.exec(line.trimEnd()) ?? [];
+    const [, word = '', rest = ''] = /^([a-z-]+)(?: +(.*))?$/s.exec(line.trimEnd()) ?? [];
     // Options count only after the first goal, so that a line of the question may start with any word.
     const hasGoal = goals.length > 0;
     const time = hasGoal && word === 'by' ? readMicros(rest) : null;

@@ -63,7 +63,7 @@ export function parseChallenge(text: string, name: string): Result<ParsedChallen
   const given: { from?: string; by?: string } = {};
   const unlocked = { allowsMost: false, allowsSolvers: DEFAULT_ALLOWS_SOLVERS };
   for (const [i, line] of lines.entries()) {
-    const [, word = '', rest = ''] = /^\s*(\S+)\s*(.*?)\s*$/.exec(line) ?? [];
+    const [, word = '', rest = ''] = /^\s*(\S+)\s*(.*?)\s*$/s.exec(line) ?? [];
     const location = `${name}, line ${i + 1}`;
     if (word === '' || word.startsWith('#')) continue;
     if (word === 'from' || word === 'by') {

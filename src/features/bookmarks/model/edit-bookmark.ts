@@ -1,4 +1,5 @@
 // Creates the bookmark of a step, and applies a teacher's edits to it.
+import { truncateText } from '../../../base/index.ts';
 import {
   ANNOTATION_LIMITS,
   pickBookmarkFields,
@@ -6,6 +7,7 @@ import {
   type Bookmark,
   type BookmarkQuestion,
 } from '../../../core/history/run-annotations.ts';
+import { cleanTypedText } from '../../../core/scenario/typed-text.ts';
 import type { StepMarker } from '../../../core/view/board/board-frame.ts';
 import { toStopPosition } from '../../../core/view/board/sequence.ts';
 
@@ -23,7 +25,8 @@ export function suggestBookmarkTitle(description: string): string {
   if (text.length <= ANNOTATION_LIMITS.bookmarkTitle) return text;
   const head = text.slice(0, ANNOTATION_LIMITS.bookmarkTitle);
   const end = head.lastIndexOf('. ');
-  return end > 0 ? head.slice(0, end + 1) : `${head.slice(0, Math.max(1, head.lastIndexOf(' ')))}…`;
+  if (end > 0) return head.slice(0, end + 1);
+  return head.includes(' ') ? `${head.slice(0, head.lastIndexOf(' '))}…` : truncateText(text, ANNOTATION_LIMITS.bookmarkTitle);
 }
 
 /** Whether removing the bookmark could lose something that the teacher has written or chosen. */
@@ -51,11 +54,7 @@ export function applyBookmarkEdits(bookmark: Bookmark, edits: BookmarkEdits, bla
     title,
     // A note with a line that starts with “goal” would be read as an assignment, which is public.
     text:
-      edits.text === undefined
-        ? text
-        : stripControlChars(text)
-            .replaceAll(/^goal /gm, ' $&')
-            .slice(0, ANNOTATION_LIMITS.bookmarkText),
+      edits.text === undefined ? text : truncateText(cleanTypedText(text).replaceAll(/^goal /gm, ' $&'), ANNOTATION_LIMITS.bookmarkText),
     ...(normalized && { question: normalized }),
     ...(view !== 'both' && { view }),
     ...(step !== undefined && { step }),
@@ -78,7 +77,4 @@ function normalizeQuestion({ ask, answers, why, hide }: BookmarkQuestion): Bookm
   return { ask: toSingleLine(ask), answers: filled, why: toSingleLine(why), ...(hide && { hide }) };
 }
 
-const toSingleLine = (text: string): string => stripControlChars(text.replaceAll(/\s+/g, ' ')).trim();
-
-/** Removes control characters and lone surrogates, which pasted text may contain. */
-export const stripControlChars = (text: string): string => text.replace(/[^\P{Cc}\n\t]|\p{Surrogate}/gu, '');
+const toSingleLine = (text: string): string => cleanTypedText(text).replaceAll(/\s+/g, ' ').trim();

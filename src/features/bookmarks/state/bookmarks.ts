@@ -12,6 +12,7 @@ import {
 import { sequenceAround, toStopPosition, type SequenceItem } from '../../../core/view/board/sequence.ts';
 import { isSamePosition, positionOf, type StepPosition } from '../../../core/view/board/step.ts';
 import type { Frame } from '../../../core/view/frame.ts';
+import { cleanTypedLine, cleanTypedText } from '../../../core/scenario/typed-text.ts';
 import type { RunViewModel, BookmarkViewModel } from '../../../runtime/host/protocol.ts';
 import { requestOrShowError, seekToEvent } from '../../../ui/state/controls/actions.ts';
 import {
@@ -33,7 +34,6 @@ import {
   applyBookmarkEdits,
   hasTeacherContent,
   makeStepBookmark,
-  stripControlChars,
   suggestBookmarkTitle,
   type BookmarkEdits,
 } from '../model/edit-bookmark.ts';
@@ -169,10 +169,10 @@ export async function saveRunMetadata(
   privateNotes?: string,
 ): Promise<boolean> {
   const fields = {
-    title: stripControlChars(title).trim() || run.title,
-    author: stripControlChars(author).trim(),
-    notes: stripControlChars(notes),
-    ...(privateNotes !== undefined && { privateNotes: stripControlChars(privateNotes) }),
+    title: cleanTypedLine(title).trim() || run.title,
+    author: cleanTypedLine(author).trim(),
+    notes: cleanTypedText(notes),
+    ...(privateNotes !== undefined && { privateNotes: cleanTypedText(privateNotes) }),
   };
   if (fields.title === run.title && fields.author === run.author && fields.notes === run.notes && privateNotes === undefined) return true;
   return (await requestOrShowError('Could not save the notes', () => saveRunAnnotation(run, fields))) !== null;

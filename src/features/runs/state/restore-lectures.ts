@@ -1,5 +1,5 @@
 // Adapts the lectures of a backup, or of another site, to this site, where their runs may have other IDs.
-import { jsonChecksum, sameJson } from '../../../base/index.ts';
+import { jsonChecksum, sameJson, truncateText } from '../../../base/index.ts';
 import { ANNOTATION_LIMITS } from '../../../core/history/run-annotations.ts';
 import { contentItemsOfKind, type ContentItem } from '../../../ui/state/content/content-items.ts';
 import { contentStore } from '../../../ui/state/content/content.ts';
@@ -26,7 +26,7 @@ export function listLecturesToRestore(lectures: readonly LectureEntry[], storedI
     const copyId = jsonChecksum([ownId, lecture.title, lecture.parts]);
     if (hasAllOf(stored, lecture) || existing.has(copyId)) return [];
     return [
-      [`lecture/${copyId}`, { ...lecture, title: lecture.title.slice(0, ANNOTATION_LIMITS.title - COPY_SUFFIX.length) + COPY_SUFFIX }],
+      [`lecture/${copyId}`, { ...lecture, title: truncateText(lecture.title, ANNOTATION_LIMITS.title - COPY_SUFFIX.length) + COPY_SUFFIX }],
     ];
   });
 }

@@ -7,6 +7,7 @@ import { appendEngineDirective, declaredEngineVersion } from '../../../core/scen
 import { readScenario } from '../../../core/scenario/scenario-json.ts';
 import { findScenarioWarnings } from '../../../core/scenario/warnings.ts';
 import { isScenarioFile } from '../../../core/syntax/detect-format.ts';
+import { cleanTypedLine } from '../../../core/scenario/typed-text.ts';
 import { findChallengeWarnings } from '../../traces/open-source.ts';
 import type { HandlerContext } from '../handler-context.ts';
 import type { Notice } from '../protocol.ts';
@@ -74,7 +75,10 @@ async function timelineFromChallenge(context: HandlerContext, name: string, chal
   const { timeline } = created;
   timeline.annotations.title = title || timeline.annotations.title;
   timeline.annotations.notation = printNotation({ ...notationOf(timeline.annotations.notation), ...notationOf(notation) });
-  const bookmarkText = { title: timeline.annotations.title.slice(0, ANNOTATION_LIMITS.bookmarkTitle), text: printAssignment(assignment) };
+  const bookmarkText = {
+    title: cleanTypedLine(timeline.annotations.title.slice(0, ANNOTATION_LIMITS.bookmarkTitle)),
+    text: printAssignment(assignment),
+  };
   unwrapOrReject(timeline.putBookmark({ branch: timeline.current.id, event: timeline.shown.event, ...bookmarkText }));
   return { ...created, warnings: [...findChallengeWarnings(challenge.goals, start), ...created.warnings] };
 }

@@ -1,6 +1,7 @@
 // Repeats the inputs of a read-only old run on the current engine, as a new run.
 import { ANNOTATION_LIMITS } from '../../../core/history/run-annotations.ts';
 import { ENGINE_VERSION } from '../../../core/sim/engines.ts';
+import { truncateText } from '../../../base/index.ts';
 import { engine } from '../engine/engine-client.ts';
 import { isOldRun, useRunState } from '../engine/run-state.ts';
 import { listFeatureHooks } from '../feature-registry.ts';
@@ -14,7 +15,7 @@ export const continueOldRun = (): Promise<void> => afterTransitions(() => runTra
 
 const TITLE_SUFFIX = ' (continued)';
 
-const titleOfContinuation = (title: string): string => title.slice(0, ANNOTATION_LIMITS.title - TITLE_SUFFIX.length) + TITLE_SUFFIX;
+const titleOfContinuation = (title: string): string => truncateText(title, ANNOTATION_LIMITS.title - TITLE_SUFFIX.length) + TITLE_SUFFIX;
 
 async function moveOpenRun(): Promise<void> {
   const state = useRunState.getState();

@@ -1,5 +1,6 @@
 // Creates, shares and submits assignments. The engine produces the trace; this module downloads, links to or opens that trace.
 import { pluralize, replaceUnsafeFileNameCharacters } from '../../../../base/index.ts';
+import { cleanTypedLine } from '../../../../core/scenario/typed-text.ts';
 import type { BookmarkViewModel, EngineReplies } from '../../../../runtime/host/protocol.ts';
 import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import { requestOrShowError, showBranchEvent } from '../../../../ui/state/controls/actions.ts';
@@ -26,7 +27,7 @@ import { goToBookmark } from '../../../../ui/state/playback/step-playback.ts';
 import { openDialog, useUiState } from '../../../../ui/state/ui-state.ts';
 
 export function requestAssignment(draft: AssignmentDraft): Promise<EngineReplies['assignment']> {
-  const bookmark = { title: draft.title.trim() || 'An assignment', text: printDraft(draft) };
+  const bookmark = { title: cleanTypedLine(draft.title).trim() || 'An assignment', text: printDraft(draft) };
   return draft.kind === 'levels' ? runJob('makeLevelAssignment', bookmark) : engine.request('assignment', bookmark);
 }
 

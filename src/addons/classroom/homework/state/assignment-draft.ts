@@ -17,6 +17,7 @@ import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { persistDraft } from '../../../../ui/state/persistence/form-drafts.ts';
 import type { VariantPlan } from '../job/variant-check.ts';
 import { hasLevelGoals, levelIdsOf, toLevelGoal } from '../../../../core/scenario/level-goal.ts';
+import { cleanTypedText } from '../../../../core/scenario/typed-text.ts';
 
 const WordsSchema = v.pipe(v.array(v.string()), v.readonly());
 /** The defaults are the values of a new draft. */
@@ -78,9 +79,9 @@ export interface AssignmentDraft extends Omit<AssignmentDraftState, 'shared' | '
 export function printDraft(draft: AssignmentDraft): string {
   const { question, goals, answerPoints, hints, allowed } = draft;
   const common = {
-    question: withDefaultNodeNames(question),
+    question: withDefaultNodeNames(cleanTypedText(question)),
     answerPoints,
-    hints: withDefaultNodeNames(hints)
+    hints: withDefaultNodeNames(cleanTypedText(hints))
       .split('\n')
       .flatMap((line) => line.replace(/\s+/g, ' ').trim() || []),
   };

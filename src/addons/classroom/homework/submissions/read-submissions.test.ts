@@ -207,6 +207,11 @@ describe('text and link submissions', () => {
     ['ada_1_2_run.url', `[InternetShortcut]\r\nURL=${link}\r\n`],
   ])('finds the run in %s', async (path, text) => expect(await read({ [path]: text })).toMatchObject([{ student: 'ada', text: RUN }]));
 
+  it('finds a pasted run that has a line separator', async () => {
+    const text = run('Ada\u2028Lovelace');
+    expect(await read({ 'ada_1_text.html': `<pre>${text}</pre>` })).toMatchObject([{ text }]);
+  });
+
   it.each([
     ['ada_1_link.html', '<a href="https://example.org/run.json">', /“https:\/\/example.org\/run.json”\. Synod does not download/],
     ['ada_1_link.html', `<a href="${link.slice(0, 50)}">`, /cannot be unpacked/],

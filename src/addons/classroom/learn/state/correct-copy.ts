@@ -1,6 +1,6 @@
 // Applies a new version of a run or an assignment to the user's copy, for courses, files and links. A correction creates a new run, and
 // deletes the old one only after the new one is stored with all of its work.
-import { formatWordList, pluralize } from '../../../../base/index.ts';
+import { formatWordList, pluralize, truncateText } from '../../../../base/index.ts';
 import { ANNOTATION_LIMITS } from '../../../../core/history/run-annotations.ts';
 import type { Frame } from '../../../../core/view/frame.ts';
 import type { RunViewModel } from '../../../../runtime/host/protocol.ts';
@@ -89,7 +89,7 @@ const EARLIER_SUFFIX = ' (earlier version)';
 
 async function retireCopy(run: string, isRedundant: boolean): Promise<void> {
   setRunOrigin(run, null);
-  const title = currentRun().title.slice(0, ANNOTATION_LIMITS.title - EARLIER_SUFFIX.length) + EARLIER_SUFFIX;
+  const title = truncateText(currentRun().title, ANNOTATION_LIMITS.title - EARLIER_SUFFIX.length) + EARLIER_SUFFIX;
   if (isRedundant) await discardRun(run);
   // A lecture keeps presenting the version that its teacher has prepared.
   if (!isRedundant || isLecturePart(run)) await engine.request('rename-run', { run, title }).catch(() => null);
