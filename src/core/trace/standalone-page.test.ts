@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { readLectureFile, writeLectureFile } from './lecture-file.ts';
-import { buildStandalonePage, findEmbeddedTrace, standaloneTemplateNameOf, type EmbeddedRun } from './standalone-page.ts';
+import { buildStandalonePage, findEmbeddedTrace, type EmbeddedRun } from './standalone-page.ts';
+import { standaloneTemplateNameOf } from './standalone-template.ts';
 
 const TEMPLATE = `<!doctype html><html><head><title>Synod</title></head><body>
 <script type="application/x-ndjson" id="synod-run"></script><script>code()</script></body></html>`;

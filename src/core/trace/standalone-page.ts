@@ -1,8 +1,6 @@
 // Builds a standalone page by embedding a trace in the single-file HTML template from the build. In JSON, `<` occurs only inside strings,
 // so escaping it as \u003c preserves the trace and keeps it inert in HTML.
 import { ok, errorResult, type EventNumber, type Result } from '../../base/index.ts';
-import { hasRuleCode } from '../syntax/has-rule-code.ts';
-import { readLectureFile } from './lecture-file.ts';
 
 /** File name of the standalone template, served next to the app's own page. */
 export const STANDALONE_HTML_FILENAME = 'stand-alone.html';
@@ -24,15 +22,6 @@ export interface EmbeddedRun {
   readonly fragment?: string;
   /** Set if `fragment` opens content with rule code. */
   readonly includesCode?: boolean | undefined;
-}
-
-/** An assignment of Build Paxos levels contains no code, but needs the sandbox for the code that students write. */
-const LEVEL_GOAL = /goal +level /;
-
-export function standaloneTemplateNameOf({ trace, includesCode = false }: EmbeddedRun): string {
-  const lecture = readLectureFile(trace, '');
-  const needsSandbox = (lecture.ok ? lecture.value.parts : [trace]).some((run) => hasRuleCode(run) || LEVEL_GOAL.test(run));
-  return includesCode || needsSandbox ? STANDALONE_CODE_HTML_FILENAME : STANDALONE_HTML_FILENAME;
 }
 
 const RUN_BEGINS = `<script type="application/x-ndjson" id="${EMBEDDED_RUN_ELEMENT_ID}"`;

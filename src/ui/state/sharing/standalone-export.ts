@@ -1,5 +1,6 @@
 // Exports a run as a standalone page. The template is fetched on demand from the app's folder; a standalone page uses its own source.
-import { buildStandalonePage, standaloneTemplateNameOf, type EmbeddedRun } from '../../../core/trace/standalone-page.ts';
+import { buildStandalonePage, type EmbeddedRun } from '../../../core/trace/standalone-page.ts';
+import { standaloneTemplateNameOf } from '../../../core/trace/standalone-template.ts';
 import { standalonePageData } from './standalone.ts';
 
 export type StandalonePageOptions = Omit<EmbeddedRun, 'trace' | 'title'>;
