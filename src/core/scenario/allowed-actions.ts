@@ -45,6 +45,10 @@ export const listAllowedWords = (allowed: readonly string[] | undefined, hasRule
 export const hasRuleOffAt = ({ config }: RunHeader, journal: readonly InputJournalEntry[], event: EventNumber): boolean =>
   config.switches.length > 0 || journal.some((entry) => entry.event < event && entry.input.kind === 'break-rule');
 
+/** The defaults of a new assignment, in the editor and in a challenge. A run has them written out, so they never apply to a stored one. */
+export const DEFAULT_ALLOWED: readonly ActionGroup[] = ['commands', 'elections', 'crashes', 'partitions', 'messages'];
+export const DEFAULT_ALLOWS_SOLVERS = false;
+
 export const quoteSetting = (field: ConfigFieldName, mode: Mode): string =>
   `“${mode.terms.settingLabels?.[field] ?? CONFIG_FIELDS[field].label}”`;
 

@@ -10,10 +10,9 @@ import {
   printNotation,
   type Result,
 } from '../../base/index.ts';
-import { ACTION_GROUPS, ALLOW_WORDS } from './allowed-actions.ts';
+import { ACTION_GROUPS, ALLOW_WORDS, DEFAULT_ALLOWED, DEFAULT_ALLOWS_SOLVERS } from './allowed-actions.ts';
 import { applyAssignmentOption, withDefaultNodeNames, type AssignmentOptions, type HomeworkAssignment } from './assignment.ts';
 import { toDefaultCondition } from './condition.ts';
-import { DEFAULT_ALLOWED, DEFAULT_ALLOWS_SOLVERS } from './default-locks.ts';
 import { parseEngineVersion } from './engine-line.ts';
 import { readMicros } from '../syntax/token-reader.ts';
 import { hasLevelGoals, LEVEL_ASSIGNMENT_SCENARIO, levelIdOf, levelIdsOf, toLevelGoal } from './level-goal.ts';

@@ -2,8 +2,7 @@
 import * as v from 'valibot';
 import { create } from 'zustand';
 import { currentNotation, notateProse, sameJson } from '../../../../base/index.ts';
-import { ALLOW_WORDS, listAllowedWords } from '../../../../core/scenario/allowed-actions.ts';
-import { DEFAULT_ALLOWED, DEFAULT_ALLOWS_SOLVERS } from '../../../../core/scenario/default-locks.ts';
+import { ALLOW_WORDS, DEFAULT_ALLOWED, DEFAULT_ALLOWS_SOLVERS, listAllowedWords } from '../../../../core/scenario/allowed-actions.ts';
 import {
   parseAssignment,
   pointsOfGoal,
