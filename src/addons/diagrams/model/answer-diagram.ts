@@ -18,15 +18,15 @@ export function answerDiagram(reading: DiagramReading): readonly MessageAnswer[]
   const [possible, chosen] = answers;
   const finding = possible!.findings[0]!;
   const { withAllServers } = reading;
-  if (withAllServers === undefined || finding.verdict === 'undecided') return answers;
+  if (withAllServers === undefined || (finding.verdict === 'undecided' && chosen === undefined)) return answers;
   const [otherPossible, otherChosen] = solve(withAllServers);
   const withhold = (each: MessageFinding): TableDecision => undecided(explainDoubt(reading, withAllServers, each));
-  if (otherPossible!.findings[0]!.verdict !== finding.verdict) {
+  if (finding.verdict !== 'undecided' && otherPossible!.findings[0]!.verdict !== finding.verdict) {
     const { line, scenario = null, runNotes } = finding;
     return [answerPossible(withhold(finding), { scenario, ...(line !== undefined && { line }), ...(runNotes && { runNotes }) })];
   }
   const reason = `${finding.reason} The verdict is the same if ${describeOtherReading(reading)}.`;
-  const confirmed = { ...possible!, findings: [{ ...finding, reason }] };
+  const confirmed = finding.verdict === 'undecided' ? possible! : { ...possible!, findings: [{ ...finding, reason }] };
   if (chosen === undefined) return [confirmed];
   const isCommon = ({ subject, verdict }: MessageFinding): boolean =>
     verdict === 'undecided' || otherChosen?.findings.find((other) => other.subject === subject)?.verdict === verdict;

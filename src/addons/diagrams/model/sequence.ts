@@ -90,12 +90,18 @@ export interface Guess {
   readonly lastLine: number;
 }
 
+/** A note that is not read in full. Its `text` is its label. */
+export interface UnreadNote extends SourceLine {
+  /** The actors that it stands over or names. */
+  readonly actors: readonly ActorIndex[];
+}
+
 /** What the reader has not established. */
 export interface ReadingCaveats {
   /** The lines with a note or remark that is not read in full, and so may state an outcome. Phase headings are excluded. */
   readonly uncheckedLines: readonly number[];
   /** The unchecked lines that are notes, with their labels. In any language, each may mean that the later Accepts without a reply are lost. */
-  readonly unreadNotes: readonly SourceLine[];
+  readonly unreadNotes: readonly UnreadNote[];
   /** The unchecked lines whose words suggest a vote or a decision. */
   readonly successLines: readonly number[];
   /** The unchecked lines whose words suggest that later requests fail, such as a partition. */
@@ -106,6 +112,8 @@ export interface ReadingCaveats {
   readonly assumedLossLines: readonly number[];
   /** The arrows of the alternatives that the run does not take. */
   readonly skippedLines: readonly number[];
+  /** The requests that arrive later than their arrows, as the drawn replies show. */
+  readonly lateLines: readonly number[];
   readonly guesses: readonly Guess[];
   /** Null if the actors do not come from lifelines. */
   readonly guessedCluster: GuessedCluster | null;
@@ -119,6 +127,7 @@ export const NO_CAVEATS: ReadingCaveats = {
   violationLines: [],
   assumedLossLines: [],
   skippedLines: [],
+  lateLines: [],
   guesses: [],
   guessedCluster: null,
 };

@@ -80,15 +80,26 @@ eachByTier(it, { quick: 1, slow: 'all' }, [
   expect(answer(PHASE_1, text)[1]?.summary).toBe(summary);
 });
 
-it.each(['Accepted(1, false)', 'Accept ❌', 'Already promised 2', 'No, I promised 2', "I won't accept", '未接受', 'nicht akzeptiert'])(
-  'reads “%s” as a rejection',
-  (label) => {
-    expect(answer(PHASE_1, RIVAL, ACCEPTS, `A1 -> P: ${label}`)[1]?.summary).toBe('None.');
-  },
-);
+it.each([
+  'Accepted(1, false)',
+  'Accept ❌',
+  '❌ (Promise für 2 gegeben)',
+  'Already promised 2',
+  'No, I promised 2',
+  "I won't accept",
+  '未接受',
+  'nicht akzeptiert',
+])('reads “%s” as a rejection', (label) => {
+  expect(answer(PHASE_1, RIVAL, ACCEPTS, `A1 -> P: ${label}`)[1]?.summary).toBe('None.');
+});
 
 it.each(['OK I will ignore anything below 1', 'Reject or Promise', 'Promise(0)'])('reads “%s” as a promise', (label) => {
   expect(answer('P -> A1, A2: Prepare(1)', `A1, A2 -> P: ${label}`, PHASE_2)[0]!.summary).toMatch(/^Yes\./);
+});
+
+it('prefers the field that is called a value to a word before the reported vote', () => {
+  const promises = 'A1 -> P: Promise(8, none) | A2 -> P: Promise(8, 投过(6,v=TAN))';
+  expect(answer('P -> A1, A2: Prepare(8)', promises, 'P -> A1, A2: Accept(8, TAN)')[1]!.summary).toMatch(/^Chosen: TAN/);
 });
 
 it('orders symbolic ballots by a comparison in any label', () => {

@@ -82,7 +82,8 @@ it.each([
   ['note left', 'Legend', 'S1 -> S2: Accept(1, slot=1, z)', 'end note'],
   ['/ note over S2: S1 -> S2: Accept(1, slot=1, z)'],
 ])('reads no statement inside “%s”', (...note) => {
-  const { verdict, chosen } = judgeDiagram(failoverWith(...note));
+  const lines = ['S1 -> S2: Accept(1, slot=1, x)', ...note, 'S1 -> S2: Accept(1, slot=2, y)', 'S2 -> S1: Accepted(1, slots 1-2)'];
+  const { verdict, chosen } = judgeDiagram(lines.join('\n'));
   expect({ verdict, chosen }).toEqual({ verdict: 'yes', chosen: ['slot 1 (x)', 'slot 2 (y)'] });
 });
 

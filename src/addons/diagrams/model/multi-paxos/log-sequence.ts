@@ -24,7 +24,8 @@ export type LogMessage =
   | ({ readonly type: 'Promise'; readonly ballot: BallotIndex } & PromiseReport)
   | ({ readonly type: 'Accept'; readonly ballot: BallotIndex } & SlotValue)
   | ({ readonly type: 'Accepted'; readonly ballot: BallotIndex } & SlotValue)
-  | { readonly type: 'Reject'; readonly ballot: BallotIndex }
+  /** `slots` is absent unless the text says which Accepts are rejected. */
+  | { readonly type: 'Reject'; readonly ballot: BallotIndex; readonly slots?: readonly Slot[] }
   | ({ readonly type: 'Decided' } & SlotValue);
 
 type MessageType = LogMessage['type'];

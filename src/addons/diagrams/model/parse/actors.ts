@@ -12,6 +12,8 @@ import { assignRoles, hasLeaderLabel, nameSeriesPrefixOf, serverNameOf } from '.
 
 export interface ActorList {
   readonly actors: readonly Actor[];
+  /** From left to right. */
+  readonly lifelines: readonly Lifeline[];
   /** A client has no entry, and a group has several actors. */
   readonly byLifeline: ReadonlyMap<Lifeline, readonly ActorIndex[]>;
   /** The line that states the number of acceptors. */
@@ -98,7 +100,7 @@ export function listActors(
     minAcceptorCount: minCount,
     maxAcceptorCount: Math.min(MAX_INITIAL_NODES, count + MAX_TOTAL_NODES - actors.length),
   });
-  return { actors: named, byLifeline, countSource: stated?.count === count ? stated.source : null };
+  return { actors: named, lifelines, byLifeline, countSource: stated?.count === count ? stated.source : null };
 }
 
 /** Gives the actors the names that the diagram displays, unless two are the same. An actor without a lifeline continues their series. */

@@ -155,7 +155,8 @@ class ArrowClassifier {
     const ownRequests = this.sent.filter((other) => other.from === from && isRequest(other.type));
     const isProposer = ownRequests.length > 0 || namedRoleOf(from) === 'proposer';
     const word = found?.word;
-    const isRejected = found !== null && (statesRejection(found.rest) || (answered === 'Accept' && this.deniesVote(found)));
+    const isRejected =
+      found !== null && (/^[✗✘❌]/u.test(arrow.label) || statesRejection(found.rest) || (answered === 'Accept' && this.deniesVote(found)));
     const isToOwnAcceptor = from !== to && received.length === 0 && ownRequests.some((request) => request.to === to);
     if (isToOwnAcceptor && word === 'accepted' && ownRequests.at(-1)?.type === 'Accept' && this.uses('to', from, 'accepted', 'ok'))
       return 'Decided';

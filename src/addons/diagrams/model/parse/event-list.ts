@@ -266,7 +266,7 @@ export class EventList {
     const hint = findOutcomeHint(label);
     if (facts.length === 0) {
       this.log.ignore(source);
-      if (!isPhaseHeading(label)) this.log.markUnread(note, hint);
+      if (!isPhaseHeading(label)) this.log.markUnread(note, this.actors, hint);
       return;
     }
     const names = [...this.actors.byLifeline.keys()].flatMap((lifeline) => [lifeline.id, lifeline.label]);
@@ -276,7 +276,7 @@ export class EventList {
       `A note is read only for ${formatWordList(facts.map((fact) => FACT_NAMES[fact]))}, and the rest is not checked`,
       source,
     );
-    this.log.markUnread(note, hint);
+    this.log.markUnread(note, this.actors, hint);
   }
 
   /** Returns the kinds of fact that are read from the note. */

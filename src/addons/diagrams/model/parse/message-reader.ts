@@ -311,9 +311,11 @@ export class MessageReader {
     const isValue = (field: Field): boolean =>
       !isNoVote(field) || (ballot !== undefined && ballot.text !== '0' && (isAmbiguous(field) || mayBeChineseValue(field)));
     const named = fields.filter((field) => field !== ballot && field.key !== 'ballot' && isValue(field) && !isPlaceholder(field));
+    const reportable = named.filter((field) => this.isReportedValue(field, ballot, promised));
     const value =
       named.find((field) => field.isQuoted || this.isProposed(field.text)) ??
-      named.find((field) => this.isReportedValue(field, ballot, promised));
+      reportable.find(({ key }) => key === 'value') ??
+      reportable[0];
     const isZero = ballot?.text === '0' && !this.isKnownBallot(ballot);
     if ((value === undefined && (isZero || fields.some(isNoVote))) || (isZero && value?.text === '0')) {
       if (ballot !== undefined && !isZero)

@@ -3,6 +3,7 @@ import type { Lifeline, Note } from './diagram.ts';
 import { splitFields } from './fields.ts';
 import { namedRoleOf, shortNameOf } from './lifeline-names.ts';
 import { CONDITIONAL, CRASH, NEGATION, withoutQuoted, wordPattern } from './message-words.ts';
+import type { OutcomeHint } from './outcome-hints.ts';
 import { nameSeriesPrefixOf, serverNameOf } from './roles.ts';
 import { isCommonWord, isPlaceholder, isVariable, mayReferTo } from './values.ts';
 
@@ -24,6 +25,17 @@ export function findNamedLifelines(text: string, lifelines: readonly Lifeline[])
       /\p{sc=Han}/u.test(name) ? text.includes(name) : words.trim() !== '' && words.includes(toWords(name)),
     ),
   );
+}
+
+/**
+ * Lists the lifelines that a note may describe: those that it names, and those that it covers from its first to its last one. A sentence
+ * without a place or a name may describe any of them if it suggests a vote.
+ */
+export function listNoteSubjects({ over, label }: Note, lifelines: readonly Lifeline[], hint: OutcomeHint | null): readonly Lifeline[] {
+  const positions = over.map(({ id }) => lifelines.findIndex((lifeline) => lifeline.id === id));
+  const covered = lifelines.slice(Math.min(...positions), Math.max(...positions) + 1);
+  const subjects = [...new Set([...covered, ...findNamedLifelines(withoutQuoted(label), lifelines)])];
+  return subjects.length === 0 && hint === 'success' ? lifelines : subjects;
 }
 
 export interface StatedFaults {

@@ -10,6 +10,7 @@ import { EXPECTED_ARROW_SYNTAX_HINT, readDiagram } from './diagram.ts';
 import { EventList } from './event-list.ts';
 import { recordGuesses } from './guesses.ts';
 import { checkLabelLimits } from './label-limits.ts';
+import { withLateArrivals } from './late-requests.ts';
 import { ReadingLog } from './reading-log.ts';
 import { assumeOneSlot, prepareStatements } from './single-run.ts';
 import { listNamedSlots } from './slot-names.ts';
@@ -34,13 +35,14 @@ function readOrRefuse(text: string, choices: ClusterChoices): Sequence {
   const events = slot === undefined ? drawn : drawn.map((event) => skipChosenSlot(event, drawn));
   const { ballots, order } = ballotList.sort(log);
   recordGuesses(statements, ballots, log);
+  const sorted = events.map((event) =>
+    event.kind === 'message' ? { ...event, message: mapBallots(event.message, (id) => order.indexOf(id)) } : event,
+  );
   return {
     actors: actorList.actors,
     ...(slot !== undefined && { slot }),
     ballots,
-    events: events.map((event) =>
-      event.kind === 'message' ? { ...event, message: mapBallots(event.message, (id) => order.indexOf(id)) } : event,
-    ),
+    events: withLateArrivals(sorted, log),
     ignoredLines: log.listIgnoredLines(),
     ...log.listCaveats(),
     assumptions: log.listAssumptions(),

@@ -2,8 +2,10 @@
 import { formatWordList } from '../../../../base/index.ts';
 import { toIgnoredLine, type SourceLine } from '../../../../core/syntax/source-line.ts';
 import type { GuessedCluster } from '../cluster-choices.ts';
-import type { Guess, ReadingCaveats } from '../sequence.ts';
+import type { Guess, ReadingCaveats, UnreadNote } from '../sequence.ts';
+import type { ActorList } from './actors.ts';
 import type { Note } from './diagram.ts';
+import { listNoteSubjects } from './notes.ts';
 import type { OutcomeHint } from './outcome-hints.ts';
 
 export class ReadingLog {
@@ -12,9 +14,10 @@ export class ReadingLog {
   /** The lines to which each sentence applies. */
   private readonly assumed = new Map<string, Set<number>>();
   private readonly unchecked = new Map<number, OutcomeHint | null>();
-  private readonly unreadNotes: SourceLine[] = [];
+  private readonly unreadNotes: UnreadNote[] = [];
   private readonly assumedLosses = new Set<number>();
   private readonly skipped = new Set<number>();
+  private readonly late = new Set<number>();
   private readonly guesses: Guess[] = [];
   private guessedCluster: GuessedCluster | null = null;
 
@@ -22,9 +25,17 @@ export class ReadingLog {
     this.unchecked.set(line, hint ?? this.unchecked.get(line) ?? null);
   }
 
-  markUnread({ source, label, isMessage }: Note, hint: OutcomeHint | null = null): void {
+  markUnread(note: Note, { lifelines, byLifeline }: ActorList, hint: OutcomeHint | null = null): void {
+    const { source, label, isMessage } = note;
     this.markUnchecked(source, hint);
-    if (isMessage !== true) this.unreadNotes.push({ line: source.line, text: label.replaceAll('\n', ' ') });
+    if (isMessage === true) return;
+    const actors = listNoteSubjects(note, lifelines, hint).flatMap((lifeline) => byLifeline.get(lifeline) ?? []);
+    this.unreadNotes.push({ line: source.line, text: label.replaceAll('\n', ' '), actors });
+  }
+
+  markLate({ line }: SourceLine, overtaker: SourceLine): void {
+    this.late.add(line);
+    this.assume(`The replies show that a request of line ${line} arrives after line ${overtaker.line}`);
   }
 
   markSkipped({ line }: SourceLine): void {
@@ -70,6 +81,7 @@ export class ReadingLog {
       violationLines: uncheckedLines.filter((line) => this.unchecked.get(line) === 'violation'),
       assumedLossLines: [...this.assumedLosses],
       skippedLines: [...this.skipped],
+      lateLines: [...this.late],
       guesses: this.guesses,
       guessedCluster: this.guessedCluster,
     };

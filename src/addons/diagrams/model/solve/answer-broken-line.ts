@@ -8,6 +8,7 @@ import type { Completion } from './completion.ts';
 import { playCorrectedRun } from './corrected-run.ts';
 import { describeCondition, describeOwnRequests, listInferences } from './describe-completion.ts';
 import { answerPossible, type CompletionFootnote, type MessageAnswer, type SwitchOffer } from './message-answer.ts';
+import { completeWithoutNotedPromises, describeNotedQuorum } from './noted-promises.ts';
 import { playExample } from './play-example.ts';
 import type { CompletionProblem } from './problem.ts';
 import { BudgetExceededError } from './sat-solver.ts';
@@ -34,7 +35,8 @@ export function answerBrokenLine(violation: Violation, literal: CompletionSearch
     switchOffers: literal === null ? [] : listSwitchOffers(violation, literal),
     ...(completion !== null && { completion }),
   };
-  const guesses = [...new Set([violation, remaining ?? []].flat().flatMap((each) => listDoubts(each, caveats)))];
+  const readingDoubts = [violation, remaining ?? []].flat().flatMap((each) => listDoubts(each, caveats));
+  const guesses = [...new Set([...readingDoubts, ...describeNotedQuorum(violation, earlierRun, caveats)])];
   if (guesses.length > 0) {
     const decision = undecided(`The reading is uncertain. ${guesses.join(' ')} As read, line ${line} would break rule ${rule}. ${reason}`);
     return [answerPossible(decision, { ...details, scenario: completion?.scenario ?? null })];
@@ -42,8 +44,10 @@ export function answerBrokenLine(violation: Violation, literal: CompletionSearch
   const correctedRun = nullIfSearchLimitReached(() => playCorrectedRun(search.problem, violation, { remaining: search.maxWork }));
   const decision = no(`Line ${line} breaks rule ${rule}. ${reason}`);
   const possible = answerPossible(decision, { ...details, rule, ...(correctedRun !== null && { correctedRun }) });
-  if (earlierRun === null) return [possible];
-  const chosen = answerChosen(earlier, earlierRun, caveatsBefore(line, caveats), correctedRun?.scenario ?? null);
+  const trustedRun =
+    earlierRun && nullIfSearchLimitReached(() => completeWithoutNotedPromises(earlier, earlierRun, caveats, search.maxWork));
+  if (trustedRun === null) return [possible];
+  const chosen = answerChosen(earlier, trustedRun, caveatsBefore(line, caveats), correctedRun?.scenario ?? null);
   return [possible, { ...chosen, title: `Which value is chosen before line ${line}?` }];
 }
 
@@ -65,16 +69,13 @@ export function nullIfSearchLimitReached<T>(search: () => T | null): T | null {
   }
 }
 
-function listSwitchOffers({ rule, scopes, search }: Violation, literal: CompletionSearch): SwitchOffer[] {
-  // If only a late request explains a Reject, an added attempt would explain it too, and every switch would seem to help.
-  const isOvertaken = rule !== 'L3' && scopes === search.replyScopes;
-  const allowance = isOvertaken ? 'none' : 'assumable';
-  const offers = findSwitchOffers(search.problem, allowance);
-  return offers.length > 0 || search.problem === literal.problem ? offers : findSwitchOffers(literal.problem, allowance);
+function listSwitchOffers({ search }: Violation, literal: CompletionSearch): SwitchOffer[] {
+  const offers = findSwitchOffers(search.problem, 'assumable');
+  return offers.length > 0 || search.problem === literal.problem ? offers : findSwitchOffers(literal.problem, 'assumable');
 }
 
 function findFootnote(literal: CompletionSearch, assumesOwnRequests: boolean): CompletionFootnote | null {
-  const completion = literal.completeAll() ?? literal.complete(withDelays(literal.allScopes));
+  const completion = literal.complete(literal.allScopes) ?? literal.complete(withDelays(literal.allScopes));
   if (completion === null) return null;
   const footnote = toFootnote(literal.problem, completion);
   const ownRequests = assumesOwnRequests ? ['A server handles its own requests only as listed here.'] : [];

@@ -140,12 +140,6 @@ describe('a request that must arrive later than drawn', () => {
     const lines = [...prepares, 'A -> P6: Promise(6)', 'P1 -> A: Accept(1, X)', 'A -> P1: Accepted'];
     expect(answerSequence(sequenceOf(lines), 400_000)[0]!.findings[0]).toMatchObject({ verdict: 'no', line: 9 });
   });
-
-  it('explains a Reject without another proposer', () => {
-    const { completion, switchOffers } = findingOf([...PREPARED, 'Q -> A: Prepare(2)', 'A -> P: Nack']);
-    expect(completion!.inferences).toEqual(['After line 4, the delayed Prepare(1) of line 1 reaches A.']);
-    expect(switchOffers).toEqual([]);
-  });
 });
 
 it.each([

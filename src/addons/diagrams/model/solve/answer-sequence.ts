@@ -17,17 +17,19 @@ import {
 import { listAcceptors } from './example.ts';
 import { explainWrongActor } from './explain-line.ts';
 import { answerPossible, type MessageAnswer, type MessageFinding } from './message-answer.ts';
+import { completeWithoutNotedPromises, explainNotedPromises } from './noted-promises.ts';
 import { withOwnRequests } from './own-requests.ts';
 import type { RequestAllowance } from './pending-requests.ts';
 import { playExample } from './play-example.ts';
 import { endBefore, toSolverProblem, type CompletionProblem } from './problem.ts';
+import { withholdChosen } from './unread-notes.ts';
 
 /** Bounds each search: that for the first line that breaks a rule, and that for a completion. */
 const MAX_WORK = 30_000_000;
 
 const LIMIT_MESSAGE = 'The search for omitted messages has reached its limit. Shorten the text, or show more of its messages.';
 
-/** Returns only the first answer if it is undecided. */
+/** Returns only the first answer if the messages themselves are in doubt. */
 export const answerSequence = (sequence: Sequence, maxWork = MAX_WORK): readonly MessageAnswer[] =>
   nullIfSearchLimitReached(() => judgeSequence(sequence, maxWork)) ?? [answerPossible(undecided(LIMIT_MESSAGE))];
 
@@ -55,10 +57,7 @@ function judgeSequence(sequence: Sequence, maxWork: number): MessageAnswer[] {
     const delayed = nullIfSearchLimitReached(() => strict.complete(withDelays(strict.allScopes)));
     return delayed === null ? [answerUncheckedLine(broken)] : answerCompleted(strict, delayed, sequence);
   }
-  const completion = search.completeAll()!;
-  const overtaken = completion.delayedRequests.length > 0 ? search.findBrokenLine(search.replyScopes) : null;
-  if (overtaken !== null && overtaken.rule !== null)
-    return answerBrokenLine({ ...overtaken, rule: overtaken.rule, search }, literal, sequence);
+  const completion = search.complete(search.allScopes)!;
   if (listMissingRequests(problem, completion).length === 0) return answerCompleted(search, completion, sequence);
   const strict = judge('assumable');
   return strict.broken === null
@@ -104,11 +103,18 @@ function answerMissingRequests(broken: BrokenLine, problem: CompletionProblem, c
 const answerUncheckedLine = ({ line, reason }: Pick<BrokenLine, 'line' | 'reason'>, details: Partial<MessageFinding> = {}): MessageAnswer =>
   answerPossible(undecided(`Synod cannot check line ${line}. ${reason}`), { ...details, line });
 
-function answerCompleted(search: CompletionSearch, completion: Completion, sequence: Sequence): MessageAnswer[] {
+function answerCompleted(search: CompletionSearch, found: Completion, sequence: Sequence): MessageAnswer[] {
   const { problem } = search;
+  const trusted = completeWithoutNotedPromises(problem, found, sequence, search.maxWork);
+  const completion = trusted ?? found;
   const details = { ...playExample(completion), inferences: listInferences(problem, completion) };
-  const doubt = findUnrequestedReply(problem, sequence) ?? findNoteConflict(problem, completion, sequence);
+  const doubt = findUnrequestedReply(problem, sequence);
   if (doubt !== null) return [answerUncheckedLine(doubt, details)];
+  const chosen = answerChosen(problem, completion, sequence, details.scenario);
+  if (trusted === null)
+    return [answerUncheckedLine(explainNotedPromises(problem, found, sequence, search.maxWork), details), withholdChosen(chosen)];
+  const conflict = findNoteConflict(problem, completion, sequence);
+  if (conflict !== null) return [answerUncheckedLine(conflict, details), chosen];
   const condition = describeCondition(completion);
   const sentences = [
     condition === null ? 'Yes.' : `Yes, ${condition}.`,
@@ -116,7 +122,7 @@ function answerCompleted(search: CompletionSearch, completion: Completion, seque
     ...describeCoverage(sequence),
   ];
   const possible = answerPossible(yes(explainCompleted(search, completion, sequence)), details);
-  return [{ ...possible, summary: sentences.join(' ') }, answerChosen(problem, completion, sequence, details.scenario)];
+  return [{ ...possible, summary: sentences.join(' ') }, chosen];
 }
 
 function explainCompleted(search: CompletionSearch, completion: Completion, { uncheckedLines }: Sequence): string {

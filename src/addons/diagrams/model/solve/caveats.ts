@@ -5,7 +5,7 @@ import type { BrokenLine, CompletionSearch } from './completion-search.ts';
 import type { Completion } from './completion.ts';
 import { isMessageStep, isRequest, envelopeKeyOf, listAcceptors, listGranted, phaseOf, replyTo, type MessageStep } from './example.ts';
 import { isMessageStatement, type CompletionProblem } from './problem.ts';
-import { describePossibleLoss, listNotesBefore } from './unread-notes.ts';
+import { describePossibleLoss, listNotesBefore, POSSIBLE_VIOLATION_MESSAGE } from './unread-notes.ts';
 import { nameActors, nameLines, nameMessage } from './wording.ts';
 
 /** Returns one sentence for each guess that may be the reason why a line breaks a rule. */
@@ -14,8 +14,9 @@ export function describeGuesses({ guesses }: ReadingCaveats, line: number): stri
   return [...new Set(relevant.map(({ description }) => description))];
 }
 
-export function describeCoverage({ uncheckedLines, skippedLines }: ReadingCaveats): string[] {
+export function describeCoverage({ uncheckedLines, skippedLines, lateLines }: ReadingCaveats): string[] {
   const sentences: string[] = [];
+  if (lateLines.length > 0) sentences.push(`The replies show a late arrival for ${nameLines(lateLines)}.`);
   if (uncheckedLines.length > 0)
     sentences.push(`This answer covers the messages only, not the notes or remarks on ${nameLines(uncheckedLines)}.`);
   if (skippedLines.length > 0) sentences.push(`The alternatives on ${nameLines(skippedLines)} are not checked.`);
@@ -79,9 +80,7 @@ export function findNoteConflict(problem: CompletionProblem, completion: Complet
     return { line, reason: `It may state a success, but ${rejection}. ${NOTE_ADVICE}` };
   }
   const [line] = caveats.violationLines;
-  return line === undefined
-    ? null
-    : { line, reason: `It may state a violation, but the messages alone can follow the rules. ${NOTE_ADVICE}` };
+  return line === undefined ? null : { line, reason: POSSIBLE_VIOLATION_MESSAGE };
 }
 
 const showsReply = ({ statements }: CompletionProblem, ballot: BallotIndex, acceptor: number): boolean =>

@@ -1,7 +1,6 @@
 // Searches the completions of a sequence in widening scopes, and finds the first line that breaks a rule as drawn.
 import { partitionPoint } from '../../../../base/index.ts';
 import { findCompletion, hasCompletion, type Completion } from './completion.ts';
-import { listAddedRequests } from './describe-completion.ts';
 import { explainStatement, type Explanation } from './explain-line.ts';
 import type { RequestAllowance } from './pending-requests.ts';
 import type { CompletionProblem, Statement } from './problem.ts';
@@ -54,14 +53,6 @@ export class CompletionSearch {
     const statement = this.problem.statements[index];
     if (statement === undefined) return null;
     return { line: statement.line, index, scopes, ...explainStatement(this.problem, index, (prefix) => this.complete(scopes, prefix)) };
-  }
-
-  /** Delays a drawn request only where that explains a Reject, instead of an attempt that the text never mentions. */
-  completeAll(): Completion | null {
-    const completion = this.complete(this.allScopes);
-    if (completion === null) return null;
-    const addsAttempt = listAddedRequests(completion).some(({ envelope }) => this.problem.ballots[envelope.ballot]!.origin === 'reject');
-    return (addsAttempt ? this.complete(withDelays(this.replyScopes)) : null) ?? completion;
   }
 
   complete(scopes: readonly CompletionRules[], statements: readonly Statement[] = this.problem.statements): Completion | null {

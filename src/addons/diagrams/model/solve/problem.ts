@@ -50,6 +50,8 @@ export interface CompletionProblem {
   readonly shown: ReadonlySet<string>;
   /** True if the text draws each Accept of a server to itself. A text about a slot often draws only the server's own Prepare. */
   readonly drawsOwnAccepts: boolean;
+  /** The keys of the omitted promises that no proposer may use. */
+  readonly excludedPromises?: ReadonlySet<string>;
   /** The values that the text mentions. */
   readonly values: readonly string[];
 }
@@ -109,7 +111,20 @@ export function statedValueOf(statement: Statement): string | null {
   return 'value' in content ? content.value : null;
 }
 
-/** A vote without a ballot may be older than the text. A Reject without a promise may be due to a ballot just above the rejected one. */
+/** True for a Reject that names no promise, if no higher request of the text has reached its acceptor before the rejected one. */
+function isUnexplainedReject(reject: MessageEvent, events: Sequence['events']): boolean {
+  const { from: acceptor, message } = reject;
+  if (message.type !== 'Reject' || message.promised !== null) return false;
+  const ballots = events.slice(0, events.indexOf(reject)).flatMap((event) => {
+    const sent = event.kind === 'arrival' ? events[event.sent]! : event;
+    if (sent.kind !== 'message' || (sent.message.type !== 'Prepare' && sent.message.type !== 'Accept')) return [];
+    const arrives = sent.to === acceptor && (event.kind === 'arrival' || sent.delivery === 'immediate');
+    return arrives || sent.from === acceptor ? sent.message.ballot : [];
+  });
+  return ballots.slice(0, ballots.lastIndexOf(message.ballot) + 1).every((ballot) => ballot <= message.ballot);
+}
+
+/** A vote without a ballot may be older than the text. An unexplained Reject may be due to a ballot just above the rejected one. */
 function listBallots({ actors, ballots, events }: Sequence, otherProposer: ActorIndex): ProblemBallot[] {
   const sent = events.filter((event) => event.kind === 'message');
   const oldValues = new Set(
@@ -128,7 +143,7 @@ function listBallots({ actors, ballots, events }: Sequence, otherProposer: Actor
     // Without a request, the replies show who the proposer is.
     const reply = own.find(({ message }) => message.type !== 'Accepted') ?? own.find(({ to }) => actors[to]!.role !== 'learner');
     const named = { label, round, proposer: proposer ?? reply?.to ?? otherProposer, origin };
-    const hasOpenReject = own.some(({ message }) => message.type === 'Reject' && message.promised === null);
+    const hasOpenReject = own.some((event) => isUnexplainedReject(event, events));
     return hasOpenReject ? [named, { label: `${label}+`, round, proposer: otherProposer, origin: 'reject' }] : [named];
   });
   return [...oldBallots, ...namedBallots];

@@ -72,7 +72,12 @@ export class LogEventList {
           const event = { ...source, kind: 'message', from, to, message, delivery } as const;
           this.addMessage(event);
           if (isRejected && 'ballot' in message)
-            this.addMessage({ ...event, from: to, to: from, message: { type: 'Reject', ballot: message.ballot } });
+            this.addMessage({
+              ...event,
+              from: to,
+              to: from,
+              message: { type: 'Reject', ballot: message.ballot, ...('slot' in message && { slots: [message.slot] }) },
+            });
         }
   }
 
@@ -130,7 +135,7 @@ export class LogEventList {
     if (slot !== undefined && secondSlot === undefined && hint === null) this.requests.announcedSlot = slot;
     if (source === this.actors.countSource) return;
     log.ignore(source);
-    if (!isPhaseHeading(label) && !ELECTED_NOTE.test(label)) log.markUnread(note, hint);
+    if (!isPhaseHeading(label) && !ELECTED_NOTE.test(label)) log.markUnread(note, this.actors, hint);
   }
 
   private addChosen({ label, source }: Note): boolean {
@@ -185,7 +190,7 @@ export class LogEventList {
     if (events.length === before) return false;
     if (saysMore) {
       log.assume('A note is read only for a crash or restart', source);
-      log.markUnread(note);
+      log.markUnread(note, this.actors);
       log.guess(`The note on line ${source.line} says more than that a node crashes or restarts`, source);
     }
     return true;

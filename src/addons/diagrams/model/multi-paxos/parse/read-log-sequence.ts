@@ -6,6 +6,7 @@ import { BallotList, type BallotId } from '../../parse/ballots.ts';
 import { readDiagram, type Statement } from '../../parse/diagram.ts';
 import { ALTERNATIVE_CASE_PATTERN } from '../../parse/guesses.ts';
 import { checkLabelLimits } from '../../parse/label-limits.ts';
+import { withLateLogArrivals } from '../../parse/late-requests.ts';
 import { prepareStatements } from '../../parse/single-run.ts';
 import { isSameExchange, listMessages, type Doubt, type LogEvent, type LogSequence } from '../log-sequence.ts';
 import { classifyArrows } from './classify-arrows.ts';
@@ -32,10 +33,11 @@ export function readLogSequence(text: string, choices: ClusterChoices, doubts: r
   guessSeparateRuns(context.events, log);
   if (Object.keys(context.slots.labels).length > 0) log.guess('The slots are symbols', statements[0]!.source);
   const { ballots, order } = context.ballots.sort(log);
+  const sorted = context.events.map((event) => sortBallots(event, order));
   return {
     actors: actorList.actors,
     ballots,
-    events: context.events.map((event) => sortBallots(event, order)),
+    events: withLateLogArrivals(sorted, log),
     slotLabels: context.slots.labels,
     doubts: [...log.doubts, ...doubts].sort((a, b) => a.line - b.line),
     ignoredLines: log.listIgnoredLines(),

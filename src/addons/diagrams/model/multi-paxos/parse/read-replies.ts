@@ -101,7 +101,11 @@ export function readReject({ tokens, to, source }: ActorArrow, context: ReadingC
   const own = listMessages(context.events, 'Prepare', 'Accept').flatMap(({ from, message }) => (from === to ? message.ballot : []));
   const first = tokens.find(({ kind }) => kind !== 'slot');
   const ballot = own.findLast((each) => context.hasLabel(each, first?.text ?? '')) ?? own.at(-1);
-  if (ballot !== undefined) return [{ type: 'Reject', ballot }];
+  const slots = context
+    .listAccepts()
+    .map(({ message }) => message.slot)
+    .filter((slot) => tokens.some(({ kind, text }) => kind === 'slot' && context.slots.hasName(slot, text)));
+  if (ballot !== undefined) return [{ type: 'Reject', ballot, ...(slots.length > 0 && { slots: [...new Set(slots)] }) }];
   context.log.doubt('The text shows no request that this Reject answers', source);
   return [];
 }

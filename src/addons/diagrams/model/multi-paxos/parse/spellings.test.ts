@@ -86,7 +86,7 @@ it('gives an Accept the slot in which its value appears later', () => {
 });
 
 it.each([
-  [`Note over S1: S1 crashes halfway through\n${TWO_SLOTS}`, 'yes'],
+  [`Note over S1: S1 crashes halfway through\nS1 -> S2, S3: Prepare(1)\n${TWO_SLOTS}`, 'yes'],
   [`S1 crashes\n${TWO_SLOTS}`, 'undecided'],
   [`${TWO_SLOTS}\nNote over S1: S1 crashes halfway through\nS1 -> S2: Accept(1, slot=9, green)`, 'undecided'],
 ])('tells a heading from a crash (%#)', (text, verdict) => {

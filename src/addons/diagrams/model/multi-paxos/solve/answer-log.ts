@@ -3,7 +3,7 @@ import { phrase, pluralize, type Slot } from '../../../../../base/index.ts';
 import { dependsOnHistory, no, undecided, yes } from '../../../../../core/table/table-solver.ts';
 import { describeCoverage } from '../../solve/caveats.ts';
 import { answerPossible, summarizeOutcomes, type MessageAnswer, type MessageFinding } from '../../solve/message-answer.ts';
-import { CHOSEN_IF_ACCEPTS_ARRIVE, describePossibleLoss } from '../../solve/unread-notes.ts';
+import { CHOSEN_IF_ACCEPTS_ARRIVE, describePossibleLoss, POSSIBLE_VIOLATION_MESSAGE, withholdChosen } from '../../solve/unread-notes.ts';
 import { describeChoiceRule, describeRequestsToDraw, nameActors } from '../../solve/wording.ts';
 import { nameSlot } from '../describe-log-sequence.ts';
 import { isMessage, listMessages, type Doubt, type LogSequence, type RequestEvent } from '../log-sequence.ts';
@@ -17,7 +17,7 @@ import { VotingHistory, type CastVote } from './voting-history.ts';
 
 const MAX_NAMED_GUESSES = 3;
 
-/** Returns only the first answer unless the sequence is possible. */
+/** Returns only the first answer if the messages themselves break a rule or are in doubt. */
 export function answerLogSequence(sequence: LogSequence): readonly MessageAnswer[] {
   const history = new VotingHistory(completeLog(sequence));
   const objection = judgeLog(history);
@@ -27,7 +27,9 @@ export function answerLogSequence(sequence: LogSequence): readonly MessageAnswer
   if (history.log.missingRequests.length > 0) return [answerMissingRequests(history)];
   const details = { ...playLog(history), inferences: history.log.inferences };
   const conflict = findNoteConflict(history);
-  if (conflict !== null) return [answerDoubt(conflict, details)];
+  if (history.notedPromises[0] !== undefined)
+    return [answerDoubt(history.notedPromises[0], details), withholdChosen(answerChosenEntries(history))];
+  if (conflict !== null) return [answerDoubt(conflict, details), answerChosenEntries(history)];
   const possible = answerPossible(
     yes(`Every message follows the rules. A majority is ${history.majority} of ${history.acceptors.length}.`),
     details,
@@ -71,6 +73,7 @@ function answerObjection(objection: LineObjection, history: VotingHistory): Mess
 
 function describeUncertainty(objection: LineObjection, guesses: readonly string[], history: VotingHistory): string {
   if (isEstablished(objection, history)) return ['The reading is uncertain.', ...guesses].join(' ');
+  if (objection.doubt !== undefined) return objection.doubt;
   const loss = describeLosableAccepts(objection.premises ?? [], history);
   if (objection.isContradiction && loss !== null) return loss;
   if (objection.missing !== undefined) return describeRequestsToDraw([nameMissingRequest(history.log, objection.missing)]);
@@ -93,8 +96,7 @@ function describeLosableAccepts(requests: readonly (RequestEvent | null)[], hist
 /** Finds a note that is not read, and that seems to contradict the messages. */
 function findNoteConflict(history: VotingHistory): Doubt | null {
   const { events, violationLines, successLines } = history.log;
-  if (violationLines[0] !== undefined)
-    return { line: violationLines[0], reason: 'It may state a violation, but the messages alone follow the rules.' };
+  if (violationLines[0] !== undefined) return { line: violationLines[0], reason: POSSIBLE_VIOLATION_MESSAGE };
   for (const line of successLines) {
     const request = listMessages(events, 'Prepare', 'Accept').findLast((event) => event.line <= line)?.message;
     if (request?.type !== 'Accept') continue;

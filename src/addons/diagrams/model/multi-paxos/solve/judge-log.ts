@@ -14,6 +14,7 @@ import {
 } from '../log-sequence.ts';
 import { judgeGrant, judgeReject } from './judge-replies.ts';
 import { findMissingRequest } from './missing-requests.ts';
+import { describeNotedQuorum } from './noted-promises.ts';
 import { nameEntry, type Objection } from './objection.ts';
 import type { SlotProposal, VotingHistory } from './voting-history.ts';
 
@@ -102,7 +103,10 @@ function judgeProposal(accept: LogMessageEvent<'Accept'>, history: VotingHistory
   const highest = history.findHighestReport(ballot, slot, available);
   const proposal = { ballot, slot, value: value ?? highest?.value ?? `new${slot}`, line: accept.line };
   // A leader may use any majority of its promises. One that needs an omitted promise must respect all that it has.
-  if (history.tryToPropose(proposal, [], arrived) || history.tryToPropose(proposal, arrived, omitted)) return null;
+  const isLegal = history.tryToPropose(proposal, [], arrived) || history.tryToPropose(proposal, arrived, omitted);
+  const doubt = describeNotedQuorum(proposal, available, isLegal, history);
+  if (isLegal && doubt !== undefined) history.notedPromises.push({ line: accept.line, reason: doubt });
+  if (isLegal) return null;
   if (available.length < majority) {
     const reason = `${leader} has ${pluralize(available.length, 'promise')} for ${nameBallot(log, ballot)}, and needs ${majority}.`;
     return {
@@ -125,7 +129,8 @@ function judgeProposal(accept: LogMessageEvent<'Accept'>, history: VotingHistory
     rule: 'L3',
     requiredValue: vote.value,
     reason: `${nameActors(log, vote.acceptor)} ${phrase('voted for')} ${nameEntry(log, vote)} (line ${vote.line}), but ${leader} proposes ${proposal.value}. ${describeProposalRule()}`,
-    isContradiction: hasDrawnElection && !mayKnowMore,
+    isContradiction: hasDrawnElection && !mayKnowMore && doubt === undefined,
+    doubt,
     premises: isReported ? [] : [vote.request],
   };
 }

@@ -15,6 +15,8 @@ export interface Objection {
   readonly premises?: readonly (RequestEvent | null)[];
   /** If the line lacks a majority: the request whose undrawn copies would supply it. */
   readonly missing?: MissingRequest | undefined;
+  /** For rule L3: why an inferred promise may report another vote. */
+  readonly doubt?: string | undefined;
   /** For rule L3: the value that the leader must propose. */
   readonly requiredValue?: string;
 }

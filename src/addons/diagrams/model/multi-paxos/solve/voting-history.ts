@@ -3,7 +3,15 @@ import { majorityOf, type Slot } from '../../../../../base/index.ts';
 import { highestOf, PaxosVoting, type Proposal } from '../../../../verification/model/specification/paxos-voting.ts';
 import type { ActorIndex, BallotIndex } from '../../sequence.ts';
 import { listNotesBefore } from '../../solve/unread-notes.ts';
-import { isSameExchange, listAcceptorIndexes, listGrants, listMessages, type LogMessageEvent, type RequestEvent } from '../log-sequence.ts';
+import {
+  isSameExchange,
+  listAcceptorIndexes,
+  listGrants,
+  listMessages,
+  type Doubt,
+  type LogMessageEvent,
+  type RequestEvent,
+} from '../log-sequence.ts';
 import type { CompletedLog } from './complete-log.ts';
 
 export interface SlotProposal {
@@ -40,6 +48,8 @@ export class VotingHistory {
   readonly arrivals: Arrival[] = [];
   readonly proposals: SlotProposal[] = [];
   readonly votes: CastVote[] = [];
+  /** The proposals that are legal only with an inferred promise which an unread note may change. */
+  readonly notedPromises: Doubt[] = [];
   private readonly voting: PaxosVoting;
 
   constructor(log: CompletedLog) {

@@ -1,0 +1,33 @@
+// Finds the proposals of a Multi-Paxos diagram whose verdict rests on an inferred Promise that an unread note may change.
+import type { ActorIndex, BallotIndex, UnreadNote } from '../../sequence.ts';
+import { describeNotedPromise, listNotesOver } from '../../solve/unread-notes.ts';
+import { nameActors, nameMessage } from '../../solve/wording.ts';
+import { listMessages } from '../log-sequence.ts';
+import type { SlotProposal, VotingHistory } from './voting-history.ts';
+
+/** `promisers` are the acceptors whose promises the leader may have. Returns undefined if the verdict stands whatever the notes say. */
+export function describeNotedQuorum(
+  { ballot, slot, value }: SlotProposal & { readonly ballot: BallotIndex },
+  promisers: readonly ActorIndex[],
+  isLegal: boolean,
+  history: VotingHistory,
+): string | undefined {
+  const { log, majority } = history;
+  const messages = listMessages(log.events, 'Prepare', 'Promise', 'Accept').filter(({ message }) => message.ballot === ballot);
+  const firstAccept = messages.find(({ message }) => message.type === 'Accept')!;
+  // A server promises when it sends its Prepare.
+  const listNotes = (actor: ActorIndex): UnreadNote[] =>
+    listNotesOver(log, actor, (actor === firstAccept.from ? messages[0]! : firstAccept).line);
+  const inferred = promisers.filter((actor) => !messages.some(({ from, message }) => from === actor && message.type === 'Promise'));
+  const noted = inferred.filter((actor) => listNotes(actor).length > 0);
+  if (noted.length === 0) return undefined;
+  const trusted = promisers.filter((actor) => !noted.includes(actor));
+  const quorums = trusted.reduce<ActorIndex[][]>((sets, actor) => sets.flatMap((set) => [set, [...set, actor]]), [[]]);
+  const allowsValue = (quorum: readonly ActorIndex[]): boolean =>
+    quorum.length === majority && (history.findHighestReport(ballot, slot, quorum)?.value ?? value) === value;
+  if (isLegal ? quorums.some(allowsValue) : promisers.length - inferred.length >= majority) return undefined;
+  return describeNotedPromise(
+    noted.flatMap(listNotes),
+    `${nameMessage(log, { type: 'Promise', ballot })} from ${nameActors(log, ...noted)}`,
+  );
+}
