@@ -224,6 +224,7 @@ export const COMMANDS = {
       progress,
     },
     problem: 'the table or diagram is impossible',
+    undecided: 'it is undecided whether the table or diagram is possible',
   },
   test: {
     usage: 'RULES',

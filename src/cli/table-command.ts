@@ -7,7 +7,7 @@ import { isLogSequence, type MessageAnswer } from '../addons/diagrams/model/inde
 import { gridToTable } from '../addons/tables/model/table-grid.ts';
 import { withNotationLine } from '../core/table/table-notation.ts';
 import { describeAssumedProtocol, describeReading, type PastedTable, type TableReading } from '../addons/tables/model/text/table-text.ts';
-import { answerSubject, type TableSubject } from '../addons/tables/model/answer-subject.ts';
+import { answerSubject, withWrittenSlots, type TableSubject } from '../addons/tables/model/answer-subject.ts';
 import { printMessages, readMessageText, chooseMessageReader, type ReadMessages } from '../addons/tables/model/message-text.ts';
 import { readTableFile } from '../addons/tables/state/read-table-file.ts';
 import { termsOf } from '../core/sim/protocol/protocol-catalog.ts';
@@ -34,6 +34,8 @@ interface ReadSubject {
   readonly notation: Notation;
 }
 
+const VERDICT_EXIT_CODES = { yes: EXIT_CODES.success, no: EXIT_CODES.problemFound, undecided: EXIT_CODES.undecided } as const;
+
 export async function tableCommand(options: CommandOptions<'table'>): Promise<ExitCode> {
   const { subject, reader, reading, notation: typed } = await readSubject(options);
   const [table, messages] = 'ballots' in subject ? [null, subject] : [subject, null];
@@ -49,7 +51,10 @@ export async function tableCommand(options: CommandOptions<'table'>): Promise<Ex
     return verdict === 'yes' ? demonstrateClaim(table, claim) : null;
   };
   if (options.json) {
-    const withRuns = answers.map((answer) => ({ ...answer, findings: answer.findings.map((f) => ({ ...f, scenario: scenarioOf(f) })) }));
+    const withRuns = answers.map((answer) => ({
+      ...answer,
+      findings: answer.findings.map((f) => ({ ...withWrittenSlots(subject, f), scenario: scenarioOf(f) })),
+    }));
     printJson({
       protocol,
       table: print({}),
@@ -70,7 +75,7 @@ export async function tableCommand(options: CommandOptions<'table'>): Promise<Ex
     if (reader !== null) lines.splice(1, 0, describeReader(reader, options.readAs));
     printStdout(lines.join('\n'));
   }
-  return answers[0]!.findings[0]!.verdict === 'no' ? EXIT_CODES.problemFound : EXIT_CODES.success;
+  return VERDICT_EXIT_CODES[answers[0]!.findings[0]!.verdict];
 }
 
 function describeReader(reader: TextReader, readAs: TextReader | null): string {

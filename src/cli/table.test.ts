@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { eachByTier } from '../base/tier-testing.ts';
 import { loadAndSetUpScenario } from '../core/scenario/open-scenario.ts';
+import type { TableAnswer } from '../core/table/table-solver.ts';
 import { runCli } from './testing.ts';
 import { listNotations } from '../base/notation/testing.ts';
 import { printNotation } from '../base/index.ts';
@@ -183,4 +184,39 @@ it('names the reader, also if it fails, and obeys --read-as', async () => {
   expect((await table(WITH_QUESTION, '--read-as', 'sequence')).out).toContain('Read as: sequence of messages.\n');
   expect((await table(WITH_QUESTION, '--read-as', 'rows')).code).toBe(3);
   expect((await table(`${WITH_QUESTION}\nsequenceDiagram`, '--read-as', 'table')).code).toBe(1);
+});
+
+it('exits with 4 if the first answer is undecided', async () => {
+  const { code, out } = await table('P -> A: Prepare(3)\nP -> A, B, C: Accept(3, plum)');
+  expect([code, out]).toEqual([4, expect.stringContaining('Is this sequence possible? Undecided.')]);
+});
+
+it.each([
+  ['a table from slot 0', 'Node 0 1 2\nA 2.1:p 2.1:q 2.1:r\nB 2.1:p 2.1:q -\nC - - -', [0, 2], [1, 2]],
+  ['a Raft table from index 0', 'Index 0 1\nA 1 2\nB 1 2\nC 1', [0, 1], [0, 1]],
+  ['a diagram of one slot', 'S1 -> S2: Accept(3, slot=7, plum)', [7], [undefined]],
+])('has the written slot numbers in the JSON of %s', async (_title, text, slots, lastSlots) => {
+  const { answers } = JSON.parse((await table(text, '--json')).out) as { answers: TableAnswer[] };
+  expect(answers[1]!.findings.map(({ claim }) => 'slot' in claim && claim.slot)).toEqual(slots);
+  expect(answers[1]!.findings.map(({ lastSlot }) => lastSlot)).toEqual(lastSlots);
+});
+
+it('says that it takes the rows for the whole cluster if that may be wrong', async () => {
+  const rows = 'Leader: 1 1 4 4\nS2: 1 1 2';
+  expect((await table(rows)).out).toMatch(
+    /No\. Synod takes the 2 rows for the whole cluster\..*cluster of 3 nodes, these logs are possible/s,
+  );
+  expect(await table(`${rows}\nS3: -`)).toMatchObject({ code: 0, out: expect.not.stringContaining('whole cluster') as string });
+  expect((await table('S1: 1\nS2: 1')).out).toContain('Yes. Synod takes the 2 rows for the whole cluster.');
+  expect((await table('S1: 2 1\nS2: 1\nS3: 1')).out).not.toContain('whole cluster');
+});
+
+it.each([
+  'S1: 1 4\nS2: 1\nS3: 1 4',
+  '| Node | 1 |\n|---|---|\n| S1 | 1:x |\n| S2 | - |',
+  '"S1",1,2\n"S2",1,',
+  'Node 1   2\nS1   1:x 1:y\nS2       1:y',
+])('reads %j in a Markdown quotation', async (text) => {
+  const { out } = await table(text);
+  for (const marks of ['> ', '> > ']) expect((await table(text.replace(/^/gm, marks))).out).toBe(out);
 });

@@ -24,7 +24,11 @@ const MESSAGE_START = new RegExp(String.raw`^${NAME}(?:, \p{L}+\d){0,8}(?: ?-?${
 /** Between two numbered names, any label is a message, as in `S2 -> S3: OK`. */
 const LABELED_ARROW = new RegExp(String.raw`^[A-Z]\d ?-?${ARROW} ?[A-Z]\d: \p{L}{2}`, 'u');
 
-const QUOTATION_MARKS = /^[> ]+/;
+const QUOTATION_MARKS = /^ {0,3}>(?: ?>)* ?/gm;
+
+/** Removes the marks of a Markdown quotation. Words keep their offsets, and so stay under their headings. */
+export const unquoteLines = (text: string): string =>
+  text.replace(QUOTATION_MARKS, (marks, index: number) => (/[|"]/.test(text.charAt(index + marks.length)) ? '' : ' '.repeat(marks.length)));
 
 const toComparable = (line: string): string => line.trim().slice(0, 200).replace(/\s+/g, ' ');
 const hasMessage = (line: string): boolean => MESSAGE_LINES.some((pattern) => pattern.test(line));
@@ -47,11 +51,11 @@ export interface LineSurvey {
 export const splitLines = (text: string): string[] => text.split(/\r\n|[\r\n]/);
 
 export function surveyLines(text: string): LineSurvey {
-  const lines = splitLines(text.slice(0, SNIFF_LENGTH)).map(toComparable);
+  const lines = splitLines(unquoteLines(text.slice(0, SNIFF_LENGTH))).map(toComparable);
   const findLines = (test: (line: string) => boolean): number[] => lines.flatMap((line, i) => (test(line) ? i + 1 : []));
   return {
     hasDiagram: lines.some((line) => MERMAID_HEADER.test(line)),
-    messageLines: findLines((line) => !FREE_TEXT_DIRECTIVE.test(line) && hasMessage(line.replace(QUOTATION_MARKS, ''))),
+    messageLines: findLines((line) => !FREE_TEXT_DIRECTIVE.test(line) && hasMessage(line)),
     rowLines: findLines((line) => NODE_ROW.test(line) || DELIMITED_ROW.test(line)),
   };
 }

@@ -5,7 +5,7 @@ import { isChallengeFileText } from '../../core/scenario/challenge.ts';
 import { normalizeImportedText, stripAnsiColors } from '../../core/scenario/clean-text.ts';
 import { isDirective, resemblesDirective } from '../../core/scenario/directive.ts';
 import { findFormatTag, firstContentLine, isScenarioFile, looksLikeLesson, looksLikeScenario } from '../../core/syntax/detect-format.ts';
-import { splitLines, surveyLines } from '../../core/syntax/detect-sequence.ts';
+import { splitLines, surveyLines, unquoteLines } from '../../core/syntax/detect-sequence.ts';
 import { looksLikeVectorClockLog } from '../../core/trace/external-log.ts';
 import { quoteForError } from '../../core/trace/read-lines.ts';
 import { RULE_FUNCTION_NAMES } from '../../consensus/rule-code.ts';
@@ -117,7 +117,7 @@ const SLOT_HEADINGS = /^\s*(?:\p{L}+\s+)?(?:0\s+)?1\s+2(?:\s+\d+)*\s*$/u;
 export function mayBeTable(text: string): boolean {
   // A lesson without its title may contain a table.
   if (MARKDOWN_SUBHEADING.test(text.slice(0, MAX_SCENARIO_CHARACTERS)) && !text.trimStart().startsWith('#')) return false;
-  const lines = splitLines(text.slice(0, MAX_SCENARIO_CHARACTERS)).map((line) => line.slice(0, 200));
+  const lines = splitLines(unquoteLines(text.slice(0, MAX_SCENARIO_CHARACTERS))).map((line) => line.slice(0, 200));
   const isRow = (line = ''): boolean => NAMED_ROW.test(line) || GRID_LINE.test(line);
   return lines.some((line, i) => (isRow(line) && isRow(lines[i + 1])) || (SLOT_HEADINGS.test(line) && Boolean(lines[i + 1])));
 }

@@ -31,6 +31,8 @@ import { MAX_TABLE_NODES, MAX_TABLE_SLOTS, describeChosenPrefix, hasTerms, slotN
 import { readPrintedLogs } from './printed-state.ts';
 import { describeRemarks } from './row-remarks.ts';
 import { LOG_SYNTAX } from './log-syntax.ts';
+import { unquoteLines } from '../../../../core/syntax/detect-sequence.ts';
+import { checkOneCase } from './side-by-side.ts';
 import { splitTableText } from './split-table-text.ts';
 import { gridToTable, isBlankCell, splitEntryCell, stateColumnsOf, type TableGrid } from '../table-grid.ts';
 import { listTypedNames, namesToNotation, type NamedNode } from '../../../../core/table/table-notation.ts';
@@ -72,8 +74,9 @@ export interface PastedTable {
 }
 
 /** Uses `defaultProtocol` unless the headings or the entries fit only the other protocol. */
-export function readTableText(text: string, defaultProtocol: ProtocolName): Result<PastedTable> {
-  if (text.length > MAX_TABLE_CHARACTERS) return errorResult(TABLE_TOO_LONG_MESSAGE);
+export function readTableText(pasted: string, defaultProtocol: ProtocolName): Result<PastedTable> {
+  if (pasted.length > MAX_TABLE_CHARACTERS) return errorResult(TABLE_TOO_LONG_MESSAGE);
+  const text = unquoteLines(pasted);
   if (text.trim() === '') return errorResult('The text is empty; expected a table with one row for each node.');
   const unlabeled = removeRowLabels(text);
   const withoutLabel = unlabeled && readWithoutLabel(unlabeled, defaultProtocol);
@@ -119,6 +122,7 @@ export const describeAssumedProtocol = (grid: TableGrid): string => `The table f
 function readTable(text: string, defaultProtocol: ProtocolName): PastedTable {
   const split = splitTableText(text, LOG_SYNTAX);
   if (split.rows.length > MAX_ROWS || split.rows.some(({ cells }) => cells.length > MAX_COLUMNS)) throw new TableTextError(TOO_LARGE);
+  checkOneCase(split.rows);
   const textRows = split.rows.map(joinNoOpWords);
   const found = findTableLayout({ ...split, rows: markValuesWithoutBallots(splitTupleColumn(textRows)) });
   const ignored = [...split.ignored, ...found.ignored].sort((a, b) => a.line - b.line);
