@@ -85,7 +85,7 @@ const crashLeader = () => act(() => engine.request('run-script', { script: 'cras
 /** The engine refuses some actions in some states, which a teacher would see as a notice. */
 async function actInClass(stream: RandomStream): Promise<void> {
   const { id: node, status } = pickRandom(stream, currentFrame().nodes);
-  const actions = [
+  const actions: (() => Promise<unknown>)[] = [
     () => engine.request('run-script', { script: pickRandom(stream, ['send', 'crash-leader', 'partition'] as const) }),
     () => engine.request('input', { input: { kind: status === 'crashed' ? 'restart' : 'crash', node } }),
     () => engine.request('undo'),
