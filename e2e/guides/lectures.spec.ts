@@ -96,6 +96,12 @@ test(
       for (let i = 0; i <= titles.length; i++) await lecturer.page.keyboard.press('PageDown');
       await expect(lecturer.button('Part 2 of 2')).toBeVisible();
     });
+
+    await test.step('an action in a part without selected steps is a detour', async () => {
+      await lecturer.page.keyboard.press('x');
+      await lecturer.button('Back to the lecture').click();
+      await expect(lecturer.page.locator('.hall-sentence')).toHaveText(CALM);
+    });
     expect(errors).toEqual([]);
   },
 );

@@ -3,7 +3,7 @@ import type { TraceDigest } from '../history/branch.ts';
 
 export const TRACE_FORMAT = 'synod-trace';
 /** Version of the trace file syntax. The reader supports all released versions. */
-export const TRACE_FILE_VERSION = 9;
+export const TRACE_FILE_VERSION = 10;
 export const FIRST_TRACE_FILE_VERSION = 3;
 /** Browsers store checksums of received traces in this version. It never changes, or their files would no longer find their copies. */
 export const IDENTITY_FILE_VERSION = 9;

@@ -31,7 +31,7 @@ it.each([
 
 it('reports why a backup was rejected', async () => {
   expect(await read(TEXT.slice(0, -20))).toMatchObject({ error: expect.stringContaining('incomplete') });
-  expect(await read(TEXT.replace('"version":2', '"version":3'))).toMatchObject({ error: expect.stringContaining('newer version') });
+  expect(await read(TEXT.replace('"version":3', '"version":4'))).toMatchObject({ error: expect.stringContaining('newer version') });
   expect(await readBackup({ size: MAX_BACKUP_BYTES + 1 } as Blob)).toMatchObject({ error: expect.stringContaining('500 MB') });
 });
 

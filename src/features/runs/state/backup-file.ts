@@ -8,8 +8,8 @@ import { decodeText, decodeTextStart, describeInvalidText } from '../../../runti
 import { parsePreferences, pickCrossTabPreferences, type StoredPreferences } from '../../../ui/state/persistence/preferences.ts';
 
 const FORMAT = 'synod-backup';
-/** Version 2 can have the bookmarks of trace version 9. */
-const VERSION = 2;
+/** Version 3 can have the annotations of trace version 10. */
+const VERSION = 3;
 /** Just below the longest string that Chromium can hold. */
 export const MAX_BACKUP_BYTES = 500_000_000;
 const SNIFF_BYTES = 1_000;

@@ -2,6 +2,7 @@
 // have the same events up to their first different input.
 import { sameJson, type EventNumber } from '../../../../base/index.ts';
 import type { TraceDigest } from '../../../../core/history/branch.ts';
+import { findLecture } from '../../../../core/history/lecture.ts';
 import {
   compareBookmarkPositions,
   bookmarkKeyOf,
@@ -109,6 +110,12 @@ function mergeNotes(own: string, base: string, published: string): string {
   return base !== '' && own.includes(base) ? own.replace(base, () => published) : [published, own].filter(Boolean).join('\n\n');
 }
 
+/** A part from an older file stores no end. Without one, the student's own branch would become the lecture. */
+function endOf(run: Run): BranchPoint {
+  const { branch, end } = findLecture(run);
+  return end ?? tipOf(run.branches.find(({ id }) => id === branch)!);
+}
+
 export interface MergedRun extends TraceFile {
   /** The number of the student's bookmarks that moved into the private notes, because a teacher's bookmark has their position. */
   readonly movedBookmarks: number;
@@ -150,6 +157,7 @@ export function mergeRun(copy: TraceFile, base: Run, published: TraceFile): Merg
     privateNotes,
     bookmarks,
     ...(lecture && { lecture }),
+    lectureEnd: published.run.lectureEnd ?? (copy.run.lectureEnd?.event === undefined ? undefined : endOf(published.run)),
   };
   return { run: { ...published.run, ...annotations, header, branches, journal, current }, digests: merged.digests, movedBookmarks };
 }
