@@ -3,7 +3,7 @@ import '../../src/protocols/register/all.ts';
 import { readFile } from 'node:fs/promises';
 import { chromium } from '@playwright/test';
 import { getBuiltInLesson } from '../../src/addons/classroom/lessons/model/built-in-lessons.ts';
-import { HEALTHY_SCENARIO, expect, LabPage, test, watchErrors } from '../support/lab.ts';
+import { HEALTHY_SCENARIO, expect, LabPage, test, watchErrors, type DownloadedFile } from '../support/lab.ts';
 import { APP_PORT, APP_BASE_PATH, CHROMIUM_OPTIONS } from '../playwright-config.ts';
 
 const stability = getBuiltInLesson('stability');
@@ -162,4 +162,27 @@ test('a read-only tab says that its run was deleted, and offers to save it', asy
   await banner.getByRole('button', { name: 'Continue here' }).click();
   await expect.poll(() => second.run()).toMatchObject({ title, readOnly: false });
   expect((await lab.run()).readOnly).toBe(false);
+});
+
+test('a second tab, and a tab that has lost its run, save the stored run', async ({ lab, page, context }) => {
+  const crash = (tab: LabPage, node: number): Promise<unknown> =>
+    tab.page.evaluate((n) => window.synod.input({ kind: 'crash', node: n }), node);
+  const listCrashes = ({ text }: DownloadedFile): string[] => [...text.matchAll(/"kind":"crash","node":(\d)/g)].map(([, node]) => node!);
+  await lab.openWorld('title Two tabs\ncluster 5 exact\ntimeout n1\nrun until leader n1');
+  const second = new LabPage(await context.newPage());
+  await second.open();
+  await expect.poll(async () => (await second.run()).readOnly).toBe(true);
+
+  await crash(lab, 1);
+  expect(listCrashes(await second.download(() => second.page.locator('body').press('s')))).toEqual(['1']);
+  await lab.button('Back').click();
+  await crash(lab, 2);
+  expect(listCrashes(await second.download(() => second.share('Save as a file')))).toEqual(['1', '2']);
+  expect((await second.run()).branches).toEqual((await lab.run()).branches);
+
+  await second.button('Take over').click();
+  await expect.poll(async () => (await lab.run()).readOnly).toBe(true);
+  await second.ready();
+  await crash(second, 3);
+  expect(listCrashes(await lab.download(() => page.locator('body').press('s')))).toEqual(['1', '2', '3']);
 });

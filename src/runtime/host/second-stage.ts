@@ -10,6 +10,7 @@ import { identifyHandlers } from './runs/identify-run.ts';
 import { openHandlers } from './runs/open-handlers.ts';
 
 export { readScenarioJson } from '../../core/scenario/scenario-json.ts';
+export { reloadStoredRun } from './runs/reload-run.ts';
 export { timelineFromTrace } from './runs/replay-trace.ts';
 
 addSecondStageHandlers({

@@ -126,10 +126,13 @@ export class RunLibrary {
   }
 
   /** Like `all`, but entries that look evictable are first checked against their stored runs, since a closed tab leaves a stale entry. */
-  async reviewed(): Promise<readonly StoredRunEntry[]> {
+  async reviewed(openElsewhere: string | null = null): Promise<readonly StoredRunEntry[]> {
     for (const entry of await this.listed()) await this.confirmEvictable(entry);
     // Read the list again, because runs may have been added, renamed or deleted during the checks.
-    return this.all();
+    const entries = await this.all();
+    // The owner of a run updates its entry only when it lists or leaves the run.
+    const run = openElsewhere === null ? null : await tryOrDefault(() => this.read(openElsewhere), null);
+    return entries.map((entry) => (run !== null && entry.id === openElsewhere ? { ...entry, ...summaryOf(run) } : entry));
   }
 
   /** Evicts the oldest runs of unchanged built-in scenarios, except those in `keep` and those open in other tabs. */

@@ -110,7 +110,7 @@ export const STORAGE_NOTICES = {
     info(
       'read-only',
       'Open in another tab',
-      'The run is open in another tab. This tab is read-only, and shows the run as it was when this tab was opened.',
+      'The run is open in another tab. This tab is read-only, and loads later changes when you save or share.',
     ),
   backupLost: (why: string) =>
     warning(

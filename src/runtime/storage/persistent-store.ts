@@ -189,6 +189,15 @@ export class RunStore {
     this.deps.lost();
   }
 
+  /** A tab that was asleep when another tab claimed the run has not been told. Closes the store and resolves to true in that case. */
+  async closeIfTaken(): Promise<boolean> {
+    const { database, token } = this.deps;
+    if (token === null || (await database.owner().catch(() => token)) === token) return false;
+    this.deps.token = null;
+    await this.close();
+    return true;
+  }
+
   /** Releases ownership so that any tab can take over the run. */
   async close(): Promise<void> {
     const { database, backup, past, token, tabs } = this.deps;

@@ -23,7 +23,8 @@ export class RunPersister {
   session = '';
   private readonly now: () => number;
   private readonly mirror = new PersistedDiskTracker();
-  private cut = NO_CUT;
+  /** The stored position. In a read-only tab, it is the one that the tab has read. */
+  cut = NO_CUT;
   private verifiedRowCount: number | null = null;
   /** Simulation inputs not yet written to storage. */
   private inputs: StorageCommit['journal'][number][] = [];

@@ -9,12 +9,24 @@ import type { Run, RunBranch } from '../../../core/history/run.ts';
 import type { Timeline } from '../../../core/history/timeline.ts';
 import { writeTrace } from '../../../core/trace/trace-writer.ts';
 import { MAX_EVENTS_BETWEEN_DIGESTS, type TraceFile } from '../../../core/trace/version.ts';
-import { queueQuery, type RequestHandler } from '../handler-context.ts';
+import { queueQuery, type HandlerContext, type RequestHandler } from '../handler-context.ts';
+import type { LiveRun } from '../live-run.ts';
+import { loadSecondStage } from '../load-second-stage.ts';
 
 const EVENTS_BETWEEN_DIGESTS = 1000;
 
+/** Returns the run to save or share. A read-only tab first loads what the owning tab has stored. */
+export async function findRunToSave(context: HandlerContext, run: LiveRun): Promise<LiveRun> {
+  const isClosed = await run.recorder.store.closeIfTaken();
+  return run.recorder.readOnly ? (await loadSecondStage()).reloadStoredRun(context, run, isClosed) : run;
+}
+
+/** Queues a task whose result goes into a file or a link. */
+export const queueExport = <T>(context: HandlerContext, task: (run: LiveRun) => Promise<T> | T): Promise<T> =>
+  queueQuery(context, async (run) => task(await findRunToSave(context, run)));
+
 export const handleSave: RequestHandler<'save'> = (context) =>
-  queueQuery(context, ({ timeline }) => toTraceFile(prepareTraceExport(timeline)));
+  queueExport(context, ({ timeline }) => toTraceFile(prepareTraceExport(timeline)));
 
 export function toTraceFile({ run, digests }: TraceFile): { readonly name: string; readonly text: string } {
   return { name: `${titleToFileName(run.title)}.synod.json`, text: writeTrace(run, digests) };

@@ -27,7 +27,7 @@ export const identifyHandlers = {
 
   'identify-work': (context, { run: id }) =>
     queueQuery(context, async ({ recorder, timeline }) => {
-      if (recorder.id === id) return workChecksumOf(timeline.run());
+      if (recorder.id === id && !recorder.readOnly) return workChecksumOf(timeline.run());
       const stored = await context.library!.read(id).catch(() => null);
       return stored && workChecksumOf({ ...stored, current: stored.cut.branch });
     }),

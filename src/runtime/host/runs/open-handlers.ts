@@ -19,7 +19,7 @@ import {
   type TimelineToOpen,
 } from './open-run.ts';
 import { unwrapOrReject, UserFacingError } from '../rejected-error.ts';
-import { prepareTraceExport, toTraceFile } from './export-trace.ts';
+import { findRunToSave, prepareTraceExport, queueExport, toTraceFile } from './export-trace.ts';
 import { makeWarningNotice, timelineFromFile } from './open-file.ts';
 import { loadOldRuns } from '../../engines/load-old-runs.ts';
 import { timelineFromTrace } from './replay-trace.ts';
@@ -54,18 +54,18 @@ export const openHandlers = {
   'stop-opening': (context) => void context.openGeneration++,
 
   link: (context) =>
-    queueQuery(context, ({ timeline }) => {
+    queueExport(context, ({ timeline }) => {
       const { run, digests } = prepareTraceExport(timeline, MAX_LINK_DIGESTS);
       return { text: writeTrace(run, digests), event: timeline.shown.event };
     }),
 
-  'shared-extent': (context, { scope }) => queueQuery(context, (run) => findSharedExtent(run, scope)),
+  'shared-extent': (context, { scope }) => queueExport(context, (run) => findSharedExtent(run, scope)),
 
   'shared-steps': (context, { scope }) =>
-    queueQuery(context, (run) => context.queue.drive(listSharedSteps(run, findSharedExtent(run, scope)))),
+    queueExport(context, (run) => context.queue.drive(listSharedSteps(run, findSharedExtent(run, scope)))),
 
   'shared-trace': (context, { scope, isForLink = false }) =>
-    queueQuery(context, (run) => {
+    queueExport(context, (run) => {
       const { current, shown } = run.timeline;
       const extent = findSharedExtent(run, scope);
       const file = toTraceFile(prepareSharedTrace(run, scope, isForLink ? MAX_LINK_DIGESTS : Infinity));
@@ -74,7 +74,8 @@ export const openHandlers = {
 
   runs: async (context) => {
     await updateRunListEntry(context);
-    return libraryOf(context).reviewed();
+    const { recorder } = context.run ?? {};
+    return libraryOf(context).reviewed(recorder?.readOnly === true ? recorder.id : null);
   },
 
   'open-run': (context, { run: runId, shown = null }) =>
@@ -139,17 +140,17 @@ export const openHandlers = {
 
   /** Returns the trace of a stored run, whether or not it is open. */
   'save-run': (context, { run: id }) =>
-    context.queue.run(() =>
+    context.queue.run(async () =>
       context.run?.recorder.id === id
-        ? toTraceFile(prepareTraceExport(context.run.timeline))
+        ? toTraceFile(prepareTraceExport((await findRunToSave(context, context.run)).timeline))
         : withStoredRun(context, id, ({ executed }) => toTraceFile(prepareTraceExport(executed.timeline))),
     ),
 
   'shared-run': (context, { run: id, isForLink = false }) =>
-    context.queue.run(() => {
+    context.queue.run(async () => {
       const share = (run: SharedSource): EngineReplies['save'] =>
         toTraceFile(prepareSharedTrace(run, 'lecture', isForLink ? MAX_LINK_DIGESTS : Infinity));
-      if (context.run?.recorder.id === id) return share(context.run);
+      if (context.run?.recorder.id === id) return share(await findRunToSave(context, context.run));
       return withStoredRun(context, id, async ({ opened, executed: { timeline } }) => {
         await opened.store.past.recall(timeline);
         return share(toSharedSource(timeline));
