@@ -73,7 +73,7 @@ export const CLI_EXPORT_FORMAT_IDS = CLI_EXPORT_FORMATS.map(({ id }) => id);
 const branch = textOption('B', 'name', 'the branch, by name or number (default: the current branch)');
 const paper = withDefault('a4', choiceOption('P', ['a4', 'letter'], 'the paper size of pdf and latex: a4 or letter'));
 const out = textOption('FILE', 'file', 'write the output to FILE (default, or -: standard output)');
-const force = flagOption('replace an exam, an answer key, a backup, a lecture file, or a run with lecture steps or notes');
+const force = flagOption('replace an input, an exam, an answer key, a backup, a lecture file, or a run with lecture steps or notes');
 const notation = option('LINE', parseNotationOption, 'the course’s notation, such as "names=S1 ballots=2.5" (docs/reference/notation.md)');
 const progress = flagOption('report progress on standard error even if it is not a terminal');
 

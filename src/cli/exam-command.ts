@@ -23,10 +23,10 @@ import { EXIT_CODES, type CommandOptions, type ExitCode } from './commands.ts';
 import { parseExamQuestions } from './exam-options.ts';
 import { printStderr, writeOutput } from './output.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
-import { isSameFile, rejectInputAsOutput } from './input-protection.ts';
+import { isSameFile } from './input-protection.ts';
 import { holdInterrupts } from './interrupts.ts';
 import { readSubject } from './table-command.ts';
-import { defaultKeyFile, rejectWorkAsOutput } from './work-protection.ts';
+import { defaultKeyFile, rejectProtectedOutput } from './work-protection.ts';
 
 const FORMATS_BY_EXTENSION: Readonly<Record<string, ExamFormat>> = { '.tex': 'latex', '.xml': 'moodle' };
 
@@ -48,14 +48,14 @@ export async function examCommand(options: CommandOptions<'exam'>): Promise<Exit
   const keyFile = request.format === 'moodle' ? null : (key ?? defaultKeyFile(out!));
   if (keyFile !== null && isSameFile(keyFile, out ?? '-'))
     throw new UserFacingError(`${keyFile} is named for both the sheets and the answer key; expected two files.`);
-  rejectWorkAsOutput(keyFile);
+  rejectProtectedOutput(keyFile);
   const work = async (reporter: ProgressReporter): Promise<void> => {
     const variants: ExamVariant[] = [];
     for (const variant of generateVariants(request)) reporter.report(variants.push(variant), request.variants);
     if (keyFile === null) return writeOutput(out, [renderExamMoodleXml(request, variants)]);
     const sheets = await render(buildExamSheets(request, variants), request.format);
     const answerKey = await render(buildAnswerKey(request, variants), request.format);
-    rejectInputAsOutput(out);
+    rejectProtectedOutput(out);
     // The key is written first, so that there are never sheets without a key. No signal separates a new key from its sheets.
     await holdInterrupts(async () => {
       await writeOutput(keyFile, [answerKey]);

@@ -43,20 +43,17 @@ import { termsOf } from '../core/sim/protocol/protocol-catalog.ts';
 import { BOUND_OPTIONS, EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';
 import { runTask, withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { printStderr, printStdout, writeOutput, printJson } from './output.ts';
-import { prepareRunSource, readTraceSource, makeRunFormatTest } from './files.ts';
+import { prepareRunSource, readTraceSource } from './files.ts';
 import { isOldEngine } from '../core/sim/engines.ts';
-import { rejectInputAsOutput } from './input-protection.ts';
+import { rejectProtectedOutput } from './work-protection.ts';
 import { withoutStory } from '../core/sim/story-id.ts';
 
 type ResultWithCoverage = ExplorationResult & SearchCoverage;
 
-const isTraceFile = makeRunFormatTest('trace');
-const isTextScenarioFile = makeRunFormatTest('text scenario');
-
 export async function exploreCommand(o: CommandOptions<'explore'>): Promise<ExitCode> {
   const { title, course } = await openForExploration(o.files[0]!);
-  rejectInputAsOutput(o.out, isTraceFile);
-  rejectInputAsOutput(o.scenario, isTextScenarioFile);
+  rejectProtectedOutput(o.out);
+  rejectProtectedOutput(o.scenario);
   const event = o.event ?? course.events;
   if (event > course.events) throw new UserFacingError(`--event is ${event}; expected at most ${course.events}, where the scenario ends.`);
   const work = async (reporter: ProgressReporter) => {
@@ -64,7 +61,7 @@ export async function exploreCommand(o: CommandOptions<'explore'>): Promise<Exit
     for (const warning of search.warnings) printStderr(`warning: ${warning}`);
     const explored = runTask(search.work, ({ states }) => reporter.report(states, search.bounds.states));
     const result = { ...explored, chosenBounds: Object.keys(givenBounds(o)) as ExplorationBoundName[] };
-    if (o.out !== null) await writeOutput(o.out, [writeTrace(toRunWithBranches(title, course, event, result), new Map())], isTraceFile);
+    if (o.out !== null) await writeOutput(o.out, [writeTrace(toRunWithBranches(title, course, event, result), new Map())]);
     if (o.scenario !== null) await writeScenario(o.scenario, search, result);
     return { search, result };
   };
@@ -77,7 +74,7 @@ export async function exploreCommand(o: CommandOptions<'explore'>): Promise<Exit
 async function writeScenario(file: string, search: PreparedExploration, { shown }: ExplorationResult): Promise<void> {
   const violation = shown.find(({ what }) => what.kind === 'violation');
   const written = violation === undefined ? errorResult('The search found no violation.') : search.toScenario(violation.replayed);
-  if (written.ok) await writeOutput(file, [written.value], isTextScenarioFile);
+  if (written.ok) await writeOutput(file, [written.value]);
   else printStderr(`warning: No scenario was written. ${written.error}`);
 }
 

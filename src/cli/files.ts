@@ -12,8 +12,7 @@ import { UserFacingError, unwrapOrReject } from '../runtime/host/rejected-error.
 import { hasErrorCode, printStderr } from './output.ts';
 import { prepareScenario, type PreparedScenario, type PrepareScenarioOptions } from '../runtime/traces/prepare-scenario.ts';
 import { detectTraceEngine, isTraceText } from '../runtime/engines/trace-engine.ts';
-import { looksLikeJsonObject } from '../core/scenario/engine-line.ts';
-import { recordInput, type FormatTest } from './input-protection.ts';
+import { recordInput } from './input-protection.ts';
 import { loadCodeForText, loadOldRuns } from '../runtime/engines/load-old-runs.ts';
 import { isOldEngine } from '../core/sim/engines.ts';
 import { findFormatTag } from '../core/syntax/detect-format.ts';
@@ -116,18 +115,6 @@ export function readScenarioText(name: string, accepted: readonly FileKind[] = [
   const text = name.startsWith('world:') ? unwrapOrReject(builtInScenarioText(name.slice('world:'.length))) : readInputText(name);
   rejectWrongKind(name, text, accepted);
   return text;
-}
-
-type RunFormat = 'trace' | 'text scenario' | 'JSON scenario';
-
-function runFormatOf(text: string): RunFormat {
-  if (isTraceText(text)) return 'trace';
-  return looksLikeJsonObject(text) ? 'JSON scenario' : 'text scenario';
-}
-
-/** For a command whose only input is a trace or a scenario. */
-export function makeRunFormatTest(format: RunFormat): FormatTest {
-  return (path) => runFormatOf(readInputText(path)) === format;
 }
 
 /** Reads a file or built-in scenario as input for an engine. */

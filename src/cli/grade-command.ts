@@ -16,7 +16,6 @@ import { EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';
 import { readScenarioText, warningPrinterFor } from './files.ts';
 import {
   checkGradebookUsage,
-  makeGradebookFormatTest,
   planFillWithOptions,
   readCsvArgument,
   readGradebookWithOptions,
@@ -49,7 +48,8 @@ import { makeUnusableSubmission } from '../addons/classroom/homework/submissions
 import { UNKNOWN_SUBMISSION_OWNER } from '../addons/classroom/homework/submissions/submission-owners.ts';
 import type { ByteSource } from '../addons/classroom/homework/submissions/zip-reader.ts';
 import { unwrapOrReject, catchRejection } from '../runtime/host/rejected-error.ts';
-import { recordInput, rejectInputAsOutput } from './input-protection.ts';
+import { recordInput } from './input-protection.ts';
+import { rejectProtectedOutput } from './work-protection.ts';
 import { modeOf } from '../core/sim/protocol/protocol-catalog.ts';
 
 type ScoreFields = Pick<Score, 'idCheck' | 'goalPoints' | 'answerPoints' | 'points' | 'maxPoints' | 'comment'>;
@@ -85,8 +85,7 @@ export async function gradeCommand(options: CommandOptions<'grade'>): Promise<Ex
     options.marks === null
       ? null
       : unwrapOrReject(readMarksFile(await readCsvArgument(options.marks, options), challenge.answerPoints ?? 0));
-  const isCsvGradebook = makeGradebookFormatTest(options);
-  rejectInputAsOutput(out, isCsvGradebook);
+  rejectProtectedOutput(out);
   const criteria = { ...challenge, answerPoints: marksFile?.maxAnswerPoints ?? challenge.answerPoints ?? 0 };
   const plan = gradebook === null || out === null ? null : planFillWithOptions(gradebook, challenge.title, maxPointsOf(criteria), options);
   for (const warning of marksFile?.warnings ?? []) printStderr(warning);
@@ -100,7 +99,7 @@ export async function gradeCommand(options: CommandOptions<'grade'>): Promise<Ex
   const marked = submissions.map((submission, i) => ({ ...submission, mark: marks[i] ?? NO_MARK }));
   const scores = scoreClass(marked, criteria, matched);
   const writes = gradebook !== null && plan !== null && out !== null;
-  const filled = writes ? await writeGradebook(gradebook, plan, scores, out, isCsvGradebook) : null;
+  const filled = writes ? await writeGradebook(gradebook, plan, scores, out) : null;
   const grades = submissions.map(({ variantId, solversUsed, emptyAnswer }, i): GradeRow => {
     const { path, student, studentId, late } = rows[i]!;
     const { grade, idCheck, goalPoints, answerPoints, points, maxPoints, comment } = scores[i]!;

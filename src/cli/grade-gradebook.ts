@@ -1,5 +1,4 @@
 // Applies the gradebook options of `synod grade`, writes the filled gradebook, and reports how it was read and filled in.
-import { decodeStrictly } from '../base/decode-strictly.ts';
 import { groupBy, pluralize } from '../base/index.ts';
 import { cellAt, loadCsvFile, withEncoding, type CsvFile } from '../addons/classroom/homework/gradebook/csv-document.ts';
 import {
@@ -19,12 +18,7 @@ import {
   type FillReport,
   type CompleteFillPlan,
 } from '../addons/classroom/homework/gradebook/fill-gradebook.ts';
-import {
-  isGradebook,
-  readGradebook,
-  type Gradebook,
-  type GradebookStudent,
-} from '../addons/classroom/homework/gradebook/read-gradebook.ts';
+import { readGradebook, type Gradebook, type GradebookStudent } from '../addons/classroom/homework/gradebook/read-gradebook.ts';
 import type { Score } from '../addons/classroom/homework/gradebook/scores.ts';
 import { studentIdKey } from '../addons/classroom/homework/model/student-id.ts';
 import { listStudentNames, type StudentIdentity } from '../addons/classroom/homework/submissions/student-identity.ts';
@@ -33,8 +27,6 @@ import { UsageError } from './arguments.ts';
 import { FILL_OPTIONS, type CommandOptions } from './commands.ts';
 import { readInputBytes } from './files.ts';
 import { printStderr, writeOutput } from './output.ts';
-import { isZip } from '../runtime/files/zip-format.ts';
-import { isSameFile, type FormatTest } from './input-protection.ts';
 
 interface GradebookResult extends FillReport, Pick<CompleteFillPlan, 'decimalSign'> {
   readonly format: Gradebook['format'];
@@ -141,26 +133,15 @@ export function planFillWithOptions(
   throw new UserFacingError(`${plan.problem.message} Give the right value with ${option}.`);
 }
 
-/** Accepts the gradebook unless it is a workbook, and the output of an earlier call that was saved among the submissions. */
-export function makeGradebookFormatTest({ gradebook, marks }: CommandOptions<'grade'>): FormatTest {
-  return (path) => {
-    const bytes = readInputBytes(path);
-    if (isZip(bytes) || (marks !== null && isSameFile(path, marks))) return false;
-    if (gradebook !== null && isSameFile(path, gradebook)) return true;
-    return isGradebook({ name: path, sheets: [{ name: '', bytes }], encoding: decodeStrictly(bytes) === null ? null : 'utf-8' });
-  };
-}
-
 /** Returns the result for the JSON output, and as text. */
 export async function writeGradebook(
   gradebook: Gradebook,
   plan: CompleteFillPlan,
   scores: readonly Score[],
   out: string,
-  isCsvGradebook: FormatTest,
 ): Promise<{ readonly result: GradebookResult; readonly summary: string }> {
   const { bytes, report } = fillGradebook(gradebook, scores, plan);
-  await writeOutput(out, [bytes], isCsvGradebook);
+  await writeOutput(out, [bytes]);
   if (/\.xlsx$/i.test(out))
     printStderr('The filled gradebook is CSV, although --out ends in .xlsx. Rename it to .csv before you import it.');
   const students = [...groupBy(scores, ({ owner }) => owner).values()].map(([score]) => score!);

@@ -1,4 +1,4 @@
-import { cpSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, linkSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeXlsx } from 'hucre/xlsx';
 import { beforeEach, expect, it } from 'vitest';
@@ -31,11 +31,17 @@ beforeEach(async () => {
   ];
   writeFileSync(join(folder, 'grades.xlsx'), await writeXlsx({ sheets: [{ name: 'Grades', rows }] }));
   symlinkSync('start.txt', join(folder, 'link.txt'));
+  linkSync(join(folder, 'start.txt'), join(folder, 'hard-link.txt'));
   symlinkSync('course', join(folder, 'linked-course'));
 });
 
 eachByTier(it, { quick: 1, slow: 'all' }, [
+  'explore @/passed.synod --out @/passed.synod',
   'run @/start.txt --out @/start.txt',
+  'run @/start.txt --out @/hard-link.txt',
+  'move @/passed.synod --out @/passed.synod',
+  'scenario @/link.txt --out @/start.txt',
+  'explore @/start.txt --scenario @/link.txt',
   'run @/start.txt --out @/link.txt',
   'run @/link.txt --out @/class/../start.txt',
   'run @/course/01-start.txt --out @/linked-course/01-start.txt',
@@ -47,6 +53,7 @@ eachByTier(it, { quick: 1, slow: 'all' }, [
   'explore @/passed.synod --out @/new.synod --scenario @/passed.synod',
   'handout worksheet @/lesson.md --out @/lesson.md',
   `${GRADE} --gradebook @/grades.xlsx --out @/grades.xlsx`,
+  `${GRADE} --gradebook @/canvas.csv --out @/canvas.csv`,
   `${GRADE} --gradebook @/canvas.csv --out @/task.txt`,
   `${GRADE} --gradebook @/canvas.csv --out @/start.txt`,
   `${GRADE} --gradebook @/canvas.csv --out @/class/kayacem_12_502_run.synod`,
@@ -55,7 +62,11 @@ eachByTier(it, { quick: 1, slow: 'all' }, [
   `${GRADE} --gradebook @/canvas.csv --marks @/marks.csv --out @/marks.csv`,
 ])('refuses %s, and writes nothing', async (command) => {
   const before = readAllFiles();
-  expect(await synod(command)).toEqual({ code: 3, out: '', err: expect.stringContaining('the output has a different format') });
+  expect(await synod(command)).toEqual({
+    code: 3,
+    out: '',
+    err: expect.stringMatching(/this command( reads)?\. Nothing was written.*--force/),
+  });
   expect(readAllFiles()).toEqual(before);
 });
 
@@ -64,16 +75,18 @@ it.each([
   ['scenario @/link.txt', 'start.txt'],
   ['explore @/passed.synod --states 10', 'passed.synod'],
   [`${GRADE} --gradebook @/canvas.csv`, 'canvas.csv'],
-])('lets %s update %s in place', async (command, name) => {
+])('lets %s replace %s with --force', async (command, name) => {
   const { code } = await synod(`${command} --out @/copy`);
-  expect(await synod(`${command} --out @/${name}`)).toMatchObject({ code });
+  expect(await synod(`${command} --out @/${name} --force`)).toMatchObject({ code });
   expect(read(name)).toBe(read('copy'));
 });
 
-it('replaces an earlier filled gradebook in the folder of submissions', async () => {
+it('replaces an earlier filled gradebook in the folder of submissions only with --force', async () => {
   await synod(`${GRADE} --gradebook @/canvas.csv --out @/class/filled.csv`);
   expect(read('class/filled.csv')).toContain('Points Possible');
-  await synod(`${GRADE} --gradebook @/grades.xlsx --out @/class/filled.csv`);
+  const again = `${GRADE} --gradebook @/grades.xlsx --out @/class/filled.csv`;
+  expect(await synod(again)).toMatchObject({ code: 3 });
+  await synod(`${again} --force`);
   expect(read('class/filled.csv')).toContain('First name');
 });
 

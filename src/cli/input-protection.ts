@@ -1,11 +1,7 @@
-// Keeps a command from replacing one of its input files with another format. The readers record every file that they open, and the writers
-// check their target against that record, so indirect inputs and default output names are covered too.
+// Tells whether a file is an input of the current command. The readers record every file that they open, and the writers check their
+// target against that record, so indirect inputs and default output names are covered too.
 import { existsSync, fstatSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { UserFacingError } from '../runtime/host/rejected-error.ts';
-
-/** Tells whether an existing file has the format of an output, which may then replace it. */
-export type FormatTest = (path: string) => boolean;
 
 /** The names of the current command's input files, by file identity. */
 const inputNames = new Map<string, string>();
@@ -42,15 +38,9 @@ export function resolveLinks(path: string): string {
   return dirname(path) === path ? resolve(path) : join(resolveLinks(dirname(path)), basename(path));
 }
 
-/**
- * `writeOutput` calls this. A command with several outputs also calls it for each of them before it writes the first.
- * @throws UserFacingError if `out` is an input of the command and does not have the output's format
- */
-export function rejectInputAsOutput(out: string | null, hasOutputFormat: FormatTest = () => false): void {
-  if (out === null || out === '-') return;
-  const identity = fileIdentityOf(out);
-  const input = identity === null ? undefined : inputNames.get(identity);
-  if (input === undefined || hasOutputFormat(out)) return;
-  const subject = input === out ? `${out} is an input of this command` : `${out} is the same file as ${input}, which this command reads`;
-  throw new UserFacingError(`${subject}, and the output has a different format. Nothing was written. Choose another output file.`);
+/** Completes the sentence “`path` is …”. Returns null unless the file is an input. */
+export function describeInput(path: string): string | null {
+  const input = inputNames.get(fileIdentityOf(path) ?? '');
+  if (input === undefined) return null;
+  return input === path ? 'an input of this command' : `the same file as ${input}, which this command reads`;
 }

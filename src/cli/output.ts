@@ -6,8 +6,8 @@ import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import type { ProgressReporter } from './progress-reporter.ts';
 import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import type { ChunkedTask } from '../runtime/traces/trace-operations.ts';
-import { rejectInputAsOutput, resolveLinks, type FormatTest } from './input-protection.ts';
-import { rejectWorkAsOutput } from './work-protection.ts';
+import { resolveLinks } from './input-protection.ts';
+import { rejectProtectedOutput } from './work-protection.ts';
 import { holdInterrupts } from './interrupts.ts';
 import { writeBesideStatus } from './status-line.ts';
 
@@ -24,10 +24,9 @@ const BATCH_CHARS = 65_536;
 const FULL_PIPE_RETRY_MS = 5;
 const INTERRUPT_CHECK_MS = 50;
 
-/** Writes the chunks atomically to the file `out`, or to stdout if `out` is null or `-`. An input is replaced only if it passes `hasOutputFormat`. */
-export async function writeOutput(out: string | null, texts: Iterable<string | Uint8Array>, hasOutputFormat?: FormatTest): Promise<void> {
-  rejectInputAsOutput(out, hasOutputFormat);
-  rejectWorkAsOutput(out);
+/** Writes the chunks atomically to the file `out`, or to stdout if `out` is null or `-`. */
+export async function writeOutput(out: string | null, texts: Iterable<string | Uint8Array>): Promise<void> {
+  rejectProtectedOutput(out);
   const target = out === null || out === '-' ? null : out;
   try {
     if (target === null) await writeAll(STANDARD_OUTPUT, texts);

@@ -12,7 +12,7 @@ import { executeBranchOrThrow } from '../runtime/traces/open-source.ts';
 import { prepareScenario, type PreparedScenario } from '../runtime/traces/prepare-scenario.ts';
 import { formatViolationLine } from '../core/checks/findings.ts';
 import { EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';
-import { makeRunFormatTest, readTraceSource, runScenarioFile, warningPrinterFor } from './files.ts';
+import { readTraceSource, runScenarioFile, warningPrinterFor } from './files.ts';
 import { printStderr, writeOutput } from './output.ts';
 import { runEngineTask, withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { ENGINE_VERSION, isOldEngine } from '../core/sim/engines.ts';
@@ -102,7 +102,6 @@ export async function scenarioCommand({ files, json, out }: CommandOptions<'scen
   await prepareScenario(source.text, { warn: warningPrinterFor(source.name) });
   const scenario = { ...read, engine: read.config.engine };
   const text = json ? writeScenarioJson(scenario) : unwrapOrReject(writeScenarioText(scenario), prefix);
-  const hasOutputFormat = makeRunFormatTest(json ? 'JSON scenario' : 'text scenario');
-  await writeOutput(out, [text], hasOutputFormat);
+  await writeOutput(out, [text]);
   return EXIT_CODES.success;
 }

@@ -15,7 +15,7 @@ import { loadRuleSandbox } from '../runtime/sandbox/load-sandbox.ts';
 import { UsageError } from './arguments.ts';
 import { EXIT_CODES, type CommandOptions, type ExitCode } from './commands.ts';
 import { displayNameOf, runScenarioFile, readInputBytes } from './files.ts';
-import { rejectInputAsOutput } from './input-protection.ts';
+import { rejectProtectedOutput } from './work-protection.ts';
 import { printJson, printStderr, printStdout, writeOutput } from './output.ts';
 import { withProgress } from './progress-reporter.ts';
 import { recordScenarioTrace } from './run-command.ts';
@@ -24,7 +24,7 @@ export async function testCommand({ files, json, run }: CommandOptions<'test'>):
   if (run === '-') throw new UsageError('--run needs a file name, because the report goes to standard output.');
   const name = displayNameOf(files[0]!);
   const source = unwrapOrReject(decodeSourceFile(readInputBytes(files[0]!), name));
-  rejectInputAsOutput(run);
+  rejectProtectedOutput(run);
   await loadRuleSandbox();
   const report = checkRules(source);
   for (const { line, message } of report.warnings) printStderr(`${name}, line ${line}: warning: ${message}`);

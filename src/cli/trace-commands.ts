@@ -7,7 +7,7 @@ import { verifyTraceDigests } from '../runtime/traces/replay-trace.ts';
 import { describeRunAsText } from '../runtime/traces/describe-run.ts';
 import { UsageError } from './arguments.ts';
 import { EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';
-import { makeRunFormatTest, readLectureInput, readTraceSource, prepareRunSource } from './files.ts';
+import { readLectureInput, readTraceSource, prepareRunSource } from './files.ts';
 import { printStderr, printStdout, streamEngineTask, writeOutput } from './output.ts';
 import { withProgress, runEngineTask } from './progress-reporter.ts';
 import { readTraceOrThrow } from '../runtime/traces/open-source.ts';
@@ -75,7 +75,7 @@ export async function moveCommand({ files, out, progress }: CommandOptions<'move
   const [{ moveRun }] = await Promise.all([loadOldRuns(), loadCodeForText(source.text)]);
   const { says } = await withProgress('move', progress, async (reporter) => {
     const moved = runEngineTask(moveRun(readTraceOrThrow(source).run), reporter);
-    await writeOutput(out, [writeTrace(moved.file.run, moved.file.digests)], makeRunFormatTest('trace'));
+    await writeOutput(out, [writeTrace(moved.file.run, moved.file.digests)]);
     return moved;
   });
   printStderr(`${source.name}: ${says}`);

@@ -1,10 +1,11 @@
-// Keeps a command from replacing a file that no command can generate again, unless the user passes `--force`.
+// Keeps a command from replacing one of its inputs, or a file that no command can generate again, unless the user passes `--force`.
 import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
 import { format as formatPath, parse as parsePath } from 'node:path';
 import { MAX_TEXT_FILE_BYTES } from '../base/index.ts';
 import { findFormatTag } from '../core/syntax/detect-format.ts';
 import { decodeText } from '../runtime/files/decode-text.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
+import { describeInput } from './input-protection.ts';
 import { identifyTeacherFile, isPdf, TEACHER_FILE_HEAD_BYTES, TEACHER_FILE_LABELS, type TeacherFileKind } from './teacher-files.ts';
 
 /** The options that name a file to write, in every command that has `--force`. */
@@ -23,15 +24,15 @@ let isForced = false;
 /** Checks the files that the options name, before the command starts its work. @throws UserFacingError */
 export function startWorkProtection(options: OutputOptions): void {
   isForced = options.force === true;
-  if (options.force !== undefined) for (const key of OUTPUT_OPTIONS) rejectWorkAsOutput(options[key] ?? null);
+  if (options.force !== undefined) for (const key of OUTPUT_OPTIONS) rejectProtectedOutput(options[key] ?? null);
 }
 
 /**
- * `writeOutput` calls this. A command that derives the name of an output also calls it before it starts its work.
- * @throws UserFacingError if `out` holds work that would be lost
+ * `writeOutput` calls this. A command with long work or several outputs also calls it for each output after reading its inputs.
+ * @throws UserFacingError if `out` is an input, or holds work that would be lost
  */
-export function rejectWorkAsOutput(out: string | null): void {
-  const label = isForced || out === null || out === '-' ? null : describeWork(out);
+export function rejectProtectedOutput(out: string | null): void {
+  const label = isForced || out === null || out === '-' ? null : (describeInput(out) ?? describeWork(out));
   if (label !== null)
     throw new UserFacingError(`${out} is ${label}. Nothing was written. Choose another output file, or add --force to replace it.`);
 }

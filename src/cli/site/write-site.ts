@@ -12,7 +12,7 @@ import {
   type Course,
 } from '../../addons/classroom/learn/model/course.ts';
 import { UserFacingError } from '../../runtime/host/rejected-error.ts';
-import { rejectInputAsOutput } from '../input-protection.ts';
+import { describeInput } from '../input-protection.ts';
 
 /** Lists the files of the site, one per line. */
 const FILE_LIST = '.synod-site';
@@ -77,7 +77,10 @@ export function writeSite(
   if (conflict !== undefined)
     throw new UserFacingError(`${join(folder, conflict)} would be replaced, but Synod did not write it. Move it.`);
   const obsolete = present.filter((name) => listed.has(name) && !files.has(name));
-  for (const name of [FILE_LIST, ...files.keys(), ...obsolete]) rejectInputAsOutput(join(folder, name));
+  for (const path of [FILE_LIST, ...files.keys(), ...obsolete].map((name) => join(folder, name))) {
+    const input = describeInput(path);
+    if (input !== null) throw new UserFacingError(`${path} is ${input}. Nothing was written. Choose another output folder.`);
+  }
   // Listing the files first lets the next call complete an interrupted one.
   writeFileSync(listPath, [...files.keys(), ...obsolete].join('\n'));
   // The folder may be in use by a server, so the page comes after the assets that it names.
