@@ -1,6 +1,6 @@
 // A student's work follows a course to an ID, to another path and to another browser, but never to another course.
 import { readFileSync } from 'node:fs';
-import type { Course } from '../../src/addons/classroom/learn/model/course.ts';
+import { listCopiedItems, type Course } from '../../src/addons/classroom/learn/model/course.ts';
 import {
   answerLesson,
   COURSE_FILES,
@@ -25,7 +25,7 @@ const OFFER = 'You have work from another address';
 
 /** Returns the folder of a release's recorded course. */
 function releasedFiles(release: string, settings = ''): Record<string, string> {
-  const { items } = JSON.parse(readRecord(release, 'course.json')) as Course;
+  const items = listCopiedItems(JSON.parse(readRecord(release, 'course.json')) as Course);
   const textOf = (id: string): string => items.find((item) => item.id === id)!.text;
   const files = { 'lecture.synod.json': textOf('lecture'), 'lesson.md': textOf('lesson'), 'homework.txt': textOf('homework') };
   return { ...files, 'course.txt': settings + COURSE_FILES['course.txt'] };

@@ -130,8 +130,6 @@ export interface Violation {
   readonly text: string;
   /** Descriptions of the two observations that contradict each other and so violate the invariant. */
   readonly facts: readonly [string, string];
-  /** @deprecated Never set. */
-  readonly cause?: string;
 }
 
 export interface RuleReport {

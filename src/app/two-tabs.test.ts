@@ -293,18 +293,6 @@ it('asks again before deleting a run that cannot be copied for undo', async () =
 });
 
 describe('user lessons', () => {
-  it('are imported once, not once per save, from a tab that runs the previous release', async () => {
-    const tab = await openTab();
-    for (const text of ['# A', '# A b', '# A b c']) {
-      localStorage.setItem('synod.lessons', JSON.stringify({ state: { lessons: [{ id: 'own-1', name: 'a', text }] } }));
-      tab.events.dispatchEvent(Object.assign(new Event('storage'), { key: 'synod.lessons' }));
-      await tab.contentStore.sync();
-    }
-    tab.events.dispatchEvent(new Event('focus'));
-    await tab.contentStore.sync();
-    expect(tab.lessons().map(({ text }) => text)).toEqual([expect.stringMatching(/# A b c$/)]);
-  });
-
   it('are not limited in number', async () => {
     const tab = await openTab();
     for (let i = 0; i < 51; i++) tab.addUserLesson({ name: `l${i}`, text: `# ${i}` });

@@ -44,11 +44,11 @@ const COURSE: Course = {
   title: 'Distributed Systems',
   notation: '',
   items: [
+    { id: 'slides.pdf', kind: 'PDF', title: 'Slides of week 2', url: 'media/slides.pdf', bytes: 1 },
     LESSON,
     { id: 'first', kind: 'Run', title: 'The first lecture', description: '', text: '' },
     { id: 'homework-1', kind: 'Assignment', title: 'A new leader', description: 'Crown the fifth server.', text: '' },
   ],
-  media: [{ id: 'slides.pdf', kind: 'PDF', title: 'Slides of week 2', url: 'media/slides.pdf', bytes: 1, position: 0 }],
 };
 
 const find = (query: string, course: Course | null = COURSE): readonly string[] =>

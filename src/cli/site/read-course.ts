@@ -37,24 +37,23 @@ export async function readCourse(selection: CourseSelection, reporter: ProgressR
   const { id, title, notation } = selection.settings;
   const names = nameItems(accepted.map((file) => ({ path: file.path, kind: 'item' in file ? file.item.kind : file.kind })));
   const entriesByPath = new Map<string, CourseEntry>();
-  const items: CourseItem[] = [];
+  const items: Course['items'] = [];
   const mediaFiles = new Map<string, Buffer>();
   for (const [position, file] of accepted.entries()) {
     const name = names[position]!;
     try {
-      const published = toPublishedFile(file, name, position);
+      const published = toPublishedFile(file, name);
       entriesByPath.set(file.path, requireDistinct(file.path, published.entry, entriesByPath));
-      items.push(...published.items);
+      items.push(...(isCourseMedia(published.entry) ? [published.entry] : published.items));
       for (const item of published.items) warnOfOtherNotation(file.path, item, notation);
       if ('content' in file) mediaFiles.set(MEDIA_FOLDER + name.releasedId, file.content);
     } catch (error) {
       errors.push(describeFileError(file.path, error));
     }
   }
-  const entries = [...entriesByPath.values()];
-  const [lectures, media] = [entries.filter(isCourseLecture), entries.filter(isCourseMedia)];
+  const lectures = [...entriesByPath.values()].filter(isCourseLecture);
   return {
-    course: { ...(id !== null && { id }), title, notation, items, ...(lectures.length > 0 && { lectures }), media },
+    course: { ...(id !== null && { id }), title, notation, items, ...(lectures.length > 0 && { lectures }) },
     mediaFiles,
     errors,
   };
@@ -67,13 +66,13 @@ interface PublishedFile {
   readonly items: readonly CourseItem[];
 }
 
-function toPublishedFile(file: PreparedFile, name: ItemName, position: number): PublishedFile {
+function toPublishedFile(file: PreparedFile, name: ItemName): PublishedFile {
   const { releasedId, defaultTitle } = name;
   const ids = idsOf(name);
   if ('content' in file) {
     // The file keeps its released name, because other pages may link directly to it.
     const url = `${MEDIA_FOLDER}${encodeURIComponent(releasedId)}?v=${file.checksum}`;
-    return { entry: { ...ids, kind: file.kind, title: defaultTitle, url, bytes: file.content.length, position }, items: [] };
+    return { entry: { ...ids, kind: file.kind, title: defaultTitle, url, bytes: file.content.length }, items: [] };
   }
   if (file.parts === undefined) {
     const item = { ...ids, ...withTitle(file, defaultTitle) };

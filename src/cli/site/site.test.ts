@@ -6,7 +6,13 @@ import { readTrace, writeTrace } from '../../core/trace/trace-file.ts';
 import { writeLectureFile } from '../../core/trace/lecture-file.ts';
 import type { Run } from '../../core/history/run.ts';
 import { findAssignmentInTrace } from '../../addons/classroom/homework/job/load-assignment.ts';
-import { findByCourseId, listCourseEntries, listLectureParts, type Course } from '../../addons/classroom/learn/model/course.ts';
+import {
+  findByCourseId,
+  listCopiedItems,
+  listCourseEntries,
+  listLectureParts,
+  type Course,
+} from '../../addons/classroom/learn/model/course.ts';
 import { readTraceOrThrow } from '../../runtime/traces/open-source.ts';
 import { withProgress } from '../progress-reporter.ts';
 import { runCli, useTempFolder } from '../testing.ts';
@@ -84,11 +90,11 @@ describe('a course folder', () => {
       'week-10 Run Lecture',
     ]);
     expect(JSON.stringify(course)).not.toContain('SECRET');
-    expect(course.items[0]!.text).toMatch(/^- Engine: \d+$/m);
+    expect(listCopiedItems(course)[0]!.text).toMatch(/^- Engine: \d+$/m);
   });
 
   it('without a list is not published, and gets a list without what students must not see', { tags: ['slow'] }, async () => {
-    const assignment = (await read({ 'a.txt': CHALLENGE })).course.items[0]!.text;
+    const assignment = listCopiedItems((await read({ 'a.txt': CHALLENGE })).course)[0]!.text;
     const folder = makeFolder({
       'homework.synod.json': assignment,
       'ada.synod.json': editTrace(assignment, () => ({ author: 'Ada', notes: 'My answer' })),
@@ -126,7 +132,7 @@ describe('a course folder', () => {
     const folder = makeCourse({ 'task.txt': `title Task\ngoal crashed n2\n${from}\n`, 'starts/a.scenario': START });
     const { course, errors } = await readFolder(folder);
     expect(errors).toEqual([]);
-    const { text } = course.items[0]!;
+    const { text } = listCopiedItems(course)[0]!;
     const file = readTrace(text);
     expect(file.ok && findAssignmentInTrace(file.value)).toMatchObject({ title: 'Task', goals: ['crashed n2'] });
     writeFileSync(join(folder, 'ada.synod.json'), text);
@@ -135,8 +141,8 @@ describe('a course folder', () => {
 
   it('keeps the notation of each file, and warns if it conflicts with the course’s', async () => {
     const files = { 'course.txt': 'notation names=S1', 'a.txt': `notation names=A\n${CHALLENGE}`, 'b.scenario': 'cluster 5\nrun 1ms' };
-    const { items } = (await read(files)).course;
-    expect(items.map(({ text }) => readTraceOrThrow({ name: '', text }).run.notation)).toEqual(['names=A', undefined]);
+    const { course } = await read(files);
+    expect(listCopiedItems(course).map(({ text }) => readTraceOrThrow({ name: '', text }).run.notation)).toEqual(['names=A', undefined]);
     expect((await runCli(['site', makeCourse(files)])).err).toMatch(/^\S+a\.txt: warning: its own notation, names=A, .*\nThe course has/);
   });
 
@@ -204,7 +210,7 @@ describe('a lecture with several parts', () => {
   });
 
   it('is refused if a part is damaged, is an assignment, or solves one', { tags: ['slow'] }, async () => {
-    const [start, assignment] = [await record(START), (await read({ 'a.txt': CHALLENGE })).course.items[0]!.text];
+    const [start, assignment] = [await record(START), listCopiedItems((await read({ 'a.txt': CHALLENGE })).course)[0]!.text];
     const { errors } = await read({
       'homework.txt': CHALLENGE,
       'damaged.synod-lecture.json': lectureOf(start, start.slice(0, 200)),
@@ -272,7 +278,7 @@ describe('the list in course.txt', () => {
   });
 
   it('publishes a solution only with publish-solution, and never a student’s work', async () => {
-    const assignment = (await read({ 'a.txt': CHALLENGE })).course.items[0]!.text;
+    const assignment = listCopiedItems((await read({ 'a.txt': CHALLENGE })).course)[0]!.text;
     const files = { 'a.txt': CHALLENGE, 'b.txt': SOLUTION, 'c.synod': editTrace(assignment, () => ({ author: 'Ada' })) };
     const readWith = (line: string): ReturnType<typeof read> => read({ ...files, 'course.txt': `${line}\npublish a.txt` });
     expect((await readWith('publish b.txt')).errors).toEqual([expect.stringContaining('it solves the assignment')]);
@@ -322,7 +328,7 @@ describe('a solution', () => {
     ['variants on', 7],
     ['allow nothing', 7],
   ])('is recognized for a saved assignment with “%s”', async (line, engine) => {
-    const assignment = (await read({ 'a.txt': CHALLENGE.replace('from below', `${line}\nfrom below`) })).course.items[0]!.text;
+    const assignment = listCopiedItems((await read({ 'a.txt': CHALLENGE.replace('from below', `${line}\nfrom below`) })).course)[0]!.text;
     const { errors } = await read({ 'a.synod': asSavedBy(engine, assignment), 'b.md': lessonWith(START + ACTIONS) });
     expect(errors).toEqual([expect.stringMatching(/b.md is listed .* it solves the assignment/)]);
   });
@@ -388,7 +394,7 @@ describe('a listed lesson', () => {
     const fields = 'title: \'One: "two"\'\nengine: 5\nbuilds_on: [gaps, race]';
     const body = (scenario: string): string => `${lessonWith(scenario).replace('# Week 2', '')}\n~~~sh\n# Shown\nls\n~~~\n`;
     const source = `---\n# SECRET\ndraft: false\nnotes: |\n  SECRET\n${fields} # SECRET\n---\n${body(`\n# SECRET\n${START}  # SECRET\n`)}`;
-    const { text } = (await read({ 'a.md': source.replaceAll('\n', newline) })).course.items[0]!;
+    const { text } = listCopiedItems((await read({ 'a.md': source.replaceAll('\n', newline) })).course)[0]!;
     expect(text).not.toContain('SECRET');
     expect(parseLesson(text).lesson).toEqual(parseLesson(`---\n${fields}\n---\n${body(START)}`).lesson);
   });
@@ -403,7 +409,7 @@ describe('names', () => {
   });
 
   it.each(KNOWN_ENGINES)('become the title in a trace of engine %i, which still verifies', async (engine) => {
-    const { text } = (await read({ 'week-1.txt': `engine ${engine}\ncluster 3\nrun until leader\n` })).course.items[0]!;
+    const { text } = listCopiedItems((await read({ 'week-1.txt': `engine ${engine}\ncluster 3\nrun until leader\n` })).course)[0]!;
     expect(await read({ 'other.json': text })).toMatchObject({ errors: [], course: { items: [{ title: 'Week 1' }] } });
   });
 

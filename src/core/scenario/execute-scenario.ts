@@ -12,7 +12,7 @@ import {
 } from './interpreter.ts';
 import { findRunHeaderError } from '../sim/validate-input.ts';
 import type { StoryId } from '../sim/story-id.ts';
-import { findStoryByLegacyTitle, hasStoryCluster, hasStoryInputs } from '../trace/story-start.ts';
+import { hasStoryCluster, hasStoryInputs } from '../trace/story-start.ts';
 
 export interface LoadedScenario extends Pick<Scenario, 'title' | 'description' | 'suggestions' | 'notation'> {
   readonly header: RunHeader;
@@ -69,15 +69,11 @@ export function executeScenario(
   return { opened, stuck, refusals: interpreter.warnings };
 }
 
-/**
- * Returns the story of a scenario that `script` has executed. An edited copy whose captions could be false has none, and gets a warning if
- * it names one. The texts of release 0.3.0 have no `story` line.
- */
-export function resolveScenarioStory({ storyId, title }: Scenario, interpreter: ScenarioInterpreter): StoryId | undefined {
+/** Returns the story of a scenario that `interpreter` has executed. An edited copy whose captions could be false has none, and gets a warning. */
+export function resolveScenarioStory({ storyId: id }: Scenario, interpreter: ScenarioInterpreter): StoryId | undefined {
+  if (id === null) return undefined;
   const { header, journal } = interpreter.runner;
-  const id = storyId ?? findStoryByLegacyTitle(title, header);
-  if (id === undefined || (hasStoryCluster(id, header) && hasStoryInputs(id, journal))) return id;
-  if (storyId !== null)
-    interpreter.warnings.push(`“story ${id}” has no effect, because the cluster or the first actions differ from world:${id}.`);
+  if (hasStoryCluster(id, header) && hasStoryInputs(id, journal)) return id;
+  interpreter.warnings.push(`“story ${id}” has no effect, because the cluster or the first actions differ from world:${id}.`);
   return undefined;
 }

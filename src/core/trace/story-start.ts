@@ -63,7 +63,7 @@ export function hasStoryInputs(id: StoryId, journal: readonly InputJournalEntry[
   return expected.every((fields, i) => (actual[i] === undefined ? mayEndEarly : hasFields(actual[i].input, fields)));
 }
 
-export const findStoryByLegacyTitle = (title: string, header: RunHeader): StoryId | undefined =>
+const findStoryByLegacyTitle = (title: string, header: RunHeader): StoryId | undefined =>
   STORY_IDS.find((id) => STORY_STARTS[id].legacyTitle === title && hasStoryCluster(id, header));
 
 /**

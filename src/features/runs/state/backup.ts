@@ -53,7 +53,7 @@ export function backUpEverything(): Promise<void> {
 async function saveBackup(signal: AbortSignal): Promise<void> {
   // Flush pending storage writes: the engine replies only after it has stored the results of all earlier requests.
   await engine.request('digest').catch(() => null);
-  const [exported, synced] = await Promise.all([exportStoredRuns(null, signal), contentStore.load()]);
+  const [exported, synced] = await Promise.all([exportStoredRuns(null, signal), contentStore.sync()]);
   if (signal.aborted) return;
   const runs = exported.records;
   const items = [...contentStore.items].filter(([key, value]) => isValidContentItem(key, value) && !isLectureOfOtherSite(key, value));

@@ -16,8 +16,7 @@ const TITLE = 'Why one phase is not enough';
 const BORROWED_TITLE = `title ${TITLE}\ncluster 3 exact one-value=yes proposers=2\npropose n4 red\nrun 100ms\n`;
 
 const textOf = (id: string): string => findBuiltInScenario(id)!.text;
-/** The texts of release 0.3.0 have no `story` line. */
-const releasedTextOf = (id: string): string => textOf(id).replace(/^story .*\n/m, '');
+const textWithoutStoryLine = (id: string): string => textOf(id).replace(/^story .*\n/m, '');
 const execute = (text: string): ReturnType<typeof executeScenario> => executeScenario(unwrapOrReject(readScenario(text)));
 const storyIdOfTrace = (text: string): string | undefined => unwrapOrReject(readTrace(text)).run.header.storyId;
 const headerLineOf = (trace: string): unknown => JSON.parse(trace.split('\n')[0]!);
@@ -42,10 +41,11 @@ async function reload(page: HostTestPage): Promise<HostTestPage> {
 }
 
 describe.each(STORY_IDS)('the story %s', (id) => {
-  it('is told by its scenario under any title, as JSON, and by its released text', () => {
+  it('is told by its scenario under any title and as JSON, but only with the story line', () => {
     const retitled = textOf(id).replace(/^title .*/m, 'title Week 3');
-    for (const text of [retitled, writeScenarioJson(unwrapOrReject(readScenario(retitled))), releasedTextOf(id)])
+    for (const text of [retitled, writeScenarioJson(unwrapOrReject(readScenario(retitled)))])
       expect(execute(text)).toMatchObject({ opened: { header: { storyId: id } }, refusals: [] });
+    expect(execute(textWithoutStoryLine(id)).opened.header.storyId).toBeUndefined();
   });
 
   const tags = id === 'one-phase' ? [] : ['slow'];
@@ -85,7 +85,7 @@ describe('a run that borrows a title', () => {
   });
 
   it('gets no story from saving or reloading, even with the story’s cluster and inputs', { tags: ['slow'] }, async () => {
-    const page = await openText(releasedTextOf('one-phase').replace(TITLE, 'Mine'));
+    const page = await openText(textWithoutStoryLine('one-phase').replace(TITLE, 'Mine'));
     await rename(page, TITLE);
     const reloaded = await reload(page);
     const text = await save(reloaded);
@@ -96,7 +96,7 @@ describe('a run that borrows a title', () => {
   });
 
   it('gets no story in an older trace with other proposals', async () => {
-    const page = await openText(releasedTextOf('one-phase').replace('P1 tea', 'P1 red'));
+    const page = await openText(textWithoutStoryLine('one-phase').replace('P1 tea', 'P1 red'));
     expect(storyIdOfTrace(toVersion7(await save(page)))).toBeUndefined();
   });
 });
@@ -110,7 +110,7 @@ it.each([
   ['intro', 'seed=7', 'seed=7 protocol=raft'],
   ['story', '600ms', '600ms\ncrash n1'],
 ])('a copy of %s with “%s” changed to “%s” tells no story', (id, before, after) => {
-  const [current, released] = [textOf(id), releasedTextOf(id)].map((text) => execute(text.replace(before, after)));
+  const [current, released] = [textOf(id), textWithoutStoryLine(id)].map((text) => execute(text.replace(before, after)));
   expect([current!.opened.header.storyId, released!.opened.header.storyId]).toEqual([undefined, undefined]);
   expect(current!.refusals).toContainEqual(expect.stringContaining(`“story ${id}” has no effect`));
 });

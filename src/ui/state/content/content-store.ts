@@ -60,10 +60,7 @@ function writeUserContentBackup(rows: readonly UserContentRow[]): boolean {
 /** Releases up to 0.5.0 kept the answers to a published lecture under this prefix. */
 const LEGACY_ANSWERS_PREFIX = 'synod.answers.';
 
-/**
- * Reads the user content that earlier releases kept in localStorage. It is left in place, because a cached copy of such a release may still
- * use it. Each item is validated separately, so one invalid item does not affect the others.
- */
+/** Reads the user content that earlier releases kept in localStorage. An invalid item does not affect the others. */
 function readLegacyUserContent(): readonly (readonly [key: string, value: unknown])[] {
   const lessons = Object.values(toRecordOrEmpty(readPersistedStoreState(LEGACY_LESSONS_KEY)['lessons']))
     .map(toRecordOrEmpty)
@@ -141,7 +138,7 @@ export class ContentStore {
     return this.unlogged.size > 0;
   }
 
-  /** Loads the user content, and migrates each item stored by an earlier release exactly once. */
+  /** Called once, when the page starts. Loads the user content, and migrates each item stored by an earlier release exactly once. */
   load(): Promise<boolean> {
     for (const [key, after] of readLegacyUserContent()) {
       const writer = `legacy-${jsonChecksum([key, after])}`;

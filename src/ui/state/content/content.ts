@@ -43,9 +43,8 @@ export async function initContentStore(): Promise<void> {
     if (key === PREFERENCES_KEY) showPreferences();
     else if (key?.startsWith('synod.') === true) void contentStore.sync();
   });
-  // Reload on focus, because a suspended page misses storage events and a full localStorage fires none. Edits from a tab that runs an
-  // earlier release are imported only here: that tab saves as the user types, and importing each save would create a copy.
-  for (const type of ['focus', 'pageshow']) window.addEventListener(type, () => void contentStore.load());
+  // A suspended page misses storage events, and a full localStorage fires none.
+  for (const type of ['focus', 'pageshow']) window.addEventListener(type, () => void contentStore.sync());
   window.addEventListener('beforeunload', (event) => {
     if (contentStore.hasUnsavedEdits) event.preventDefault();
   });

@@ -43,22 +43,32 @@ const CourseMediaSchema = v.object({
   /** Relative to the site. Its query changes with the content, so no cache serves an earlier version. */
   url: v.pipe(v.string(), v.startsWith(MEDIA_FOLDER)),
   bytes: v.number(),
-  /** The index in the list of all material. */
-  position: v.number(),
 });
 export type CourseMedia = v.InferOutput<typeof CourseMediaSchema>;
 
-export const CourseSchema = v.object({
+const CourseFileSchema = v.object({
   /** Identifies the course in students' browsers. Without it, the site's path does. */
   id: v.exactOptional(v.string()),
   title: v.string(),
   notation: v.string(),
-  items: v.array(CourseItemSchema),
+  /** In the teacher's order. */
+  items: v.array(v.variant('kind', [CourseItemSchema, CourseMediaSchema])),
   lectures: v.exactOptional(v.array(CourseLectureSchema)),
-  /** Separate from `items`, because an open page of release 0.2.0 rejects a course with an unknown kind of item. */
-  media: v.exactOptional(v.array(CourseMediaSchema)),
 });
-export type Course = v.InferOutput<typeof CourseSchema>;
+export type Course = v.InferOutput<typeof CourseFileSchema>;
+
+/** Releases up to 0.6.0 published the media in a separate list, each with its index in `listCourseEntries`. */
+export const CourseSchema = v.pipe(
+  v.object({
+    ...CourseFileSchema.entries,
+    media: v.optional(v.array(v.object({ ...CourseMediaSchema.entries, position: v.number() })), []),
+  }),
+  v.transform(({ media, ...course }): Course => {
+    const entries = listCourseEntries(course);
+    for (const { position, ...file } of media) entries.splice(position, 0, file);
+    return { ...course, items: entries.flatMap((entry) => (isCourseLecture(entry) ? listLectureParts(course, entry) : [entry])) };
+  }),
+);
 
 export type CourseEntry = CourseItem | CourseLecture | CourseMedia;
 
@@ -66,21 +76,22 @@ export const isCourseMedia = (entry: CourseEntry): entry is CourseMedia => 'url'
 export const isCourseLecture = (entry: CourseEntry): entry is CourseLecture => 'parts' in entry;
 export const isCourseItem = (entry: CourseEntry): entry is CourseItem => 'text' in entry;
 
+/** Lists what students' browsers store copies of: all items except the media. */
+export const listCopiedItems = ({ items }: Course): CourseItem[] => items.filter(isCourseItem);
+
 export const findLectureOfPart = ({ lectures = [] }: Course, item: string): CourseLecture | undefined =>
   lectures.find(({ parts }) => parts.includes(item));
 
-export const listLectureParts = ({ items }: Course, { parts }: CourseLecture): CourseItem[] =>
-  parts.flatMap((part) => items.find(({ id }) => id === part) ?? []);
+export const listLectureParts = (course: Course, { parts }: CourseLecture): CourseItem[] =>
+  parts.flatMap((part) => listCopiedItems(course).find(({ id }) => id === part) ?? []);
 
 /** The file keeps the released kind `Run` for a lecture. */
 export const kindLabelOf = ({ kind }: Pick<CourseEntry, 'kind'>): string => (kind === 'Run' ? 'Lecture' : kind);
 
 /** Returns the material in the teacher's order. A lecture takes the place of its parts. */
-export function listCourseEntries(course: Course): CourseEntry[] {
-  const entries: CourseEntry[] = [...new Set(course.items.map((item) => findLectureOfPart(course, item.id) ?? item))];
-  for (const file of course.media ?? []) entries.splice(file.position, 0, file);
-  return entries;
-}
+export const listCourseEntries = (course: Course): CourseEntry[] => [
+  ...new Set(course.items.map((item) => findLectureOfPart(course, item.id) ?? item)),
+];
 
 /** A row of the course's front page, and of its list in the learning path. */
 export interface CourseRow {
@@ -93,7 +104,8 @@ export interface CourseRow {
 export function listCourseRows(course: Course): CourseRow[] {
   const entries = listCourseEntries(course);
   const findLecture = (title: string): CourseEntry | undefined => entries.find((entry) => entry.kind === 'Run' && entry.title === title);
-  const findLesson = (title: string): CourseItem | undefined => course.items.find((item) => item.kind === 'Lesson' && item.title === title);
+  const findLesson = (title: string): CourseItem | undefined =>
+    listCopiedItems(course).find((item) => item.kind === 'Lesson' && item.title === title);
   return entries
     .filter(({ kind, title }) => kind !== 'Lesson' || findLecture(title) === undefined)
     .map((entry) => ({ entry, lesson: entry === findLecture(entry.title) ? findLesson(entry.title) : undefined }));
@@ -117,11 +129,11 @@ export const versionOf = ({ text }: Pick<CourseItem, 'text'>): string =>
 
 /** Finds the item of a stored lesson or run. Its ID may since have become an alias, and may now be the ID of another item too. */
 export function findItemOfCopy(
-  { items }: Course,
+  course: Course,
   storedAs: 'lesson' | 'run',
   origin: { readonly item: string; readonly version: string },
 ): CourseItem | undefined {
-  const candidates = items
+  const candidates = listCopiedItems(course)
     .filter(({ kind }) => (kind === 'Lesson') === (storedAs === 'lesson'))
     .filter(({ id, aliases = [] }) => [id, ...aliases].includes(origin.item));
   if (candidates.length <= 1) return candidates[0];

@@ -6,7 +6,7 @@ import { engine } from '../../../../ui/state/engine/engine-client.ts';
 import { dismissNotice, showNotice } from '../../../../ui/state/page/notices.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { leaveLesson, useUiState, closeDrawer } from '../../../../ui/state/ui-state.ts';
-import { findByCourseId, isCourseLecture, type Course, type CourseItem } from '../model/course.ts';
+import { listCopiedItems, findByCourseId, isCourseLecture, type Course, type CourseItem } from '../model/course.ts';
 import { announcedCourse, applyCourseNotation } from './announced-course.ts';
 import { showAssignment } from './path-progress.ts';
 import { afterTransitions, runTransition } from '../../../../ui/state/playback/transitions.ts';
@@ -83,7 +83,7 @@ export async function openCourseLink(id: string, params: FragmentParams = new Ma
 }
 
 async function findItemToOpen(course: Course, id: string): Promise<CourseItem | undefined> {
-  const entry = findByCourseId([...course.items, ...(course.lectures ?? [])], id);
+  const entry = findByCourseId([...listCopiedItems(course), ...(course.lectures ?? [])], id);
   return entry !== undefined && isCourseLecture(entry) ? findPartToResume(course, entry) : entry;
 }
 
@@ -157,7 +157,8 @@ export async function attachBackupToCourse(backup: RestoredBackup): Promise<void
 /** Returns the open item if the course has another version of it. */
 function findCorrection(course: Course | null): CourseItem | undefined {
   const origin = findOpenOrigin();
-  const item = course?.items.find(({ id, kind }) => id === origin?.item && (kind === 'Lesson') === (useUiState.getState().lesson !== ''));
+  const items = course === null ? [] : listCopiedItems(course);
+  const item = items.find(({ id, kind }) => id === origin?.item && (kind === 'Lesson') === (useUiState.getState().lesson !== ''));
   return item && originOf(item).version !== origin?.version ? item : undefined;
 }
 

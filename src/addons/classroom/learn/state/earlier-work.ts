@@ -7,7 +7,7 @@ import { showNotice } from '../../../../ui/state/page/notices.ts';
 import { appBasePath, COURSE_ID_PREFIX, currentSite, listOtherSites } from '../../../../ui/state/runs/tab-state.ts';
 import { runTransition } from '../../../../ui/state/playback/transitions.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
-import { findByCourseId, type Course } from '../model/course.ts';
+import { listCopiedItems, findByCourseId, type Course } from '../model/course.ts';
 import { attachCourseWork } from './attach-work.ts';
 import { fetchCourse } from './fetch-course.ts';
 import { findCourseWork, listFoundWork, type CourseWork, type WorkSource } from './find-work.ts';
@@ -38,7 +38,7 @@ async function mayBelongToCourse(work: CourseWork, course: Course): Promise<bool
   const other = await fetchCourse(work.site, { cache: 'no-cache', signal: AbortSignal.timeout(OTHER_PATH_TIMEOUT_MS) }).catch(() => null);
   if (other === null) return found.some(({ matchedBy }) => matchedBy !== 'id');
   if (other.id !== undefined) return other.id === course.id;
-  const hasSameItems = other.items.every(({ id, title }) => findByCourseId(course.items, id)?.title === title);
+  const hasSameItems = listCopiedItems(other).every(({ id, title }) => findByCourseId(course.items, id)?.title === title);
   return other.title === course.title && (hasSameItems || found.some(({ matchedBy }) => matchedBy === 'content'));
 }
 

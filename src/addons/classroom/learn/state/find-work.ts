@@ -7,7 +7,7 @@ import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { parseLesson } from '../../lessons/model/parse-lesson.ts';
 import { findRunOrigin } from '../../lessons/state/run-origins.ts';
 import { useUserLessons, type UserLesson } from '../../../../ui/state/content/user-lessons.ts';
-import { findItemOfCopy, versionOf, type Course, type CourseItem } from '../model/course.ts';
+import { listCopiedItems, findItemOfCopy, versionOf, type Course, type CourseItem } from '../model/course.ts';
 import { assignmentProgressId } from './course-origin.ts';
 
 export interface WorkSource {
@@ -88,7 +88,7 @@ function findRunsByOrigin(course: Course, { runs }: WorkSource): FoundRun[] {
 }
 
 /** All sites shared their lessons, but each had its own runs. A lesson's run therefore identifies its site. */
-function recognizeLessons({ items }: Course, { runs, isOnlySite = false }: WorkSource): FoundLesson[] {
+function recognizeLessons(course: Course, { runs, isOnlySite = false }: WorkSource): FoundLesson[] {
   const { lessonRuns } = useUiState.getState();
   const candidates = useUserLessons
     .getState()
@@ -96,7 +96,7 @@ function recognizeLessons({ items }: Course, { runs, isOnlySite = false }: WorkS
     .filter(({ id }) => isOnlySite || runs.has(lessonRuns[id]?.run ?? ''));
   const found: FoundLesson[] = [];
   for (const matchedBy of ['content', 'title'] as const) {
-    for (const item of items) {
+    for (const item of course.items) {
       if (item.kind !== 'Lesson' || found.some((each) => each.item === item)) continue;
       const unmatched = candidates.filter((lesson) => !found.some((each) => each.lesson === lesson));
       const lesson = unmatched.findLast(({ text }) => compareLessonTexts(text, item.text) === matchedBy);
@@ -109,7 +109,7 @@ function recognizeLessons({ items }: Course, { runs, isOnlySite = false }: WorkS
 async function recognizeRuns(course: Course, { site, storedAt, runs }: WorkSource): Promise<FoundRun[]> {
   const keysByStoredId = new Map([...runs].filter(([key]) => findRunOrigin(key) === null).map(([key, { id }]) => [id, key]));
   if (keysByStoredId.size === 0) return [];
-  const items = course.items.filter(({ kind }) => kind !== 'Lesson');
+  const items = listCopiedItems(course).filter(({ kind }) => kind !== 'Lesson');
   const copies = await runJob('findCourseCopies', { home: storedAt, runs: [...keysByStoredId.keys()], items });
   return copies.map(({ run, item, hasWork, matchedBy }) => ({
     item: items.find(({ id }) => id === item)!,

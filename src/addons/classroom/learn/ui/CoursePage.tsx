@@ -37,7 +37,7 @@ const FRONT_PAGE_NOTICE_IDS = ['course-copy', 'backup', 'backup-busy', EARLIER_W
 export function CoursePage() {
   const course = useCourse((state) => state.course);
   const requestedId = useCoursePage((state) => state.requestedId);
-  const media = findByCourseId(course?.media ?? [], requestedId);
+  const media = findByCourseId(course?.items.filter(isCourseMedia) ?? [], requestedId);
   const title = (course ?? announcedCourse)?.title ?? '';
   const page = useRef<HTMLDivElement>(null);
   // The router loads the course too, but only after the stored run has opened, which can be slow.
