@@ -180,7 +180,7 @@ test('a second tab, and a tab that has lost its run, save the stored run', async
   expect(listCrashes(await second.download(() => second.share('Save as a file')))).toEqual(['1', '2']);
   expect((await second.run()).branches).toEqual((await lab.run()).branches);
 
-  await second.button('Take over').click();
+  await second.button('Continue here').click();
   await expect.poll(async () => (await lab.run()).readOnly).toBe(true);
   await second.ready();
   await crash(second, 3);

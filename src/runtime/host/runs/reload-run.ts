@@ -20,6 +20,7 @@ const UNREADABLE_NOTICE: Notice = {
  * an unchanged run is opened again too.
  */
 export async function reloadStoredRun(context: HandlerContext, before: LiveRun, isClosed: boolean): Promise<LiveRun> {
+  if (isClosed) context.sender.scheduleUpdate(true);
   const library = context.library!;
   const { id } = before.recorder;
   const stored = await library.read(id).catch(() => 'unreadable' as const);
