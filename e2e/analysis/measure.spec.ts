@@ -26,7 +26,7 @@ test('a custom sweep gives the same figures as Node, and a row opens its run', {
   const values = dialog.getByRole('textbox', { name: 'Values, ms' });
   await user.tabTo(values);
   await values.fill('1, forty');
-  await expect(dialog.getByRole('alert')).toContainText('Found “forty”; expected numbers from 0.001 to 5,000 ms');
+  await expect(dialog.getByRole('alert')).toContainText('Found “forty”; expected numbers from 0.001 to 5000 ms');
   await expect(dialog.getByRole('button', { name: 'Measure', exact: true })).toBeDisabled();
   await values.fill('40, 1');
   const span = dialog.getByRole('textbox', { name: 'Duration' });

@@ -66,16 +66,42 @@ describe('values', () => {
   });
 
   test.each([
-    ['syncMicros', '', 'Found nothing; expected numbers from 0.001 to 5,000 ms.'],
-    ['syncMicros', '1, x', 'Found “x”; expected numbers from 0.001 to 5,000 ms, separated by commas.'],
-    ['syncMicros', '9999', 'Found “9999”; expected numbers from 0.001 to 5,000 ms, separated by commas.'],
-    ['syncMicros', '0.0001', 'Found “0.0001”; expected numbers from 0.001 to 5,000 ms, separated by commas.'],
+    ['syncMicros', '', 'Found nothing; expected numbers from 0.001 to 5000 ms.'],
+    ['syncMicros', '1, x', 'Found “x”; expected numbers from 0.001 to 5000 ms, separated by commas.'],
+    ['syncMicros', '9999', 'Found “9999”; expected numbers from 0.001 to 5000 ms, separated by commas.'],
+    ['syncMicros', '0.0001', 'Found “0.0001”; expected numbers from 0.001 to 5000 ms, separated by commas.'],
     ['nodes', '2.5', 'Found “2.5”; expected whole numbers from 1 to 9, separated by commas.'],
     ['nodes', '-1', 'Found “-1”; expected whole numbers from 1 to 9, separated by commas.'],
     ['syncPolicy', 'never', 'Found “never”; expected one or more of group, each, early, background, separated by commas.'],
     ['window', Array.from({ length: 17 }, (_, i) => i + 1).join(), 'Found 17 values; expected at most 16.'],
   ] as const)('%s: rejects %s', (field, text, error) => {
     expect(parseSweepValues(field, text)).toEqual({ ok: false, error });
+  });
+
+  test.each([
+    ['syncMicros', '1,5; 2,5', [1500, 2500]],
+    ['syncMicros', '0,125 3 7,25', [125, 3000, 7250]],
+    ['syncMicros', '0,5;', [500]],
+    ['syncMicros', '1,2,4', [1000, 2000, 4000]],
+    ['syncMicros', '0.5,1.5', [500, 1500]],
+    ['lossPpm', '0,5;1', [5000, 10_000]],
+    ['nodes', '3,5', [3, 5]],
+  ] as const)('%s: reads the commas in %s', (field, text, value) => {
+    expect(parseSweepValues(field, text)).toEqual({ ok: true, value });
+  });
+
+  test.each([
+    ['syncMicros', '1,5'],
+    ['syncMicros', '1,5, 2,5'],
+    ['syncMicros', '0.5; 1,5'],
+    ['syncMicros', '500; 1,000'],
+    ['delayMicros', '500 1 000'],
+    ['checkpointEvery', '1,000'],
+    ['checkpointEvery', '500,1,000'],
+    ['bandwidthKibPerSecond', '500, 1,500'],
+    ['window', '1,5; 2,5'],
+  ] as const)('%s: does not guess the meaning of %s', (field, text) => {
+    expect(parseSweepValues(field, text).ok).toBe(false);
   });
 
   test('have a hint that describes valid input', () =>

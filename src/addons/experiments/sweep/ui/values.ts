@@ -1,5 +1,5 @@
 // Formats and parses a sweep's values as a comma-separated list in the setting's display unit.
-import { capitalize, errorResult, type Result } from '../../../../base/index.ts';
+import { capitalize, errorResult, ok, type Result } from '../../../../base/index.ts';
 import type { ConfigFieldName } from '../../../../core/sim/types.ts';
 import { CONFIG_FIELDS } from '../../../../core/sim/config/fields.ts';
 import type { SettingValue } from '../model/sweep.ts';
@@ -26,7 +26,9 @@ export const serializeSweepValues = (field: ConfigFieldName, values: readonly Se
   values.map((v) => serializeSweepValue(field, v)).join(', ');
 
 export function parseSweepValues(field: ConfigFieldName, text: string): Result<readonly SettingValue[]> {
-  const tokens = text.split(/[\s,;]+/).filter((w) => w !== '');
+  const split = splitValues(field, text);
+  if (!split.ok) return split;
+  const tokens = split.value;
   if (tokens.length === 0) return errorResult(`Found nothing; expected ${describeExpected(field)}.`);
   if (tokens.length > MAX_SWEEP_VALUES) return errorResult(`Found ${tokens.length} values; expected at most ${MAX_SWEEP_VALUES}.`);
   const values: SettingValue[] = [];
@@ -39,9 +41,26 @@ export function parseSweepValues(field: ConfigFieldName, text: string): Result<r
   return checkSweepValues(field, values);
 }
 
+/** A comma between two digits can separate values, decimals or thousands. It is accepted only where it has one meaning. */
+function splitValues(field: ConfigFieldName, text: string): Result<readonly string[]> {
+  const splitAt = (separators: RegExp): string[] => text.split(separators).filter((word) => word !== '');
+  const words = splitAt(/[\s;]+|(?<!\d),|,(?!\d)/);
+  if (CONFIG_FIELDS[field].type !== 'number') return ok(splitAt(/[\s,;]+/));
+  const mayBeDecimal = (word: string): boolean => displayUnitOf(field).factor > 1 && /^\d+,\d+$/.test(word);
+  const mayBeThousands = (word: string): boolean => /^[1-9]\d{0,2},\d{3}$/.test(word);
+  const isOneWord = words.length === 1 && !text.includes(';');
+  if (isOneWord && !mayBeDecimal(words[0]!) && !mayBeThousands(words[0]!)) return ok(words[0]!.split(','));
+  const hasDecimalCommas = !isOneWord && !/\.|(?<!\d),|,(?!\d)/.test(text);
+  const unclear = words.find((word) => word.includes(',') && !(hasDecimalCommas && mayBeDecimal(word) && !mayBeThousands(word)));
+  if (unclear === undefined) return ok(words.map((word) => word.replace(',', '.')));
+  const example = displayUnitOf(field).factor > 1 ? '1.5, 20, 1000' : '1, 20, 1000';
+  return errorResult(`The comma in “${unclear.slice(0, 40)}” is ambiguous. Write the values as in “${example}”.`);
+}
+
 function parseValue(field: ConfigFieldName, token: string): SettingValue | null {
   if (CONFIG_FIELDS[field].type !== 'number') return token.toLowerCase();
-  if (!/^\d+(\.\d+)?$/.test(token)) return null;
+  // A leading zero is most likely a group of thousands, as in `1 000`.
+  if (!/^(0|[1-9]\d*)(\.\d+)?$/.test(token)) return null;
   // Round away floating-point error, since internal values are integers: 0.1 ms must be exactly 100 µs.
   const value = Math.round(Number(token) * displayUnitOf(field).factor * 1000) / 1000;
   return Number.isSafeInteger(value) ? value : null;
@@ -53,7 +72,7 @@ function describeExpected(field: ConfigFieldName): string {
   if (spec.type === 'flag') return 'on or off';
   if (spec.type === 'text') return spec.expected;
   const { unit, factor } = displayUnitOf(field);
-  const [min, max] = [spec.min, spec.max].map((n) => (n / factor).toLocaleString('en'));
+  const [min, max] = [spec.min, spec.max].map((n) => n / factor);
   return `${unit === '' ? 'whole numbers' : 'numbers'} from ${min} to ${max}${unit === '' ? '' : ` ${unit}`}`;
 }
 
