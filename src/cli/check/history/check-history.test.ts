@@ -137,6 +137,20 @@ describe('operations', () => {
     expect((await check(readsNil, '--ignore-nil-reads')).code).toBe(0);
   });
 
+  it.each([
+    ['outside', `${done('write', '4')}; ${done('read', 'nil')}`],
+    ['inside', `${done('txn', '[[:write :k 4]]')}; ${done('txn', '[[:write :j 1] [:read :k nil]]')}`],
+  ])('treats a read of nil %s a transaction as a read of an absent key', async (_, entries) => {
+    expect(await check(edn(entries))).toMatchObject({ code: 1, out: expect.stringContaining('pass --ignore-nil-reads') });
+    expect((await check(edn(entries), '--ignore-nil-reads')).code).toBe(0);
+  });
+
+  it('reads absent and initial values in a transaction', async () => {
+    const readsNil = edn(done('txn', '[[:read :k nil]]'));
+    expect([(await check(readsNil)).code, (await check(readsNil, '--initial', '0')).code]).toEqual([0, 1]);
+    expect((await check(edn(`${done('get', 'nil :key :k', '""')}; ${done('txn', '[[:read :k ""]]')}`))).code).toBe(0);
+  });
+
   const FAILED = 'A write that would explain it was reported as failed:';
   const NO_WRITE = 'No write had completed when it began.';
   it.each([
@@ -187,6 +201,42 @@ describe('operations', () => {
   });
 });
 
+describe('entries that are out of order', () => {
+  /** The file has the read first. The stamps are those of the read's entries, and then of the write's. */
+  const readThenWrite = (read: string, field: string, stamps: readonly (number | string)[]): string =>
+    edn(
+      ['7 invoke read nil', `7 ok read ${read}`, '8 invoke write 5', '8 ok write 5']
+        .map((entry, i) => `${entry} :${field} ${stamps[i]}`)
+        .join('; '),
+    );
+  const WRITE_FIRST = [3, 4, 1, 2];
+
+  it.each<[string, readonly (number | string)[]]>([
+    ['time', WRITE_FIRST],
+    ['time', WRITE_FIRST.map((n) => `170000000000000000${n}`)],
+    ['time', WRITE_FIRST.map((n) => `#inst "2024-05-0${n}T10:00:00Z"`)],
+    ['index', WRITE_FIRST],
+  ])('are refused if the verdict depends on their %s: %j', async (field, stamps) => {
+    for (const [read, order] of [
+      ['nil', 'the file'],
+      ['5', field],
+    ] as const)
+      expect(await check(readThenWrite(read, field, stamps))).toEqual({
+        code: 3,
+        out: '',
+        err: expect.stringContaining(`line 3: ${field} is lower than in line 2. The history is linearizable in the order of ${order},`),
+      });
+  });
+
+  it.each<[string, string, readonly number[], number]>([
+    ['nil', 'time', [1, 4, 3, 5], 0],
+    ['6', 'time', WRITE_FIRST, 1],
+    ['nil', 'index', [9, 9, 2, 2], 0],
+  ])('get the verdict of the file otherwise: read %s with %s %j', async (read, field, stamps, code) => {
+    expect((await check(readThenWrite(read, field, stamps))).code).toBe(code);
+  });
+});
+
 describe.each(['edn', 'history'])('the %s export', (format) => {
   const exportRun = async (scenario: string): Promise<string> => (await runCli(['export', '-', '--format', format], scenario)).out;
 
@@ -194,6 +244,13 @@ describe.each(['edn', 'history'])('the %s export', (format) => {
     const text = await exportRun('cluster 3 clients=4 keys=2 loss=5%\nrun 300ms\ncrash n1\nrun 600ms\n');
     expect(await check(text)).toMatchObject({ code: 0, out: expect.stringMatching(/Read \d\d+ operations on 2 keys/) });
     expect((await check(text.replace(/(version\W+)3\b/, '$1900'))).code).toBe(1);
+  });
+
+  it('skips reads in the mode stale', async () => {
+    const start = 'cluster 3 exact\ntimeout n1\nrun until leader n1\npartition n1 n2 | n3\ncommand k=1 to n1\nrun 100ms\n';
+    const text = await exportRun(`${start}command k? stale to n3\nrun 100ms\n`);
+    expect(text).toContain('stale');
+    expect((await check(text)).code).toBe(0);
   });
 
   it('of a run with a stale read is not linearizable', async () => {
@@ -220,7 +277,7 @@ describe('event lines', () => {
   it('may append', async () => expect((await check(eventLines(['put', 'a'], ['append', 'b'], ['get', 'ab']))).code).toBe(0));
 
   it('get one verdict, at the reply that no order explains', async () => {
-    expect((await check(eventLines(['put', 'a'], ['get', 'b'], ['put', 'b']))).out).toBe(
+    expect((await check(eventLines(['put', 'a'], ['get', 'b'], ['put', 'b']))).out.split('Not checked')[0]).toBe(
       'event 4 linearizability: The operations on x are not linearizable: no order explains the reply to the get of session 1, which was invoked at event 3.\n',
     );
   });

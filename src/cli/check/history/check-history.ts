@@ -4,8 +4,10 @@ import { checkPartition, MAX_LINKED_KEYS, partitionByKey, type KeyPartition } fr
 import { SEARCH_LIMITS, type SearchVerdict } from '../linearizability/linearization-search.ts';
 import { describeViolation, formatKeys, MAX_KEYS_SHOWN } from './describe-violation.ts';
 import { encodeValue, type HistoryValue } from './edn-values.ts';
+import { ORDER_FIELDS, reorderBy } from './entry-order.ts';
 import { toHistoryCalls, type HistoryCall } from './history-calls.ts';
 import type { ParsedHistory } from './history-reader.ts';
+import { HistoryFormatError } from './map-scanner.ts';
 
 export interface HistoryCheckOptions {
   /** The value of every key at the start. Null means absent. */
@@ -25,7 +27,30 @@ const VERDICT_SENTENCES: Readonly<Record<HistoryVerdict['kind'], string>> = {
   undecided: 'The result is undecided.',
 };
 
-export function checkHistory(history: ParsedHistory, { initial, ignoreNilReads }: HistoryCheckOptions): HistoryVerdict {
+/**
+ * Throws `HistoryFormatError` if the verdict depends on whether the order of the entries or their fields are right. Jepsen's own histories
+ * often have a few entries out of order, which rarely matter.
+ */
+export function checkHistory(history: ParsedHistory, options: HistoryCheckOptions): HistoryVerdict {
+  let verdict = checkInOrder(history, options);
+  for (const field of ORDER_FIELDS) {
+    const reordering = verdict.kind === 'undecided' ? null : reorderBy(field, history.operations);
+    if (reordering === null) continue;
+    const other = checkInOrder({ ...history, operations: reordering.operations }, options);
+    if (other.kind === 'undecided') verdict = verdict.kind === 'linearizable' ? other : verdict;
+    else if (other.kind !== verdict.kind) {
+      const { earlier, later } = reordering;
+      const [holds, fails] = other.kind === 'violation' ? ['the file', field] : [field, 'the file'];
+      throw new HistoryFormatError(
+        later.line,
+        `${field} is lower than in line ${earlier.line}. The history is linearizable in the order of ${holds}, but not in the order of ${fails}. Sort the entries by ${field}, or remove that field if it does not give their order`,
+      );
+    }
+  }
+  return verdict;
+}
+
+function checkInOrder(history: ParsedHistory, { initial, ignoreNilReads }: HistoryCheckOptions): HistoryVerdict {
   const allCalls = toHistoryCalls(history.operations, ignoreNilReads);
   const calls = allCalls.filter((call) => !call.hasFailed);
   const partitions = partitionByKey(calls);

@@ -40,6 +40,10 @@ export function describeViolation(
   const lateWrite = partition.calls.find((other) => writesValueReadBy(call, other));
   const [first] = call.actions;
   const readValue = first!.operation.op === 'get' && call.source.invocation.exported === null ? first!.result?.value : undefined;
+  const readsNil =
+    (call.source.f === 'read' || call.source.f === 'txn') &&
+    call.source.invocation.exported === null &&
+    call.actions.some(({ result }) => result?.value === null);
   const details = [
     lastWrite === undefined
       ? 'No write had completed when it began.'
@@ -49,9 +53,7 @@ export function describeViolation(
     lateWrite !== undefined &&
       lateWrite.invoked > call.answered &&
       `The first write of that value began after it completed: ${formatCall(lateWrite)}.`,
-    readValue === null &&
-      call.source.f === 'read' &&
-      'Knossos accepts a read of nil in any state. To do the same, pass --ignore-nil-reads.',
+    readsNil && 'Knossos accepts a read of nil in any state. To do the same, pass --ignore-nil-reads.',
     typeof readValue === 'string' &&
       lastWrite === undefined &&
       initialValue === undefined &&

@@ -107,11 +107,17 @@ const writeAction = (key: string, value: string | null): KeyAction => ({
   result: null,
 });
 
+const encodeStoredValue = (value: HistoryValue, { emptyIsAbsent }: HistoryStyle): string | null =>
+  value === null || (value === '' && emptyIsAbsent) ? null : encodeValue(value);
+
+/** A read with its result, inside or outside a transaction. */
+const observedRead = (key: string, value: HistoryValue, style: HistoryStyle): KeyAction[] =>
+  value === null && style.ignoreNilReads ? [] : [readAction(key, encodeStoredValue(value, style))];
+
 function jepsenActions(source: HistoryOperation, reply: HistoryEntry | null, style: HistoryStyle): readonly KeyAction[] {
   const { f, invocation } = source;
-  if (f === 'txn') return transactionActions(reply ?? invocation, reply !== null);
-  const encode = (value: HistoryValue): string | null =>
-    value === null || (value === '' && style.emptyIsAbsent) ? null : encodeValue(value);
+  if (f === 'txn') return transactionActions(reply ?? invocation, reply !== null, style);
+  const encode = (value: HistoryValue): string | null => encodeStoredValue(value, style);
   const [namedKey, argument] = keyAndValueOf(style.hasTuples ? { ...invocation, value: readTuple(source) } : invocation, style);
   const key = namedKey ?? REGISTER_KEY;
   if (isRead(f)) {
@@ -122,7 +128,7 @@ function jepsenActions(source: HistoryOperation, reply: HistoryEntry | null, sty
     // Without this check, a history in which only some values are tuples would be read as one register.
     if (typeof argument === 'object' && argument !== null && encodeValue(argument) !== encodeValue(value))
       throw makeMixedTuplesError(source, style);
-    return value === null && style.ignoreNilReads ? [] : [readAction(key, encode(value))];
+    return observedRead(key, value, style);
   }
   if (f === 'cas') {
     const [expected, value] = pairOf(argument, invocation.line, '[old new]');
@@ -134,15 +140,13 @@ function jepsenActions(source: HistoryOperation, reply: HistoryEntry | null, sty
   return argument === '' ? [] : [{ operation: { op: 'append', key, value: argument }, result: null }];
 }
 
-/** Follows the `multi-register` model of Knossos, in which a read of nil matches any value. */
-function transactionActions({ value, line }: HistoryEntry, hasResults: boolean): readonly KeyAction[] {
+function transactionActions({ value, line }: HistoryEntry, hasResults: boolean, style: HistoryStyle): readonly KeyAction[] {
   return (elementsOf(value) ?? [value]).flatMap((step): KeyAction[] => {
     const [f, key, argument] = elementsOf(step) ?? [];
     if (key === undefined || argument === undefined || (nameOf(f) !== 'read' && nameOf(f) !== 'write'))
       throw new HistoryFormatError(line, `the transaction contains ${formatValue(step)}; expected [:read key value] or [:write key value]`);
-    const encoded = argument === null ? null : encodeValue(argument);
-    if (nameOf(f) === 'write') return [writeAction(encodeValue(key), encoded)];
-    return hasResults && encoded !== null ? [readAction(encodeValue(key), encoded)] : [];
+    if (nameOf(f) === 'write') return [writeAction(encodeValue(key), encodeStoredValue(argument, style))];
+    return hasResults ? observedRead(encodeValue(key), argument, style) : [];
   });
 }
 

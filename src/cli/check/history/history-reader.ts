@@ -1,6 +1,7 @@
 // Reads a client history (docs/reference/client-histories.md) and pairs each invocation with its completion.
 import { formatInteger } from '../../../base/index.ts';
 import { encodeValue, fieldsOf, formatValue, nameOf, type HistoryValue } from './edn-values.ts';
+import { readStamp, type Stamp } from './entry-order.ts';
 import { HistoryFormatError, MapScanner, parseEdnValue } from './map-scanner.ts';
 
 export const MAX_HISTORY_FILE_OPERATIONS = 500_000;
@@ -13,6 +14,8 @@ export interface HistoryEntry {
   readonly type: string;
   readonly value: HistoryValue;
   readonly key: HistoryValue | undefined;
+  readonly time: Stamp | undefined;
+  readonly index: Stamp | undefined;
   /** Null unless Synod exported the entry. */
   readonly exported: ExportedFields | null;
 }
@@ -99,6 +102,8 @@ export class HistoryReader {
       type,
       value: fields.get('value') ?? null,
       key: fields.get('key'),
+      time: readStamp(fields.get('time')),
+      index: readStamp(fields.get('index')),
       exported: readExportedFields(fields),
     };
     if (type === 'invoke') this.invoke({ process, f, invocation: entry, completion: null });
