@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { BUILT_IN_SCENARIOS } from '../core/scenario/built-in-scenarios.ts';
+import { KNOWN_ENGINES } from '../core/sim/engines.ts';
 import { runCli, type CliResult } from './testing.ts';
 
 const READ = 'timeout n2\nrun until leader n2\nrun 100ms\ncommand x? to n2\nrun 200ms\n';
@@ -30,6 +32,30 @@ describe('a run that starts from logs', () => {
   ])('does not pass with a wrong reply in its event lines (%#)', async (start, code, message) => {
     const { out } = await exportAs('events', start + READ);
     expect(await check(withWrongReply(out))).toMatchObject({ code, out: expect.stringContaining(message) });
+  });
+});
+
+describe('what export has written', () => {
+  const FORMATS = ['events', 'history', 'edn'];
+
+  it.each(KNOWN_ENGINES)('passes on engine %i', { tags: ['slow'] }, async (engine) => {
+    for (const format of FORMATS) {
+      const { out } = await exportAs(format, `engine ${engine}\ncluster 3 clients=2\nrun 400ms\n`);
+      expect([format, await check(out)]).toMatchObject([format, { code: 0, out: expect.not.stringContaining('Not checked') }]);
+    }
+  });
+
+  it.each(BUILT_IN_SCENARIOS)('gets a verdict for the scenario $id', { tags: ['soak'] }, async ({ text }) => {
+    for (const format of FORMATS) {
+      const exported = await exportAs(format, text);
+      if (exported.code !== 0) expect(exported.err).toContain('--format events');
+      else expect(await check(exported.out)).toMatchObject({ code: expect.toBeOneOf([0, 1]), out: expect.not.stringContaining('format:') });
+    }
+  });
+
+  it.each(['history', 'edn'])('is never an empty %s', async (format) => {
+    const scenario = 'cluster 3 clients=0\nrun 10ms\n';
+    expect(await exportAs(format, scenario)).toEqual({ code: 3, out: '', err: expect.stringContaining('no client requests') });
   });
 });
 

@@ -1,11 +1,11 @@
 // `synod check`: checks event lines for safety violations, or a client history for linearizability, without using the engine.
 import { statSync } from 'node:fs';
 import { MAX_SCENARIO_CHARACTERS } from '../base/index.ts';
-import { ENGINE_VERSION, isOldEngine } from '../core/sim/engines.ts';
+import { loadOldRuns } from '../runtime/engines/load-old-runs.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { describeWrongKind, HISTORY_INVOCATION_PATTERN } from '../runtime/files/file-kinds.ts';
-import type { UndecidedKey } from './check/events/client-checker.ts';
-import { EventLogChecker, EVENT_LOG_RULES } from './check/events/event-log-checker.ts';
+import { describeEventLogResult } from './check/events/describe-result.ts';
+import { EventLogChecker, namesOldEngine } from './check/events/event-log-checker.ts';
 import type { HistoryValue } from './check/history/edn-values.ts';
 import { EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';
 import { displayNameOf, readInputLines } from './files.ts';
@@ -26,12 +26,6 @@ const HISTORY_EXIT_CODES = {
   violation: EXIT_CODES.problemFound,
   undecided: EXIT_CODES.undecided,
 } as const;
-const UNDECIDED_CAUSES: Readonly<Record<UndecidedKey['cause'], string>> = {
-  'search-limit': 'its operations have too many possible orders',
-  'unknown-initial-state': 'its replies depend on entries of the initial disks that no apply line shows',
-};
-/** The violations of these rules are complete statements. Adding the rule would only repeat their opposite. */
-const SELF_EXPLANATORY_RULES = ['format', 'linearizability'];
 /** Number of leading lines that determine the kind of file. */
 const MAX_HEAD_LINES = 1_000;
 /** A smaller history is within the limit. The size of a pipe is 0. */
@@ -52,6 +46,7 @@ export async function checkCommand(options: CommandOptions<'check'>): Promise<Ex
   if (isEventFile && hasHistoryOptions(options))
     throw new UserFacingError('--initial and --ignore-nil-reads apply to a client history, but the file contains event lines.');
   if (!isEventFile) rejectLongHistory(path);
+  else if (namesOldEngine(firstLine)) await loadOldRuns();
   const work = (reporter: ProgressReporter): CheckOutcome =>
     isEventFile ? checkEventLines(lines, reporter) : checkHistoryLines({ name, wrongKind }, lines, options, reporter);
   const outcome = await withProgress('check', options.progress, work, { unit: 'lines' });
@@ -83,29 +78,12 @@ function checkEventLines(input: Iterable<string>, reporter: ProgressReporter): C
   let lineCount = 0;
   for (const text of input) {
     if (!checker.take(text)) break;
-    rejectOldEngine(checker);
     reporter.report(++lineCount, null);
   }
-  const { lines: count, problems, undecided } = checker.finish();
-  const lines = [
-    ...problems.flatMap(({ event, rule, says, precondition }) => [
-      `event ${event} ${rule}: ${says}`,
-      ...(SELF_EXPLANATORY_RULES.includes(rule) || !(rule in EVENT_LOG_RULES) ? [] : [`  Violated rule: ${EVENT_LOG_RULES[rule]}`]),
-      ...(precondition === undefined ? [] : [`  Violated precondition ${precondition.name}: ${precondition.description}`]),
-    ]),
-    ...undecided.map(({ key, cause }) => `Linearizability is undecided for ${key}: ${UNDECIDED_CAUSES[cause]}.`),
-    ...(problems.length > 0 ? [] : [`${count} lines; every ${undecided.length > 0 ? 'other ' : ''}rule holds.`]),
-  ];
-  if (problems.length > 0) return { code: EXIT_CODES.problemFound, lines };
-  return { code: undecided.length > 0 ? EXIT_CODES.undecided : EXIT_CODES.success, lines };
-}
-
-/** The specification describes only the current engine, so its verdict on another engine's events could be wrong. */
-function rejectOldEngine({ engine }: EventLogChecker): void {
-  if (engine === undefined || !isOldEngine(engine)) return;
-  throw new UserFacingError(
-    `The file has events of engine ${engine}, but check supports only engine ${ENGINE_VERSION}. Convert the trace with \`synod move\`, and export its events again.`,
-  );
+  const result = checker.finish();
+  const lines = describeEventLogResult(result);
+  if (result.problems.length > 0) return { code: EXIT_CODES.problemFound, lines };
+  return { code: result.undecided.length > 0 ? EXIT_CODES.undecided : EXIT_CODES.success, lines };
 }
 
 /** Counts the lines that start an operation, which is much quicker than parsing them. A pipe cannot be read twice. */

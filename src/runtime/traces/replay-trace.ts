@@ -47,9 +47,19 @@ export function* writeRunExport(source: TraceOperationInput, { format, to = Infi
   const known = findExportFormat(format);
   if (known === undefined) throw new UserFacingError(`${source.name} cannot be exported: the format ${format} is unknown.`);
   const { course } = openTraceOrScenario(source);
-  if ((known.id === 'history' || known.id === 'edn') && startsWithCommands(course.header))
+  const isHistory = known.id === 'history' || known.id === 'edn';
+  if (isHistory && startsWithCommands(course.header))
     throw new UserFacingError(
       'This run starts from logs with earlier commands, which a client history cannot show. Export the event log instead (--format events).',
     );
-  yield* wrapAssertionFailures(exportFlattenedRun({ ...course, events: Math.min(course.events, to) }, known.id, options));
+  let isEmpty = true;
+  for (const chunk of wrapAssertionFailures(exportFlattenedRun({ ...course, events: Math.min(course.events, to) }, known.id, options))) {
+    isEmpty &&= chunk.text === '';
+    yield chunk;
+  }
+  // A checker cannot tell an empty history from the output of a failed command.
+  if (isHistory && isEmpty)
+    throw new UserFacingError(
+      'This run has no client requests, so its client history is empty. Export the event log instead (--format events).',
+    );
 }

@@ -9,6 +9,7 @@ import type {
   EventLogLine,
 } from '../../../addons/verification/model/specification/event-file.ts';
 import type { RaftEventHeader, RaftEventLine } from '../../../addons/verification/model/specification/raft-event-file.ts';
+import type { ShownFacts } from '../../../addons/verification/model/specification/shown-facts.ts';
 
 type Line = EventLogLine | RaftEventLine;
 type LineOfKind<K extends Line['kind']> = Extract<Line, { readonly kind: K }>;
@@ -41,14 +42,16 @@ export class AppliedLogChecker {
   /** The protocol's word for a position in the log. */
   private readonly position: string;
   /** Whether the run starts from disks with earlier records, whose entries a node may recover without an `apply` line. */
-  private readonly startsFromDisks: boolean;
+  readonly startsFromDisks: boolean;
   /** The highest slot on the initial disks, or 0. */
   private readonly lastInitialSlot: number;
   /** If the run starts from disks, the first application of each command, by session and sequence number. */
   private readonly firstApplications = new Map<string, AppliedCommand>();
   private readonly findings: Findings;
+  private readonly showsApplying: boolean;
 
-  constructor(header: EventLogHeader | RaftEventHeader, findings: Findings) {
+  constructor(header: EventLogHeader | RaftEventHeader, findings: Findings, shown: ShownFacts) {
+    this.showsApplying = shown.has('apply');
     this.findings = findings;
     this.witnesses = ('witnesses' in header ? header.witnesses : undefined) ?? [];
     this.isRaft = header.protocol === 'raft';
@@ -63,9 +66,9 @@ export class AppliedLogChecker {
     if (line.kind === 'apply') this.apply(line);
     else if (line.kind === 'restart') this.nextSlots.set(line.node, line.checkpoint + 1);
     else if (line.kind === 'install') this.nextSlots.set(line.node, line.index + 1);
-    else if (line.kind === 'checkpoint') this.checkCheckpoint(line);
+    else if (line.kind === 'checkpoint' && this.showsApplying) this.checkCheckpoint(line);
     else if (line.kind === 'configuration') this.checkConfiguration(line);
-    else if (line.kind === 'send') this.checkReply(line);
+    else if (line.kind === 'send' && this.showsApplying) this.checkReply(line);
     if (line.kind === 'install' || line.kind === 'checkpoint') this.checkDigest(line, line.index, line.digest);
   }
 

@@ -1,5 +1,7 @@
 // Safety checker for event logs (docs/reference/event-lines.md). It shares no code with the engine, so tests can use it as an independent
 // oracle. Also backs `synod check`.
+import { hasOldBehavior } from '../../../consensus/old-behavior.ts';
+import { isOldEngine } from '../../../core/sim/engines.ts';
 import { AppliedLogChecker } from './applied-checker.ts';
 import { Findings, type NumberedLine, type RuleViolation } from '../../../addons/verification/model/specification/findings.ts';
 import { PaxosValidator } from '../../../addons/verification/model/specification/paxos-validator.ts';
@@ -20,6 +22,9 @@ import {
   type RaftEventHeader,
   type RaftEventLine,
 } from '../../../addons/verification/model/specification/raft-event-file.ts';
+import { factsOf, showsDurability, type Fact, type ShownFacts } from '../../../addons/verification/model/specification/shown-facts.ts';
+import { findVolatileAppends, findVolatileVotes } from '../../../addons/verification/model/specification/volatile-lines.ts';
+import { findUncheckedRules, PAXOS_CHECKS, RAFT_CHECKS, type RuleCheck } from './rule-coverage.ts';
 
 /** A one-sentence description of each safety rule, by rule name. A precondition that has no rule here is reported under its own name. */
 export const EVENT_LOG_RULES: Readonly<Record<string, string>> = {
@@ -54,20 +59,22 @@ export interface EventLogCheckResult {
   readonly problems: readonly RuleViolation[];
   /** Keys without a verdict on their linearizability. */
   readonly undecided: readonly UndecidedKey[];
+  /** The rules that need something that the file lacks. Empty after a malformed line. */
+  readonly unchecked: readonly RuleCheck[];
+  /** The kind of line that has counted as durable for lack of disk lines, if any. */
+  readonly assumesDurable: 'vote' | 'append' | null;
 }
 
-/** Checks an event log one line at a time. Use one instance per run. */
+type Limits = Omit<EventLogCheckResult, 'lines' | 'problems'>;
+const NO_LIMITS: Limits = { undecided: [], unchecked: [], assumesDurable: null };
+const ALL_FACTS: ShownFacts = { has: () => true };
+
+/** Checks an event log one line at a time. Use one instance per run. For an earlier engine, `loadOldRuns` must have finished. */
 export class EventLogChecker {
   private readonly findings = new Findings();
-  private rules: FileRules | null = null;
-  private lastEvent = 0;
+  private file: FileChecker<EventLogLine> | FileChecker<RaftEventLine> | null = null;
   private count = 0;
   private lineNumber = 0;
-
-  /** The engine version in the header. It is undefined before the header, and for another system. */
-  get engine(): number | undefined {
-    return this.rules?.engine;
-  }
 
   /** Checks one line. Returns false after a malformed line, which ends the check. */
   take(text: string): boolean {
@@ -77,38 +84,105 @@ export class EventLogChecker {
     this.count++;
     const json: unknown = parseJsonOrUndefined(text);
     if (json === undefined) return this.stop('it is not valid JSON; expected one whole JSON object on each line');
-    if (this.rules === null) {
-      const rules = isTraceHeader(json) ? TRACE_FILE_ERROR : makeRules(json, this.findings);
-      if (typeof rules === 'string') return this.stop(rules);
-      this.rules = rules;
+    if (this.file === null) {
+      const file = isTraceHeader(json) ? TRACE_FILE_ERROR : makeFileChecker(json, this.findings);
+      if (typeof file === 'string') return this.stop(file);
+      this.file = file;
       return true;
     }
-    const line = this.rules.parse(json);
-    if (typeof line === 'string') return this.stop(line);
-    if (line.event <= this.lastEvent) return this.stop(`event is ${line.event}; expected a number above ${this.lastEvent}`);
-    this.lastEvent = line.event;
-    this.rules.check(line);
-    return true;
+    const error = this.file.take(json);
+    return error === null || this.stop(error);
   }
 
   private stop(reason: string): false {
-    this.findings.report('format', { event: this.lastEvent }, `Line ${this.lineNumber}: ${reason}.`);
+    this.findings.report('format', { event: this.file?.lastEvent ?? 0 }, `Line ${this.lineNumber}: ${reason}.`);
     return false;
   }
 
   /** Call after the last line. */
   finish(): EventLogCheckResult {
     if (this.count === 0) this.findings.report('format', { event: 0 }, 'The file is empty.');
-    const undecided = this.rules?.clients.finish(this.rules.applied) ?? [];
-    return { lines: this.count, problems: [...this.findings.byRule.values()].sort((a, b) => a.event - b.event), undecided };
+    const limits = this.file?.finish() ?? NO_LIMITS;
+    const { byRule } = this.findings;
+    const unchecked = byRule.has('format') ? [] : limits.unchecked.filter(({ rule }) => !byRule.has(rule));
+    const order = (a: RuleViolation, b: RuleViolation): number => a.event - b.event || +(a.rule === 'format') - +(b.rule === 'format');
+    return { ...limits, unchecked, lines: this.count, problems: [...byRule.values()].sort(order) };
+  }
+}
+
+/** Checks the lines after the header. How a line is judged depends on the kinds of lines in the whole file, so the first lines wait. */
+class FileChecker<Line extends EventLogLine | RaftEventLine> {
+  lastEvent = 0;
+  private readonly header: EventLogHeader | RaftEventHeader;
+  private readonly protocol: ProtocolRules<Line>;
+  private readonly findings: Findings;
+  private readonly facts = new Set<Fact>();
+  private isConsecutive = true;
+  private waiting: Line[] = [];
+  /** Null until the lines have shown every decisive fact, or have ended. */
+  private checkers: (SharedCheckers & { readonly check: (line: Line) => void }) | null = null;
+
+  constructor(header: EventLogHeader | RaftEventHeader, protocol: ProtocolRules<Line>, findings: Findings) {
+    this.header = header;
+    this.protocol = protocol;
+    this.findings = findings;
+  }
+
+  /** Returns an error message for a malformed line. */
+  take(json: unknown): string | null {
+    const line = this.protocol.parse(json);
+    if (typeof line === 'string') return line;
+    if (line.event <= this.lastEvent) return `event is ${line.event}; expected a number above ${this.lastEvent}`;
+    this.isConsecutive &&= line.event === this.lastEvent + 1;
+    this.lastEvent = line.event;
+    for (const fact of factsOf(line)) this.facts.add(fact);
+    if (this.checkers !== null) this.checkers.check(line);
+    else {
+      this.waiting.push(line);
+      if (this.protocol.decisiveFacts.every((fact) => this.facts.has(fact))) this.start(this.facts);
+    }
+    return null;
+  }
+
+  finish(): Limits {
+    const { header, facts } = this;
+    const { storedKind, checks } = this.protocol;
+    // Synod omits no line, so in its unfiltered export an absent kind has not happened.
+    const isUnfiltered = header.configuration?.engine !== undefined && this.isConsecutive && (facts.has('write') || !facts.has(storedKind));
+    const shown = isUnfiltered ? ALL_FACTS : facts;
+    const { applied, clients } = this.checkers ?? this.start(shown);
+    return {
+      undecided: clients.finish(applied),
+      unchecked: findUncheckedRules(checks, shown, {
+        'alpha in the header': header.configuration !== undefined,
+        'empty initial disks': !applied.startsFromDisks,
+      }),
+      assumesDurable: facts.has(storedKind) && !showsDurability(shown, storedKind) ? storedKind : null,
+    };
+  }
+
+  private start(shown: ShownFacts): SharedCheckers {
+    const { header, findings, waiting } = this;
+    const shared = { applied: new AppliedLogChecker(header, findings, shown), clients: new LinearizabilityChecker(findings) };
+    const check = this.protocol.makeCheck(shared, shown, waiting);
+    this.checkers = { ...shared, check };
+    this.waiting = [];
+    for (const line of waiting) check(line);
+    return shared;
   }
 }
 
 /** The rules of the protocol that the header names. */
-interface ProtocolRules<Line extends NumberedLine = NumberedLine> {
+interface ProtocolRules<Line> {
+  /** The kind of line whose content a node must store. */
+  readonly storedKind: 'vote' | 'append';
+  /** The facts whose absence from a file changes how its other lines are judged. */
+  readonly decisiveFacts: readonly Fact[];
+  readonly checks: readonly RuleCheck[];
   /** Returns the parsed line, or an error message. */
   parse(json: unknown): Line | string;
-  check(line: Line): void;
+  /** `lines` are all lines of the file, unless it shows every decisive fact. */
+  makeCheck(shared: SharedCheckers, shown: ShownFacts, lines: readonly Line[]): (line: Line) => void;
 }
 
 const hasField = <Name extends string>(json: unknown, name: Name): json is Readonly<Record<Name, unknown>> =>
@@ -120,50 +194,62 @@ interface SharedCheckers {
   readonly clients: LinearizabilityChecker;
 }
 
-type FileRules = ProtocolRules & SharedCheckers & { readonly engine: number | undefined };
-
-function makeRules(json: unknown, findings: Findings): FileRules | string {
-  const isRaft = hasField(json, 'protocol') && json.protocol === 'raft';
-  const header = isRaft ? parseRaftEventHeader(json) : parseEventLogHeader(json);
-  if (typeof header === 'string') return header;
-  const shared = { applied: new AppliedLogChecker(header, findings), clients: new LinearizabilityChecker(findings) };
-  const own = isRaft
-    ? makeRaftRules(header as RaftEventHeader, findings, shared)
-    : makePaxosRules(header as EventLogHeader, findings, shared);
-  return { ...shared, ...own, engine: header.configuration?.engine };
+function makeFileChecker(json: unknown, findings: Findings): FileChecker<EventLogLine> | FileChecker<RaftEventLine> | string {
+  if (hasField(json, 'protocol') && json.protocol === 'raft') {
+    const header = parseRaftEventHeader(json);
+    return typeof header === 'string' ? header : new FileChecker(header, makeRaftRules(header, findings), findings);
+  }
+  const header = parseEventLogHeader(json);
+  return typeof header === 'string' ? header : new FileChecker(header, makePaxosRules(header, findings), findings);
 }
 
-function makePaxosRules(header: EventLogHeader, findings: Findings, { applied, clients }: SharedCheckers): ProtocolRules<EventLogLine> {
-  const validator = new PaxosValidator(header, findings);
-  const disks = new DurabilityChecker(header, findings);
+function makePaxosRules(header: EventLogHeader, findings: Findings): ProtocolRules<EventLogLine> {
+  const engine = header.configuration?.engine;
   return {
+    storedKind: 'vote',
+    decisiveFacts: ['write vote', 'sync', 'send Promise', 'deliver', 'apply'],
+    checks: PAXOS_CHECKS,
     parse(json) {
       const line = parseEventLogLine(json);
       return typeof line === 'string' && hasField(json, 'term') ? `${line}. For Raft, add "protocol":"raft" to the header` : line;
     },
-    check(line) {
-      if (line.kind === 'crash') checkLostRecords(line, validator);
-      disks.take(line, validator.take(line));
-      applied.take(line);
-      clients.take(line);
+    makeCheck({ applied, clients }, shown, lines) {
+      const validator = new PaxosValidator(header, findings, {
+        shown,
+        volatileVotes: showsDurability(shown, 'vote') ? null : findVolatileVotes(lines),
+        allowsEarlyChanges: engine === undefined || isOldEngine(engine),
+        votesNameConfiguration: engine !== undefined && hasOldBehavior({ engine }, 'votes-name-configuration'),
+      });
+      const disks = new DurabilityChecker(header, findings, shown);
+      return (line) => {
+        if (line.kind === 'crash') checkLostRecords(line, validator);
+        disks.take(line, validator.take(line));
+        applied.take(line);
+        clients.take(line);
+      };
     },
   };
 }
 
-function makeRaftRules(header: RaftEventHeader, findings: Findings, { applied, clients }: SharedCheckers): ProtocolRules<RaftEventLine> {
-  const validator = new RaftValidator(header, findings, false);
-  const disks = new RaftDurabilityChecker(header, validator);
-  const properties = new RaftPropertyChecker(validator);
+function makeRaftRules(header: RaftEventHeader, findings: Findings): ProtocolRules<RaftEventLine> {
   return {
+    storedKind: 'append',
+    decisiveFacts: ['write append', 'sync', 'apply'],
+    checks: RAFT_CHECKS,
     parse: parseRaftEventLine,
-    check(line) {
-      if (line.kind === 'crash') checkLostRecords(line, validator);
-      properties.before(line);
-      disks.take(line, validator.take(line));
-      properties.after(line);
-      applied.take(line);
-      if (line.kind === 'invoke' || line.kind === 'reply') clients.take(line);
-      if (line.kind === 'send' && line.message.type === 'Reply') clients.take({ ...line, message: line.message });
+    makeCheck({ applied, clients }, shown, lines) {
+      const validator = new RaftValidator(header, findings, false, showsDurability(shown, 'append') ? null : findVolatileAppends(lines));
+      const disks = new RaftDurabilityChecker(header, validator);
+      const properties = new RaftPropertyChecker(validator);
+      return (line) => {
+        if (line.kind === 'crash') checkLostRecords(line, validator);
+        properties.before(line);
+        disks.take(line, validator.take(line));
+        properties.after(line);
+        applied.take(line);
+        if (line.kind === 'invoke' || line.kind === 'reply') clients.take(line);
+        if (line.kind === 'send' && line.message.type === 'Reply') clients.take({ ...line, message: line.message });
+      };
     },
   };
 }
@@ -182,6 +268,13 @@ function parseJsonOrUndefined(text: string): unknown {
   } catch {
     return undefined;
   }
+}
+
+/** Whether the line is a header that names an earlier engine. */
+export function namesOldEngine(text: string): boolean {
+  const json = parseJsonOrUndefined(text);
+  const engine = hasField(json, 'configuration') && hasField(json.configuration, 'engine') ? json.configuration.engine : undefined;
+  return typeof engine === 'number' && isOldEngine(engine);
 }
 
 const isTraceHeader = (json: unknown): boolean => hasField(json, 'format') && json.format === 'synod-trace';

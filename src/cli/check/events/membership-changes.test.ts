@@ -1,7 +1,6 @@
-// Another system may let a membership change take effect in the next slot. In Synod's own runs, a change takes effect after α slots.
+// Another system or an earlier engine may let a membership change take effect in the next slot. The current engine waits α slots.
 import { expect, it } from 'vitest';
 import { ENGINE_VERSION } from '../../../core/sim/engines.ts';
-import { runCli } from '../../testing.ts';
 import { checkEventLog } from './testing.ts';
 
 const OTHER_SYSTEM = { format: 'synod-events', version: 1, nodes: ['a', 'b', 'c', 'd', 'e'], members: ['a', 'b', 'c'] };
@@ -61,11 +60,11 @@ it.each<readonly [string, facts: readonly object[], inOtherSystem: readonly stri
     ['highest-vote'],
   ],
 ])('judges a run in which %s', (_, facts, inOtherSystem, inSynod) => {
-  expect([OTHER_SYSTEM, headerOf(ENGINE_VERSION)].map((header) => preconditionsOf(header, facts))).toEqual([inOtherSystem, inSynod]);
+  const headers = [OTHER_SYSTEM, headerOf(4), headerOf(ENGINE_VERSION)];
+  expect(headers.map((header) => preconditionsOf(header, facts))).toEqual([inOtherSystem, inOtherSystem, inSynod]);
 });
 
-it.each([{}, { protocol: 'raft' }])('gives no verdict on the events of an earlier engine (%j)', async (protocol) => {
-  const check = (engine: number) => runCli(['check', '-'], toLines({ ...headerOf(engine), ...protocol }, []).join('\n'));
-  expect(await check(5)).toEqual({ code: 3, out: '', err: expect.stringMatching(/events of engine 5.*`synod move`/) });
-  expect(await check(ENGINE_VERSION)).toMatchObject({ code: 0 });
+it('keeps a void proposal void in engine 5, whose votes name their configuration', () => {
+  const facts = [...votes(['a'], 2, X), ...CHOSEN_CHANGE, ...votes(['d', 'e'], 2, X), chosen(X)];
+  expect([4, 5].map((engine) => preconditionsOf(headerOf(engine), facts))).toEqual([[], ['vote-quorum']]);
 });

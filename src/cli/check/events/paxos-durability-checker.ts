@@ -8,6 +8,7 @@ import type {
   EventLogLine,
   EventLogLineOfKind,
 } from '../../../addons/verification/model/specification/event-file.ts';
+import type { ShownFacts } from '../../../addons/verification/model/specification/shown-facts.ts';
 import { initialRows } from '../../../addons/verification/model/specification/sync-tracker.ts';
 
 interface Disk {
@@ -23,8 +24,10 @@ const emptyDisk = (): Disk => ({ promised: 'none', votes: new Set(), checkpoint:
 export class DurabilityChecker {
   private readonly disks = new Map<string, Disk>();
   private readonly findings: Findings;
+  private readonly showsWrites: boolean;
 
-  constructor(header: EventLogHeader, findings: Findings) {
+  constructor(header: EventLogHeader, findings: Findings, shown: ShownFacts) {
+    this.showsWrites = shown.has('write');
     this.findings = findings;
     for (const { node, record } of initialRows(header)) this.onDurable(node, record);
   }
@@ -35,7 +38,7 @@ export class DurabilityChecker {
     for (const record of durable) this.onDurable(node, record);
     if (line.kind === 'restart') this.restart(node, line);
     else if (line.kind === 'send') this.send(line);
-    else if (line.kind === 'truncate') this.truncate(node, line);
+    else if (line.kind === 'truncate' && this.showsWrites) this.truncate(node, line);
     else if (line.kind === 'fault' && line.what === 'disk-lost')
       this.disks.set(node, { ...emptyDisk(), highestSent: this.diskOf(node).highestSent });
   }
@@ -70,7 +73,7 @@ export class DurabilityChecker {
     disk.highestSent = higherBallot(disk.highestSent, m.ballot);
     const known = compareBallots(disk.promised, m.ballot) >= 0;
     const voted = m.type !== 'Accepted' || disk.votes.has(`${m.slot}@${m.ballot}`) || disk.checkpoint >= m.slot;
-    if (!known || !voted)
+    if (this.showsWrites && (!known || !voted))
       this.findings.report('sent-before-sync', line, `${from} sends ${m.type} in ${m.ballot} before its record is synced.`);
   }
 

@@ -176,7 +176,11 @@ describe('event lines from another Raft implementation', () => {
       [append('a', 1, 1), append('a', 2, 3), append('b', 1, 2), append('b', 2, 3)],
     ],
     ['log-matching', 'a appends index 3, but its log ends at index 1.', [append('a', 1, 1), append('a', 3, 1)]],
-    ['leader-completeness', 'c, the leader of term 2, lacks index 1 (term 1), which a committed in term 1.', [...committed, lead('c', 2)]],
+    [
+      'leader-completeness',
+      'c, the leader of term 2, lacks index 1 (term 1), which a majority committed in term 1.',
+      [...committed, lead('c', 2)],
+    ],
     ['leader-completeness', 'c, the leader of term 2, lacks index 1 (term 1), which a committed in term 1.', [lead('c', 2), ...committed]],
     [
       'leader-completeness',
@@ -192,7 +196,7 @@ describe('event lines from another Raft implementation', () => {
     ['state-machine-safety', 'c commits index 1, but its log ends at index 0.', [...committed, commit('c', 1, 1)]],
     [
       'state-machine-safety',
-      'At index 1, c commits an entry of term 2, but a committed an entry of term 1.',
+      'At index 1, c commits an entry of term 2, but a majority committed an entry of term 1.',
       [...committed, append('c', 1, 2), commit('c', 1, 2)],
     ],
     ['order', 'a applies index 2; expected 1.', [apply('a', 2, 7)]],

@@ -1,6 +1,6 @@
 // Translates the event lines of a Multi-Paxos run to actions of the voting rules, and reports the illegal ones. A promise or a vote is
 // checked when the node makes it. It counts only once it cannot be lost: a promise when it is sent, and a vote when it is durable.
-// A file may omit kinds of lines, so a precondition applies only if the lines show what it needs.
+// A file may omit kinds of lines, so a precondition applies only if the file shows what it needs.
 import { compareBallots, higherBallot, type Ballot } from './ballots.ts';
 import type { EventLogEntry, EventLogHeader, EventLogLine, EventLogLineOfKind, Message } from './event-file.ts';
 import type { Findings, NumberedLine } from './findings.ts';
@@ -15,6 +15,8 @@ import {
   type Proposal,
   type Vote,
 } from './paxos-voting.ts';
+import type { ShownFacts } from './shown-facts.ts';
+import { appendImmutably } from './slot-maps.ts';
 import { StopTheWorldChanges } from './stop-the-world.ts';
 import { initialRows, SyncTracker } from './sync-tracker.ts';
 
@@ -33,6 +35,15 @@ const RULES: Partial<Record<VotingPrecondition, string>> = {
 const toEntry = (entry: EventLogEntry): Entry => ({ value: JSON.stringify(entry), ...(entry.type === 'configuration' && entry) });
 const toProposal = ({ ballot, slot, entry }: VoteFields): Proposal => ({ ballot, slot, entry: toEntry(entry) });
 
+export interface PaxosFileTraits {
+  readonly shown: ShownFacts;
+  /** Null if disk lines show when votes become durable. Otherwise every `vote` line is durable, except those with these event numbers. */
+  readonly volatileVotes: ReadonlySet<number> | null;
+  /** Whether a membership change may take effect less than α slots after its own. */
+  readonly allowsEarlyChanges: boolean;
+  readonly votesNameConfiguration: boolean;
+}
+
 export class PaxosValidator {
   readonly specification: PaxosVoting;
   readonly findings: Findings;
@@ -48,16 +59,19 @@ export class PaxosValidator {
   /** The last slot on the initial disks. The votes that chose the slots up to it may be gone. */
   private lastInitialSlot = 0;
   private readonly startsFromDisks: boolean;
+  private readonly file: PaxosFileTraits;
+  /** The votes that a restart may have lost, by slot. Such a vote counts once a later line relies on it. */
+  private readonly uncertainVotes = new Map<number, readonly Vote[]>();
 
-  constructor(header: EventLogHeader, findings: Findings) {
+  constructor(header: EventLogHeader, findings: Findings, file: PaxosFileTraits) {
+    this.file = file;
     const { members, quorums, configuration } = header;
     const alpha = configuration === undefined ? Infinity : Math.max(configuration.alpha, configuration.window);
     const specification = new PaxosVoting({ members, quorums, alpha });
     this.specification = specification;
     this.findings = findings;
     this.syncs = new SyncTracker(header);
-    const isOtherSystem = configuration?.engine === undefined;
-    this.changes = new StopTheWorldChanges(isOtherSystem);
+    this.changes = new StopTheWorldChanges(file.allowsEarlyChanges, file.votesNameConfiguration);
     this.startsFromDisks = header.disks?.some((rows) => rows.length > 1) ?? false;
     const votes: Vote[] = [];
     for (const { node, record } of initialRows(header)) {
@@ -79,7 +93,8 @@ export class PaxosValidator {
       return [];
     }
     const records = this.syncs.take(line);
-    for (const record of records) {
+    const durable = this.file.volatileVotes !== null && line.kind === 'write' && !this.file.shown.has('vote') ? [line.record] : records;
+    for (const record of durable) {
       if (record.type !== 'vote') continue;
       const vote = { node: line.node, ...toProposal(record) };
       if (!this.changes.isVoid(vote)) this.countVote(line, vote);
@@ -110,6 +125,9 @@ export class PaxosValidator {
         const vote = { node: line.node, ...toProposal(line) };
         this.raisePromise(line, { kind: 'vote', ...vote });
         if (specification.violations({ kind: 'vote', ...vote }).includes('proposed')) this.propose(line, vote, null);
+        if (this.file.volatileVotes === null || this.changes.isVoid(vote)) return;
+        if (this.file.volatileVotes.has(line.event)) appendImmutably(this.uncertainVotes, vote.slot, vote);
+        else this.countVote(line, vote);
         return;
       }
       case 'chosen':
@@ -129,6 +147,18 @@ export class PaxosValidator {
 
   private reject(line: NumberedLine, name: VotingPrecondition, message: string): void {
     this.findings.report(RULES[name] ?? name, line, message, { name, description: VOTING_PRECONDITIONS[name] });
+  }
+
+  private get showsVotes(): boolean {
+    return this.file.shown.has('vote') || this.file.shown.has('write vote');
+  }
+
+  private confirmVotes(line: NumberedLine, slot: number, isConfirmed: (vote: Vote) => boolean): void {
+    const uncertain = this.uncertainVotes.get(slot);
+    if (uncertain === undefined) return;
+    const remaining = uncertain.filter((vote) => !isConfirmed(vote));
+    this.uncertainVotes.set(slot, remaining);
+    for (const vote of uncertain) if (isConfirmed(vote) && !this.changes.isVoid(vote)) this.countVote(line, vote);
   }
 
   private get quorumName(): string {
@@ -156,13 +186,14 @@ export class PaxosValidator {
       firstSlot,
       votes: new Map(reported.map((v) => [v.slot, toProposal(v)])),
     };
+    for (const [slot, report] of action.votes) this.confirmVotes(line, slot, (vote) => vote.node === node && isSameProposal(vote, report));
     // The message waited for a sync, which may have covered later votes. These are in `ballot` or above, and the promise preceded them.
     const lastEarlierVote = (slot: number): Proposal | undefined =>
       highestOf(specification.votesIn(slot).filter((vote) => vote.node === node && compareBallots(vote.ballot, ballot) < 0));
     const isInOwnBallot = (slot: number): boolean =>
       specification.proposalsIn(slot).some((proposal) => proposal.ballot === ballot && isSameProposal(proposal, action.votes.get(slot)));
     const isWrong = (slot: number): boolean => !isInOwnBallot(slot) && !isSameProposal(action.votes.get(slot), lastEarlierVote(slot));
-    const slot = message.firstSlot === undefined ? undefined : specification.misreportedSlots(action).find(isWrong);
+    const slot = message.firstSlot === undefined || !this.showsVotes ? undefined : specification.misreportedSlots(action).find(isWrong);
     if (slot !== undefined) {
       const [said, actual] = [action.votes.get(slot), lastEarlierVote(slot)].map((vote) => (vote ? `a vote in ${vote.ballot}` : 'no vote'));
       const truth = said === actual ? 'a vote for another entry' : actual;
@@ -174,6 +205,7 @@ export class PaxosValidator {
 
   // Leading is no action, because only proposals affect safety. A leader without a quorum still violates the rule `quorum`.
   private lead(line: EventLogLineOfKind<'lead'>): void {
+    if (!this.file.shown.has('send Promise') || !this.file.shown.has('deliver')) return;
     const { specification } = this;
     const heard = this.heard.get(line.ballot) ?? [];
     const configurations = [specification.parameters, ...specification.configurations];
@@ -191,9 +223,11 @@ export class PaxosValidator {
     if (specification.proposalsIn(slot).some((other) => isSameProposal(other, proposal))) return;
     const action = { kind: 'propose', ...proposal, heard: this.findJustifyingPromises(proposal) } as const;
     const highest = highestOf(action.heard.map((node) => specification.reportedVote(ballot, node, slot)));
+    const { shown } = this.file;
     const showsPhase1 = this.led.has(ballot);
     const violated = specification.violations(action).filter((name) => {
       if (name === 'highest-vote') return showsPhase1 && !changes.mayDiscard(specification, highest!, ballot);
+      if (name === 'known-prefix') return showsPhase1 && (this.showsVotes || shown.has('chosen') || shown.has('apply'));
       return name === 'one-proposal' || showsPhase1;
     });
     if (changes.voidIfOutdated(proposal, leader, violated.length === 0)) return;
@@ -235,9 +269,11 @@ export class PaxosValidator {
   private learn(line: EventLogLineOfKind<'chosen' | 'apply'>): void {
     const { node, slot } = line;
     const entry = toEntry(line.entry);
-    if (this.specification.chosen.get(slot)?.value === entry.value) return;
-    const showsVotes = line.kind === 'chosen' && !this.startsFromDisks;
-    if (showsVotes && this.specification.violations({ kind: 'choose', slot, entry }).length > 0)
+    const isChosen = (): boolean => this.specification.chosen.get(slot)?.value === entry.value;
+    if (!isChosen()) this.confirmVotes(line, slot, (vote) => vote.entry.value === entry.value);
+    if (isChosen()) return;
+    const needsQuorum = line.kind === 'chosen' && this.showsVotes && !this.startsFromDisks;
+    if (needsQuorum && this.specification.violations({ kind: 'choose', slot, entry }).length > 0)
       this.reject(line, 'vote-quorum', `${node} treats slot ${slot} as chosen, but no ${this.quorumName} has synced votes for it.`);
     this.choose(line, slot, entry, `${node} has`);
   }

@@ -41,8 +41,11 @@ export class RaftValidator {
   private newestLeaderTerm = 0;
   /** Actions up to this index, and in earlier terms, are no longer checked. */
   private forgotten: EntryId = { index: 0, term: 0 };
+  /** Null if disk lines show when entries become durable. Otherwise every `append` line is durable, except those with these event numbers. */
+  private readonly volatileAppends: ReadonlySet<number> | null;
 
-  constructor(header: RaftEventHeader, findings: Findings, isComplete: boolean) {
+  constructor(header: RaftEventHeader, findings: Findings, isComplete: boolean, volatileAppends: ReadonlySet<number> | null = null) {
+    this.volatileAppends = volatileAppends;
     this.specification = new RaftSpecification(header.members);
     this.findings = findings;
     this.isSynod = header.configuration !== undefined;
@@ -71,7 +74,7 @@ export class RaftValidator {
   take(line: RaftEventLine): RaftDiskRecord[] {
     this.committedBySync = null;
     if (line.kind === 'lead') this.elect(line);
-    else if (line.kind === 'append') this.append(line);
+    else if (line.kind === 'append') this.takeAppend(line);
     else if (line.kind === 'commit' && this.showsAppends) this.commit(line);
     else if (line.kind === 'install') this.install(line);
     else if (line.kind === 'restart') this.restart(line);
@@ -137,6 +140,13 @@ export class RaftValidator {
     const action = { kind: 'elect', node, term } as const;
     this.check(line, action, { 'vote-majority': showsVotes && (() => `${node} leads term ${term} without votes from a majority.`) });
     this.specification.perform(action);
+  }
+
+  // Without disk lines, only the absence of a later term shows that the server stores the entry during the entry's own term.
+  private takeAppend(line: RaftEventLineOfKind<'append'>): void {
+    this.append(line);
+    const isOwnTerm = line.term === this.newestLeaderTerm && line.term === this.specification.termOf(line.node);
+    if (isOwnTerm && this.volatileAppends?.has(line.event) === false) this.acknowledge(line.node, line);
   }
 
   private append(line: NumberedLine & { readonly node: string } & Omit<AppendRecord, 'type'>): void {

@@ -1,6 +1,6 @@
-// Maps the stop-the-world changes of other systems to the voting rules of Multi-Paxos. Such a change takes effect less than α slots after
-// its own, so a leader that does not know of it may propose to members that never govern the slot. That proposal is void: it and its
-// votes are no actions, and cannot choose an entry.
+// Maps the stop-the-world changes of other systems and earlier engines to the voting rules of Multi-Paxos. Such a change takes effect less
+// than α slots after its own, so a leader that does not know of it may propose to members that never govern the slot. That proposal is
+// void: it and its votes are no actions, and cannot choose an entry.
 import { compareBallots, type Ballot } from './ballots.ts';
 import type { EventLogLine } from './event-file.ts';
 import type { Entry, PaxosVoting, Proposal } from './paxos-voting.ts';
@@ -9,15 +9,18 @@ import type { Entry, PaxosVoting, Proposal } from './paxos-voting.ts';
 const delayOf = (entry: Entry): number => ('after' in entry ? Number(entry.after) : Infinity);
 
 export class StopTheWorldChanges {
-  /** False for Synod's own runs, in which every change takes effect after α slots. */
+  /** False for runs of the current engine, in which every change takes effect after α slots. */
   readonly areAllowed: boolean;
+  /** Set if a vote names the configuration of its proposal, and counts under no other. */
+  private readonly votesNameConfiguration: boolean;
   /** The ballots of the void proposals, by slot. */
   private readonly voidBallots = new Map<number, readonly Ballot[]>();
   private chosen: readonly { readonly slot: number; readonly from: number }[] = [];
   /** The slot up to which each node has applied the configurations. */
   private readonly known = new Map<string, number>();
 
-  constructor(areAllowed: boolean) {
+  constructor(areAllowed: boolean, votesNameConfiguration: boolean) {
+    this.votesNameConfiguration = votesNameConfiguration;
     this.areAllowed = areAllowed;
   }
 
@@ -31,11 +34,11 @@ export class StopTheWorldChanges {
     return this.voidBallots.get(slot)?.includes(ballot) ?? false;
   }
 
-  /** Returns true if the proposal is void. It counts as soon as it is legal for the new members. */
+  /** Returns true if the proposal is void. Without configurations in votes, it counts as soon as it is legal for the new members. */
   voidIfOutdated(proposal: Proposal, leader: string | null, isLegal: boolean): boolean {
     const known = leader === null ? Infinity : (this.known.get(leader) ?? 0);
     const isOutdated = this.isVoid(proposal) || this.chosen.some(({ slot, from }) => known < slot && from <= proposal.slot);
-    if (isOutdated) this.setVoid(proposal, !isLegal);
+    if (isOutdated) this.setVoid(proposal, this.votesNameConfiguration || !isLegal);
     return this.isVoid(proposal);
   }
 
