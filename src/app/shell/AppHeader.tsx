@@ -9,7 +9,7 @@ import { GUIDED_SCENARIO } from '../../core/scenario/first-visit-scenarios.ts';
 import { violatedInvariantName } from '../../core/view/labels.ts';
 import { CommandMenu, PhoneMenu, TaskMenu } from './CommandMenu.tsx';
 import { useIsHiddenByQuestion } from '../../ui/state/lecture/open-question.ts';
-import { isViolationAhead } from '../../core/view/board/board-frame.ts';
+import { useShownViolation } from '../../ui/state/engine/shown-violation.ts';
 import { useOpeningLink } from '../opening-link.ts';
 import './header.css';
 import { NoticeBoundary } from '../../ui/kit/Boundaries.tsx';
@@ -124,12 +124,12 @@ function ProtocolMenu() {
 /** Appears when an invariant is violated, or when a lesson says to look at the checks. */
 function InvariantStatus() {
   const count = useRunState((s) => s.frame?.checks.length ?? 0);
-  const violated = useRunState((s) => (isViolationAhead(s.frame) ? '' : violatedInvariantName(s.frame)));
+  const violated = useRunState((s) => violatedInvariantName(s.frame));
   const isHighlighted = useUiState((c) => c.lessonHighlight?.panel === 'checks');
   const isHidden = useIsHiddenByQuestion('checks');
-  const isViolated = violated !== '';
+  const isViolated = useShownViolation() !== null;
   if (isHidden || !(isViolated || (isHighlighted && count > 0))) return null;
-  const text = isViolated ? 'Invariant violated' : `${count} invariants hold`;
+  const text = isViolated ? 'Invariant violated' : `${count} invariants${violated === '' ? ' hold' : ''}`;
   return (
     <div className="shell-checks" data-part="checks">
       <Chip

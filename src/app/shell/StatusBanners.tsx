@@ -11,7 +11,7 @@ import { formatEventNumber } from '../../base/index.ts';
 import { isBrokenOnPurpose } from '../../core/sim/config/unsafe-config.ts';
 import { Banner } from './Banner.tsx';
 import { useIsHiddenByQuestion } from '../../ui/state/lecture/open-question.ts';
-import { isViolationAhead } from '../../core/view/board/board-frame.ts';
+import { useShownViolation } from '../../ui/state/engine/shown-violation.ts';
 import { goToViolation } from '../../ui/state/playback/step-playback.ts';
 import { useBannerPlace } from './banner-place.ts';
 import { isElectionTimeoutTooShort } from '../../core/sim/config/election-time.ts';
@@ -52,7 +52,7 @@ export function StatusRow({ place }: { readonly place: 'row' | 'header' }) {
 
 function ViolationBanner() {
   const guided = useUiState((c) => c.view === 'guided' || c.embed);
-  const violation = useRunState((s) => (isViolationAhead(s.frame) ? null : (s.frame?.violation ?? null)));
+  const violation = useShownViolation();
   const event = useRunState((s) => s.frame?.event ?? 0);
   const continued = useRunState((s) => s.frame?.wentOn === true);
   const stopped = useRunState((s) => s.live && !s.run?.readOnly && !isOldRun(s) && !continued);

@@ -30,6 +30,8 @@ export interface BoardScene {
   readonly step: Step | null;
   /** Items that a lesson or the user points at, instead of the step's. */
   readonly highlight?: BoardHighlight | null;
+  /** The violation to mark in the log. By default, the frame's is marked from its own step on. */
+  readonly violation?: Frame['violation'];
   /** Set in All panels and What if, which have no steps. */
   readonly traffic?: BoardTraffic | undefined;
   /** The hovered, focused or selected message, which gets a label if it has none. */

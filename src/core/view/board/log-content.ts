@@ -53,10 +53,14 @@ export interface SlotMark {
 }
 
 /** Returns the marks of `slots`: first the conflicts and a violation, then the membership changes. All would answer a question. */
-export function findSlotMarks(scene: Pick<BoardScene, 'frame' | 'step' | 'hidden'>, slots: readonly Slot[], log: LogViewModel): SlotMark[] {
+export function findSlotMarks(
+  scene: Pick<BoardScene, 'frame' | 'step' | 'hidden' | 'violation'>,
+  slots: readonly Slot[],
+  log: LogViewModel,
+): SlotMark[] {
   if (hides(scene, 'chosen')) return [];
   const t = termsOf(scene.frame.config);
-  const violation = isViolationAhead(scene.frame) ? null : scene.frame.violation;
+  const { violation = isViolationAhead(scene.frame) ? null : scene.frame.violation } = scene;
   const conflicts = slots.flatMap((slot): SlotMark[] => {
     if (violation?.slot === slot) return [{ kind: 'conflict', slot, text: violation.says }];
     const cells = [null, ...log.rows.map(({ node }) => node)].map((node) => cellAt(log, node, slot));

@@ -92,6 +92,14 @@ describe('moving by steps', () => {
     expect([page.frame.frame.event, isViolationAhead(page.frame.frame)]).toEqual([event, true]);
   });
 
+  it('shows the violation after a seek to its event', async () => {
+    const text = 'cluster 3 exact break=reply-early\ntimeout n2\nrun until leader n2\ncommand k=7 to n2\nrun 100ms';
+    const page = await openBoard({ ...findBuiltInScenario('failover')!, text });
+    const { event } = page.frame.frame;
+    for (const to of [0, event]) await page.request('seek', { event: to });
+    expect([page.frame.frame.board!.step!.kind, isViolationAhead(page.frame.frame)]).toEqual(['violation', false]);
+  });
+
   it('stops at the start', async () => {
     const page = await openBoard();
     await page.request('seek', { event: 0 });

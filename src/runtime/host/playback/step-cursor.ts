@@ -3,6 +3,7 @@ import { currentNotation, printNotation, type EventNumber } from '../../../base/
 import { type Branch, storedEndOf } from '../../../core/history/branch.ts';
 import { findKeyframeState } from '../../../core/history/keyframes.ts';
 import type { Moment } from '../../../core/history/moment.ts';
+import { showsPlainState } from '../../../core/history/step-position.ts';
 import { tryToAdvance } from '../../../core/steps/block-scan.ts';
 import type { Timeline } from '../../../core/history/timeline.ts';
 import { StepIndex, type StepSource, type StepDetail } from '../../../core/steps/step-index.ts';
@@ -74,11 +75,16 @@ export class StepCursor {
     this.timeline = timeline;
   }
 
-  /** The displayed position. After a seek, that is the event's first whole step. */
+  /** The displayed position. After a seek, that is the event's first whole step, or its violation. */
   get position(): StepPosition {
-    const { event } = this.timeline.shown;
+    const { event, violation } = this.timeline.shown;
     if (this.selected?.event === event) return this.selected;
-    return this.entered?.event === event ? this.firstPositionOf(event, this.entered.detail) : { event, index: 0 };
+    if (this.entered?.event === event) return this.firstPositionOf(event, this.entered.detail);
+    // A seek also reaches a lecture's stop at the first step, whose question the violation could answer.
+    const showsViolation =
+      violation?.event === event - 1 &&
+      !this.listBookmarks(this.timeline.current).some((stop) => stop.event === event && showsPlainState(stop));
+    return { event, index: showsViolation ? LAST_STEP_INDEX : 0 };
   }
 
   /** The position that a move has selected, or null if the displayed event was reached in another way. */

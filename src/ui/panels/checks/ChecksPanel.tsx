@@ -2,7 +2,6 @@
 import { Check, CircleDashed, OctagonAlert } from 'lucide-react';
 import { formatAddress, formatEventNumber, formatInteger, pluralize } from '../../../base/index.ts';
 import type { Violation } from '../../../core/sim/types.ts';
-import { isViolationAhead } from '../../../core/view/board/board-frame.ts';
 import type { InvariantCheckViewModel } from '../../../core/view/frame.ts';
 import { violatedInvariantName } from '../../../core/view/labels.ts';
 import { Button } from '../../kit/Button.tsx';
@@ -12,6 +11,7 @@ import { closeDrawerOnPhone } from '../../kit/layout-mode.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { selectItem } from '../../state/controls/actions.ts';
 import { useRunState, isOldRun } from '../../state/engine/run-state.ts';
+import { useShownViolation } from '../../state/engine/shown-violation.ts';
 import { goToViolation } from '../../state/playback/step-playback.ts';
 import { HistoryCheck } from './HistoryCheck.tsx';
 import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
@@ -22,6 +22,7 @@ import './checks.css';
 export function ChecksPanel() {
   const frame = useRunState((s) => s.frame);
   const isOld = useRunState(isOldRun);
+  const violation = useShownViolation();
   if (frame === null || frame.checks.length === 0)
     return (
       <EmptyState
@@ -31,13 +32,16 @@ export function ChecksPanel() {
       />
     );
   const { checks } = frame;
-  const violation = isViolationAhead(frame) ? null : frame.violation;
+  const verdict = frame.violation === null ? 'hold' : 'held before this event';
   const tried = checks.reduce((sum, c) => sum + c.tried, 0);
   return (
     <HiddenByQuestion source="checks">
       {violation !== null && <ViolationDetails violation={violation} name={violatedInvariantName(frame)} at={frame.event} />}
       {modeOf(frame.config).hasClients && <HistoryCheck at={frame.event} />}
-      <Section title={violation === null ? `All ${checks.length} invariants hold` : 'All invariants'} note={pluralize(tried, 'check')}>
+      <Section
+        title={violation === null ? `All ${checks.length} invariants ${verdict}` : 'All invariants'}
+        note={pluralize(tried, 'check')}
+      >
         <p className="kit-sentence">
           The checks read messages, disks and replies, not a node’s memory.
           {!isOld && ' The run stops at the first event that violates an invariant.'}

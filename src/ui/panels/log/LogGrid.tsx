@@ -17,6 +17,7 @@ import { SvgShapes } from '../../kit/SvgShapes.tsx';
 import { selectItem } from '../../state/controls/actions.ts';
 import { frameSource } from '../../state/engine/frame-source.ts';
 import { useIsHiddenByQuestion } from '../../state/lecture/open-question.ts';
+import { useShownViolation } from '../../state/engine/shown-violation.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { Board, highlightOf, usePlayhead } from '../guided/Board.tsx';
@@ -47,11 +48,12 @@ function useLogScene(): BoardScene | null {
   const scrolledTo = useUiState((c) => c.logFirst);
   const selection = useUiState((c) => c.selection);
   const lessonHighlight = useUiState((c) => c.lessonHighlight);
+  const violation = useShownViolation();
   if (frame === null) return null;
   const highlight = highlightOf({ lessonHighlight, selection });
   const followsHighlight = highlight === lessonHighlight && (highlight?.slots.length ?? 0) > 0;
   const firstLogSlot = scrolledTo ?? (followsHighlight ? undefined : 'end');
-  return { frame, step: null, timeMicros: frame.at, progress: 1, highlight, firstLogSlot, colors: CSS_THEME_COLORS };
+  return { frame, step: null, violation, timeMicros: frame.at, progress: 1, highlight, firstLogSlot, colors: CSS_THEME_COLORS };
 }
 
 function FullLog({ heading }: { readonly heading: ReactNode }) {

@@ -8,6 +8,7 @@ import { TextList } from '../../../../ui/kit/Lists.tsx';
 import { fontSizeOf, observeSize } from '../../../../ui/kit/observe-size.ts';
 import { PanelDetourButton } from '../../../../ui/panels/DetourButton.tsx';
 import { Status } from '../../../../ui/kit/Status.tsx';
+import { useShownViolation } from '../../../../ui/state/engine/shown-violation.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { setSequenceGuide, type Detour, type SequenceGuide, type StepTarget } from '../../../../ui/state/playback/sequence-guide.ts';
 import { moveInSequence } from '../../../../ui/state/playback/step-playback.ts';
@@ -75,8 +76,9 @@ function RulesReenabledNotice({ lesson, stop }: { readonly lesson: Lesson; reado
 
 /** Shows the invariant violation at the current stop, with the two facts that conflict. */
 function LessonViolationNotice() {
-  const violation = useRunState((s) => (s.frame?.wentOn === true ? null : (s.frame?.violation ?? null)));
-  if (violation === null) return null;
+  const violation = useShownViolation();
+  const wentOn = useRunState((s) => s.frame?.wentOn === true);
+  if (violation === null || wentOn) return null;
   const { invariant, says, facts } = violation;
   return (
     <section className="lesson-violation" aria-label={`Invariant ${invariant} is violated`}>
