@@ -128,7 +128,8 @@ export function matchStudents(submissions: readonly SubmissionIdentity[], gradeb
   const assigned = new Set([...assignedRows.values()].map((index) => students[index]));
   const matches = inferMatches(submissions, gradebook).map((match, i) => {
     const index = assignedRows.get(submissions[i]!.owner);
-    if (index !== undefined) return matchTo(students[index] ?? null, 'teacher');
+    if (index !== undefined)
+      return match.by === 'id' && match.student === students[index] ? match : matchTo(students[index] ?? null, 'teacher');
     return match.student !== null && match.by !== 'id' && assigned.has(match.student) ? suggest([match.student]) : match;
   });
   const taken = new Set<GradebookStudent | null | undefined>(matches.map(({ student }) => student));

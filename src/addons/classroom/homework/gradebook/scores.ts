@@ -88,7 +88,7 @@ export function scoreClass(inputs: readonly ScoreInput[], assignment: GradingCri
   return identities.map((input, i): Score => {
     const { name, owner, answer, mark } = input;
     const { status = '', problem = '' } = idChecks[i] ?? {};
-    const { student, by, suggestions } = matches[i]!;
+    const { student, suggestions } = matches[i]!;
     const idCheck = status === 'rejected' && mark.idAccepted ? 'accepted' : status;
     const grade = idCheck === 'rejected' ? rejectGrade(input.grade, problem) : input.grade;
     const isManual = grade.verdict === 'manual';
@@ -120,7 +120,7 @@ export function scoreClass(inputs: readonly ScoreInput[], assignment: GradingCri
       gradebookStudent: student,
       suggestedStudents: suggestions,
       isRowContested: contestedRows.has(student),
-      isAssigned: by === 'teacher',
+      isAssigned: gradebook?.assignedRows.has(owner) === true,
     };
   });
 }

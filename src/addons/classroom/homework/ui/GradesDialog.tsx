@@ -192,7 +192,7 @@ function AssignmentSummary({ assignment, rows }: { readonly assignment: GradingC
           {file === null
             ? 'These goals come from the students’ files. Load your assignment file to verify them.'
             : `Graded against ${file}.`}
-          {maxMark !== answerPoints && ` You have changed the maximum mark from ${answerPoints} to ${maxMark}.`}
+          {maxMark !== answerPoints && ` The maximum mark is ${maxMark} instead of the assignment’s ${answerPoints}.`}
         </span>
       </p>
       {assignment.allowed !== undefined && (

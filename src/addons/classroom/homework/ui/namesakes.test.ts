@@ -107,8 +107,8 @@ describe('several files under one student’s name', () => {
   it('count for that student if the row lists their IDs', async () =>
     expect(listGraded((await gradeClass(kim('a.json', 'doe'), kim('b.json', '608'))).rows())).toEqual(['608']));
 
-  it('count without IDs only after the teacher has confirmed them', async () => {
-    const { rows, storeMatches } = await gradeClass(kim('a.json'), kim('b.json'));
+  it.each([undefined, 'doe'])('count with one that has no ID only after the teacher has confirmed them (%s)', async (variantId) => {
+    const { rows, storeMatches } = await gradeClass(kim('a.json', variantId), kim('b.json'));
     expect([listGraded(rows()), listGraded(rows(storeMatches(rows().map(({ matchKey }) => [matchKey, '608']))))]).toEqual([[], ['608']]);
   });
 });
