@@ -19,7 +19,7 @@ const PLACEHOLDER_HELP: Readonly<Record<string, string>> = {
   TRACE: `a run file (docs/reference/trace-format.md), or - for standard input`,
   RUN: `a TRACE, or a SCENARIO, which is run first`,
   TABLE: `a table of logs (docs/reference/tables.md), a sequence diagram (docs/reference/diagrams.md), or a RUN, whose final logs are the table`,
-  ASSIGNMENT: `an assignment saved by the page, or a text file with goals (docs/reference/assignments.md)`,
+  ASSIGNMENT: `an assignment saved by the page, or a text file with goals (docs/reference/grading.md)`,
   SUBMISSION: `a student’s run file, or a folder or ZIP archive of such files`,
   EVENTS: `a file of event lines of any size (docs/reference/event-lines.md), a Synod or Jepsen client history (docs/reference/client-histories.md), or - for standard input`,
   RULES: `a JavaScript file, such as the one that Build Paxos downloads (docs/reference/rule-code.md)`,

@@ -7,14 +7,13 @@ import { parseExampleBlocks, runExamples } from './examples.ts';
 
 /** package.md starts with a program, which e2e/releases/package.spec.ts runs against the installed package. */
 const FORMAT_PAGES = [
-  'assignments',
   'client-histories',
   'course-folder',
   'diagrams',
   'event-lines',
   'exports',
   'files',
-  'gradebooks',
+  'grading',
   'lessons',
   'notation',
   'options',

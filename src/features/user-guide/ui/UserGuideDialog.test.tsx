@@ -10,7 +10,7 @@ afterEach(cleanup);
 it.each([
   ['', undefined],
   ['glossary', undefined],
-  ['reference-assignments/variants', undefined],
+  ['reference-grading/student-ids', undefined],
   ['no-such-page', expect.stringMatching(/no-such-page.* was not found/)],
   ['glossary/no-such-section', expect.stringMatching(/no-such-section.* was not found.*“Glossary”/)],
 ])('says whether the address “%s” is unknown', (path, message: unknown) => {
