@@ -11,7 +11,7 @@ export interface SubmissionIdentity extends Uploader, Pick<StudentIdentity, 'own
   readonly variantId: string;
 }
 
-export interface GradebookMatch {
+interface GradebookMatch {
   readonly student: GradebookStudent | null;
   /** `variant-id`: only the ID in the run leads to this row, so the match cannot confirm that ID. */
   readonly by: 'teacher' | 'id' | 'name' | 'variant-id' | 'nothing';

@@ -21,7 +21,7 @@ interface MarkRow {
   readonly variantId: string | null;
 }
 
-export interface MarksFile {
+interface MarksFile {
   /** The rows that have a mark, a comment or an accepted ID, keyed by `runKeyOf`. */
   readonly rowsByRun: ReadonlyMap<string, readonly MarkRow[]>;
   readonly maxAnswerPoints: number;
