@@ -23,6 +23,7 @@ import { startFeatures } from './features.ts';
 import { runTransition } from '../ui/state/playback/transitions.ts';
 import { setViewedRun } from '../ui/state/runs/saved-run.ts';
 import { rememberRecordedEnd } from '../ui/state/runs/detour.ts';
+import { cleanTypedText } from '../core/scenario/typed-text.ts';
 import { readLectureFile, type LectureFile } from '../core/trace/lecture-file.ts';
 import { markOpenRunAsPart } from '../ui/state/lecture/lecture-parts.ts';
 import { loadLectureFile } from '../ui/state/lecture/open-lecture-file.ts';
@@ -100,7 +101,7 @@ function showNotesIfPresent(): void {
   showNotice({
     id: 'notes',
     title: 'Notes on this run',
-    text: truncateText(run.notes, MAX_SHOWN_NOTES),
+    text: truncateText(cleanTypedText(run.notes), MAX_SHOWN_NOTES),
     ...(run.notes.length > MAX_SHOWN_NOTES && { action }),
   });
 }

@@ -5,6 +5,7 @@ import { toggleDrawer, toggleGuidedView, useUiState, openDrawer } from '../../ui
 import { isFrameRecorded, useRunState } from '../../ui/state/engine/run-state.ts';
 import { runCommand, TASK_MENUS } from '../../ui/state/controls/commands.ts';
 import { Button, IconButton } from '../../ui/kit/Button.tsx';
+import { formatRunTitle } from '../../core/history/run-annotations.ts';
 import { GUIDED_SCENARIO } from '../../core/scenario/first-visit-scenarios.ts';
 import { violatedInvariantName } from '../../core/view/labels.ts';
 import { CommandMenu, PhoneMenu, TaskMenu } from './CommandMenu.tsx';
@@ -56,7 +57,7 @@ export function AppHeader({ isPhone }: { readonly isPhone: boolean }) {
         <div className="shell-titles">
           {announcedCourse !== null && !isPhone && <a href="#course">{announcedCourse.title}</a>}
           <p className="shell-run-title" title={title}>
-            {title}
+            {title && formatRunTitle(title)}
           </p>
           {isGuided && !isOpening && <DisplayedBranch />}
         </div>

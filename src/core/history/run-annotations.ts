@@ -196,4 +196,5 @@ export function appendBookmarksToNotes(notes: string | undefined, orphaned: read
   return extended;
 }
 
-export const formatRunTitle = (title: string): string => title || 'Untitled run';
+/** A browser may draw a line separator without any width. */
+export const formatRunTitle = (title: string): string => title.replace(/[\p{Cc}\u2028\u2029]/gu, ' ') || 'Untitled run';

@@ -1,5 +1,6 @@
 // Form state for a run's title, author and notes. Several forms and tabs edit these fields, so a form holds only its own unsaved text.
 import { useState } from 'react';
+import { cleanTypedLine, cleanTypedText } from '../../../core/scenario/typed-text.ts';
 import { saveRunMetadata } from '../state/bookmarks.ts';
 import { useRunState } from '../../../ui/state/engine/run-state.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
@@ -14,6 +15,14 @@ interface RunMetadataForm {
   readonly commit: () => Promise<void>;
 }
 
+/** A file can have line separators, which a browser may draw without any width. */
+const toShownFields = ({ title, author, notes, privateNotes }: RunMetadataFields): RunMetadataFields => ({
+  title: cleanTypedLine(title),
+  author: cleanTypedLine(author),
+  notes: cleanTypedText(notes),
+  ...(privateNotes !== undefined && { privateNotes: cleanTypedText(privateNotes) }),
+});
+
 export function useRunMetadataForm(run: RunViewModel): RunMetadataForm {
   const [typed, setTyped] = useState<Partial<RunMetadataFields>>({});
   const save = async ({ title, author, notes, privateNotes }: Partial<RunMetadataFields>): Promise<boolean> => {
@@ -24,7 +33,7 @@ export function useRunMetadataForm(run: RunViewModel): RunMetadataForm {
   const isClean = Object.keys(typed).length === 0;
   useAutosave(typed, (fields) => void (isClean || save(fields)));
   return {
-    values: { ...run, ...typed },
+    values: { ...toShownFields(run), ...typed },
     change: (fields: Partial<RunMetadataFields>) => {
       // Save on the first keystroke: a run that the user has annotated is never evicted from storage.
       if (isClean) void save(fields);

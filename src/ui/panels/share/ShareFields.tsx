@@ -1,6 +1,7 @@
 // The rows in which the Share and Export dialogs name what is shared.
 import { useState, type ReactNode } from 'react';
 import { ANNOTATION_LIMITS } from '../../../core/history/run-annotations.ts';
+import { cleanTypedLine } from '../../../core/scenario/typed-text.ts';
 import { TextField } from '../../kit/Field.tsx';
 import './share-fields.css';
 
@@ -23,7 +24,7 @@ export function TitleField({ title, onRename }: TitleFieldProps) {
   const [typed, setTyped] = useState(title);
   const change = (text: string): void => {
     setTyped(text);
-    onRename(text.trim() || original);
+    onRename(cleanTypedLine(text).trim() || original);
   };
   return (
     <TextField

@@ -1,5 +1,6 @@
 // Inline editor for a branch or run name. Enter or blur commits; Escape cancels.
 import { useState, type KeyboardEvent } from 'react';
+import { cleanTypedLine } from '../../../core/scenario/typed-text.ts';
 import './timeline.css';
 
 interface RenameFieldProps {
@@ -12,7 +13,8 @@ const MAX_NAME_LENGTH = { branch: 60, run: 200 } as const;
 
 export function RenameField({ name, subject = 'branch', onDone }: RenameFieldProps) {
   const [text, setText] = useState(name);
-  const done = (): void => onDone(text.trim() === '' || text.trim() === name ? null : text.trim());
+  const typed = cleanTypedLine(text).trim();
+  const done = (): void => onDone(typed === '' || typed === name ? null : typed);
   const onKey = (event: KeyboardEvent): void => {
     // Keep keys from reaching an enclosing tree or dialog, which has its own shortcuts.
     event.stopPropagation();

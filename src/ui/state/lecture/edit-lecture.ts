@@ -1,5 +1,6 @@
 // Creates, changes and deletes stored lectures. A notice offers to undo each removal. Loaded on demand.
 import { formatRunTitle } from '../../../core/history/run-annotations.ts';
+import { cleanTypedLine } from '../../../core/scenario/typed-text.ts';
 import { MAX_LECTURE_PARTS } from '../../../core/trace/lecture-file.ts';
 import { randomId } from '../content/content-store.ts';
 import { useRunState } from '../engine/run-state.ts';
@@ -15,7 +16,7 @@ function changeLecture(id: string, change: (lecture: StoredLecture) => Partial<S
   if (lecture !== undefined) storeLecture(id, { ...lecture, ...change(lecture) });
 }
 
-export const renameLecture = (id: string, title: string): void => changeLecture(id, () => ({ title }));
+export const renameLecture = (id: string, title: string): void => changeLecture(id, () => ({ title: cleanTypedLine(title) }));
 
 function makeUnusedTitle(number = 1): string {
   const title = number === 1 ? 'My lecture' : `My lecture ${number}`;
