@@ -2,9 +2,15 @@
 // single definition.
 import type { FontSource } from '../job/export-types.ts';
 
-/** Matches the `unicode-range` of the first 256 code points, in any notation that a build may produce. */
-const LATIN_RANGE = /U\+(0{1,4}-0{0,2}FF|\?\?)/i;
 const CSS_URL = /url\((["']?)(.*?)\1\)/;
+const LETTER_A = 0x61;
+
+/** Whether a `unicode-range` has the Latin letters. A question mark in it stands for any digit. */
+export const coversLatin = (unicodeRange: string): boolean =>
+  [...unicodeRange.matchAll(/U\+([\dA-F?]+)(?:-([\dA-F]+))?/gi)].some(
+    ([, first = '', last = first]) =>
+      parseInt(first.replaceAll('?', '0'), 16) <= LETTER_A && LETTER_A <= parseInt(last.replaceAll('?', 'F'), 16),
+  );
 
 export function listPageFonts(): FontSource[] {
   return [...document.styleSheets].flatMap((sheet) => rulesOf(sheet).flatMap((rule) => fontOf(rule, sheet.href ?? document.baseURI)));
@@ -24,7 +30,7 @@ function fontOf(rule: CSSRule, base: string): FontSource[] {
   const { style } = rule;
   const range = style.getPropertyValue('unicode-range');
   const url = CSS_URL.exec(style.getPropertyValue('src'))?.[2];
-  if (url === undefined || (range !== '' && !LATIN_RANGE.test(range))) return [];
+  if (url === undefined || (range !== '' && !coversLatin(range))) return [];
   const family = style.getPropertyValue('font-family').replaceAll(/["']/g, '');
   return [{ family, weight: style.getPropertyValue('font-weight') || '400', address: new URL(url, base).href }];
 }
