@@ -198,10 +198,10 @@ async function expectWholeInRunExports(texts: Texts, run: string): Promise<void>
   expect(findEmbeddedTrace(await synod('export', run, '--format', 'html', '--teacher-copy')).replaceAll('\\u003c', '<')).toBe(
     readFileSync(run, 'utf8'),
   );
-  expectWhole('PDF slides', await listPdfLines('export', run, '--format', 'slides', '--teacher-copy'), listStepTexts(texts));
+  expectWhole('PDF slides', await listPdfLines('export', run, '--format', 'slides', '--answers'), listStepTexts(texts));
   const figure = await synod('export', run, '--format', 'svg', '--title', '--teacher-copy');
   expectWhole('figure', listElementTexts(figure, 'text'), [texts.title]);
-  for (const format of CLI_EXPORT_FORMAT_IDS)
+  for (const format of CLI_EXPORT_FORMAT_IDS.filter((id) => id !== 'slides'))
     await synod('export', run, '--format', format, '--teacher-copy', '--out', at(format), '--force');
 }
 

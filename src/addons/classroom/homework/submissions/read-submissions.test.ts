@@ -209,7 +209,7 @@ describe('text and link submissions', () => {
 
   it('finds a pasted run that has a line separator', async () => {
     const text = run('Ada\u2028Lovelace');
-    expect(await read({ 'ada_1_text.html': `<pre>${text}</pre>` })).toMatchObject([{ text }]);
+    expect(await read({ 'ada_1_text.html': `<body>\n<pre>${text}</pre>` })).toMatchObject([{ text }]);
   });
 
   it.each([
