@@ -67,3 +67,29 @@ test('a Markdown lesson is rendered without comments or remote images, and saved
   expect(saved.text).not.toContain('private');
   expect(saved.text).toMatch(/^- Engine: \d+$/m);
 });
+
+test('the editor’s delayed preview closes no dialog', async ({ lab, page }) => {
+  await lab.openPaused();
+  const drawer = await lab.openDrawer('Write a lesson');
+  await drawer.getByRole('button', { name: 'Start from an example' }).click();
+  const field = drawer.getByRole('textbox', { name: 'Lesson source' });
+  const player = page.locator('[data-part="lesson"]');
+  await expect(player).toContainText('step 1 of 2');
+  await field.fill(`${await field.inputValue()}\n[//]: # (private)\n`);
+  await expect(player).toContainText('step 2 of 2');
+  await lab.waitForFrame();
+
+  // The dialog opens at the moment when the preview starts to load the first step.
+  await field.evaluate((source: HTMLTextAreaElement) => {
+    const panel = document.querySelector('[data-part="lesson"]')!;
+    const share = [...document.querySelectorAll('button')].find((button) => button.textContent === 'Save as a web page')!;
+    const observer = new MutationObserver(() => (observer.disconnect(), share.click()));
+    observer.observe(panel, { attributeFilter: ['data-phase'] });
+    source.setSelectionRange(0, 0);
+  });
+  await expect(lab.shareDialog()).toBeVisible();
+  await expect(player).toContainText('step 1 of 2');
+  await expect(player).toHaveAttribute('data-phase', 'there');
+  const saved = await lab.download(() => lab.chooseCopy('Student copy'));
+  expect(saved.name).toMatch(/\.html$/);
+});

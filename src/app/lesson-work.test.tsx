@@ -3,6 +3,8 @@
 // A student's work on a lesson has an identity and a place, and survives new versions. e2e/classroom/lesson-work.spec.ts adds restarts.
 import { act, fireEvent, screen, waitFor } from '@testing-library/react';
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest';
+import { openCourseLesson } from '../addons/classroom/learn/state/course-lessons.ts';
+import { toStudentLesson } from '../addons/classroom/lessons/model/student-lesson.ts';
 import { downloadLesson, toSharedLesson } from '../addons/classroom/lessons/state/authoring.ts';
 import { importLesson, type ConflictChoice } from '../addons/classroom/lessons/state/import-lesson.ts';
 import { addUserLesson, deleteUserLesson } from '../addons/classroom/lessons/state/lesson-edits.ts';
@@ -83,6 +85,30 @@ it('continues the same content in any form, unless the link names a step', async
   expect(work()).toMatchObject({ at: 0, answers: { 0: 1 } });
 });
 
+it('continues a copy from release 0.6.0, which has hidden text, in a new student copy and in a course', async () => {
+  const received = `${TEXT.replace('Yes', '[Yes](https://a.org "A title")')}[//]: # (A note)\n`;
+  const expected = { stop: 1, at: 1, answers: { 0: 1 }, done: false };
+  const id = await open(received);
+  await answer(1);
+  for (const text of [received, toStudentLesson(received)]) expect(await open(text)).toBe(id);
+  const item = { id: 'mine', kind: 'Lesson', title: 'My lesson', description: '' } as const;
+  for (const text of [received, toStudentLesson(received)]) {
+    await act(() => openCourseLesson({ ...item, text }));
+    expect(work()).toEqual(expected);
+    expect(storedTexts()).toEqual([received, text]);
+  }
+  expect(useRunState.getState().notices.map(({ id }) => id)).not.toContain('correction');
+  act(() => deleteUserLesson(id, ''));
+  await open(received);
+  expect(work()).toEqual(expected);
+});
+
+it('plays a received lesson that has an unclosed comment', async () => {
+  await open(TEXT.replace('## c', '<!-- note ->\n\n## c'));
+  expect(openLesson().stops).toHaveLength(2);
+  expect(useUiState.getState().drawer).toBeNull();
+});
+
 it.each(['cancel', 'keep-both', 'update'] as const)('loses no answer to another lesson with the same title: %s', async (choice) => {
   await open(TEXT);
   await answer(0, 1, 0);
@@ -136,6 +162,7 @@ it('keeps the work while the author renames the lesson, previews it, and cuts an
 
 it.each([
   ['no right option', TEXT.replace('[x]', '[ ]'), 'has an error in line'],
+  ['an unclosed comment', TEXT.replace('## c', '<!-- note ->\n\n## c'), 'is not closed'],
   ['a note that students would see', TEXT.replace('About a.', 'About a. %% It is. %%'), 'would see the note'],
   [
     'a later step that is never reached',

@@ -9,7 +9,7 @@ import { MAX_LESSON_LENGTH, parseLesson } from '../../addons/classroom/lessons/m
 /** Other fields take any text, so ordinary notes can have them too, as in “- Done: marking”. */
 const DISTINCTIVE_FIELDS: readonly LessonField[] = ['engine', 'speed', 'ballots', 'look at', 'goal'];
 const SCENARIO_FENCE = /^[^\S\n]*(`{3,}|~{3,})[^\S\n]*scenario\b/im;
-const DRAFT_LINE = /^\s*["']?(draft["']?\s*:\s*["']?(true|yes|on|1)|published["']?\s*:\s*["']?(false|no|off|0))\b/i;
+const DRAFT_LINE = /^\s*["']?(draft["']?\s*[:=]\s*["']?(true|yes|on|1)|published["']?\s*[:=]\s*["']?(false|no|off|0))\b/i;
 
 /** A title and one heading make a valid lesson, so validity does not show that a Markdown file is meant as one. */
 export function hasLessonSyntax(text: string): boolean {
@@ -21,7 +21,7 @@ export function hasLessonSyntax(text: string): boolean {
   );
 }
 
-/** Tests each line of the front matter, so that a YAML error on another line cannot publish a draft. */
+/** Tests each line of the front matter, so that a syntax error on another line cannot publish a draft. */
 export function isDraftLesson(text: string): boolean {
   const lines = splitLessonLines(text);
   const { length } = readFrontMatter(lines, new DiagnosticCollector());

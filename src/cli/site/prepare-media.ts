@@ -5,7 +5,7 @@ import { extname } from 'node:path';
 import { formatInteger, parseFragment } from '../../base/index.ts';
 import { drainGenerator } from '../../core/history/searching.ts';
 import { fromBase64url, inflateText } from '../../core/trace/compression.ts';
-import { describeVisibleNote, toStudentLesson } from '../../addons/classroom/lessons/model/student-lesson.ts';
+import { describeVisibleNote, hasHiddenText } from '../../addons/classroom/lessons/model/student-lesson.ts';
 import { readLectureFile } from '../../core/trace/lecture-file.ts';
 import { findEmbeddedFragment, findEmbeddedTrace } from '../../core/trace/standalone-page.ts';
 import type { CourseMedia } from '../../addons/classroom/learn/model/course.ts';
@@ -69,9 +69,8 @@ async function inspectLessonPage(path: string, media: PreparedMedia, fragment: s
   if (packed === null || packed.length === 0) return media;
   const text = unwrapOrReject(drainGenerator(inflateText(packed, 'Its lesson')));
   const embedded = await prepareLesson(path, text);
-  const privateReason =
-    toStudentLesson(text) === text
-      ? describeVisibleNote(text)
-      : 'it contains the comments of its lesson. List the lesson instead, or export a student copy.';
+  const privateReason = hasHiddenText(text)
+    ? 'it contains the comments or other hidden text of its lesson. List the lesson instead, or export a student copy.'
+    : describeVisibleNote(text);
   return { ...media, embedded, privateReason };
 }

@@ -355,6 +355,7 @@ describe('Markdown in a folder without a list', () => {
     ['an exam', `${NOTES}\n### Question: How many?\n\nTwo.\n\n~~~\n~~~\n`, 'without a scenario'],
     ['a draft', `---\ndraft: true\n---\n${LESSON}`, 'a draft'],
     ['a draft with errors', `---\ntitle: a: b\nDraft: "yes" # for now\n---\n${lessonWith('crash n77\n')}`, 'a draft'],
+    ['a draft in TOML', `+++\ndraft = true\n+++\n${LESSON}`, 'a draft'],
     ['an unpublished page', `---\npublished: false\n---\n${LESSON}`, 'a draft'],
   ])('is not suggested if it is %s', async (_, text, reason) => {
     expect(await runCli(['site', makeFolder({ 'a.md': text })])).toEqual({ code: 1, out: '', err: expect.stringContaining(reason) });
@@ -392,7 +393,7 @@ describe('a listed lesson', () => {
 
   it.each(['\n', '\r\n'])('loses its scenario comments and unused front matter, and nothing else (%j)', async (newline) => {
     const fields = 'title: \'One: "two"\'\nengine: 5\nbuilds_on: [gaps, race]';
-    const body = (scenario: string): string => `${lessonWith(scenario).replace('# Week 2', '')}\n~~~sh\n# Shown\nls\n~~~\n`;
+    const body = (scenario: string): string => `${lessonWith(scenario).replace('# Week 2', '')}\n~~~text\n# Shown\nls\n~~~\n`;
     const source = `---\n# SECRET\ndraft: false\nnotes: |\n  SECRET\n${fields} # SECRET\n---\n${body(`\n# SECRET\n${START}  # SECRET\n`)}`;
     const { text } = listCopiedItems((await read({ 'a.md': source.replaceAll('\n', newline) })).course)[0]!;
     expect(text).not.toContain('SECRET');
@@ -480,7 +481,7 @@ describe('media files', () => {
     const check = (lesson: string): Promise<string | null> =>
       findRefusal('a.html', toPage('', `#notation=names%3DS1&lesson-text=${toBase64url(drainGenerator(deflateText(lesson)))}`));
     expect(await check(lessonWith(START))).toBeNull();
-    expect(await check(LESSON)).toContain('the comments of its lesson');
+    expect(await check(LESSON)).toContain('hidden text of its lesson');
     expect(await check(`${lessonWith(START)}\n%% Bob %%\n`)).toContain('students would see the note');
     expect(await check(lessonWith(SOLUTION))).toContain('it solves the assignment');
   });

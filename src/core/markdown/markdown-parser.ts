@@ -78,11 +78,18 @@ export const parseBlockTokens = (text: string, references: LinkDefinitions = {})
 export function parseBlockStructure(text: string, references: LinkDefinitions): MarkdownTokenNode[] {
   const tokens: Token[] = [];
   parser.block.parse(text, parser, { references }, tokens);
-  return nest(tokens);
+  return nest(tokens.filter(({ type }) => type !== 'reference_definition'));
 }
 
 export const parseInlineTokens = (text: string, references: LinkDefinitions): MarkdownTokenNode[] =>
   nest(parser.parseInline(text, { references }));
+
+/** Like `parseInlineTokens`, but each escape and entity is a token of its own, with its source in `markup`. */
+export function parseInlineSource(text: string, references: LinkDefinitions): MarkdownTokenNode[] {
+  const tokens: Token[] = [];
+  parser.inline.parse(text, parser, { references }, tokens);
+  return nest(tokens);
+}
 
 /** Turns opening and closing tokens into a tree. Emphasis beyond the depth limit is flattened, which bounds every recursive walk. */
 function nest(tokens: readonly Token[]): MarkdownTokenNode[] {
@@ -110,9 +117,18 @@ export function visitMarkdownTokens(nodes: readonly MarkdownTokenNode[], visit: 
 
 /** Appends the link definitions that a fragment uses, after a blank line, so that it can be rendered without its document. */
 export function appendLinkDefinitions(fragment: string, references: LinkDefinitions): string {
-  const labels = Array.from(fragment.matchAll(/\[((?:\\.|[^\\[\]]){1,200})\]/g), (m) => parser.utils.normalizeReference(m[1]!));
+  const labels = Array.from(fragment.matchAll(/\[((?:\\.|[^\\[\]]){1,200})\]/g), (m) => normalizeLinkLabel(m[1]!));
   const definitions = [...new Set(labels)]
     .filter((label) => Object.hasOwn(references, label))
-    .map((label) => `[${label}]: <${references[label]!.href.replaceAll('&', '&amp;')}>`);
+    .map((label) => printLinkDefinition(label, references[label]!.href));
   return [fragment, ...definitions].join('\n\n');
 }
+
+export const printLinkDestination = (href: string): string => `<${href.replaceAll('&', '&amp;')}>`;
+
+export const printLinkDefinition = (label: string, href: string): string => `[${label}]: ${printLinkDestination(href)}`;
+
+export const normalizeLinkLabel = (label: string): string => parser.utils.normalizeReference(label);
+
+/** Resolves backslash escapes, entities and the percent-encoding of URLs. */
+export const decodeMarkdown = (text: string): string => parser.utils.lib.mdurl.decode(parser.utils.unescapeAll(text));

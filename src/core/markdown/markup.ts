@@ -35,10 +35,15 @@ export function parseBlockMarkdown(markdown: string): readonly MarkupNode[] {
 
 /** Parses inline Markdown: a question, option, task or label. Link definitions may follow after a blank line. */
 export function parseInlineMarkdown(markdown: string): readonly MarkupNode[] {
+  const { text, references } = splitInlineMarkdown(markdown);
+  return tokensToMarkup(parseInlineTokens(text, references));
+}
+
+export function splitInlineMarkdown(markdown: string): { readonly text: string; readonly references: LinkDefinitions } {
   const [text = '', ...definitions] = markdown.split('\n\n');
   const references: LinkDefinitions = {};
   for (const definition of definitions) parseBlockTokens(definition, references);
-  return tokensToMarkup(parseInlineTokens(text, references));
+  return { text, references };
 }
 
 function element(tag: MarkupElement['tag'], children: readonly MarkupNode[], attributes: MarkupElement['attributes'] = {}): MarkupElement {
@@ -92,7 +97,9 @@ function convert(node: MarkdownTokenNode, isAppLink: LinkFilter): MarkupNode | r
 }
 
 const link = (href: string, children: readonly MarkupNode[]): readonly MarkupNode[] =>
-  isSafeLink(href) ? [element('a', withoutLinks(children), { href, target: '_blank', rel: 'noopener noreferrer' })] : children;
+  isSafeLink(href) && children.length > 0
+    ? [element('a', withoutLinks(children), { href, target: '_blank', rel: 'noopener noreferrer' })]
+    : children;
 
 const image = (src: string, alt: string): readonly MarkupNode[] =>
   isEmbeddedImage(src) ? [element('img', [], { src, alt })] : link(src, [imageLabel(alt)]);
@@ -121,6 +128,16 @@ export const withoutLinks = (nodes: readonly MarkupNode[]): readonly MarkupNode[
     if (typeof node === 'string') return node;
     return node.tag === 'a' ? node.children : { ...node, children: withoutLinks(node.children) };
   });
+
+/** Returns a key that is equal for nodes that look the same, however their text is divided. */
+export const markupKeyOf = (nodes: readonly MarkupNode[]): string =>
+  nodes
+    .map((node) =>
+      typeof node === 'string'
+        ? node.replaceAll('<', '<<')
+        : `<${node.tag}${JSON.stringify(node.attributes)}>${markupKeyOf(node.children)}</>`,
+    )
+    .join('');
 
 export const inlineToPlainText = (markdown: string): string => markupToPlainText(parseInlineMarkdown(markdown)).replaceAll('\n', ' ');
 

@@ -125,12 +125,24 @@ function splitBlocks(text: string): NumberedLine[][] {
   return blocks.filter((b) => b.length > 0);
 }
 
+function linesBeforeOutput(block: readonly NumberedLine[]): readonly NumberedLine[] {
+  const separatorIndex = block.findIndex(([, l]) => l.trim() === OUTPUT_SEPARATOR);
+  return separatorIndex < 0 ? block : block.slice(0, separatorIndex);
+}
+
+const directiveLinesOf = (block: readonly NumberedLine[]): readonly NumberedLine[] =>
+  linesBeforeOutput(block).filter(([, text]) => !text.trim().startsWith('#'));
+
+/** Returns the lines of each block that the parser reads as directives. */
+export const listDirectiveLines = (text: string): readonly (readonly string[])[] =>
+  splitBlocks(text)
+    .map((block) => directiveLinesOf(block).map(([, line]) => line))
+    .filter((lines) => lines.length > 0);
+
 function readBlock(lines: readonly NumberedLine[], state: ParserState): Result<ScenarioBlock> {
-  const separatorIndex = lines.findIndex(([, l]) => l.trim() === OUTPUT_SEPARATOR);
-  const commands = separatorIndex < 0 ? lines : lines.slice(0, separatorIndex);
+  const commands = linesBeforeOutput(lines);
   const steps: ScenarioStep[] = [];
-  for (const [line, text] of commands) {
-    if (text.trim().startsWith('#')) continue;
+  for (const [line, text] of directiveLinesOf(lines)) {
     const step = readLine(line, text, state);
     if (!step.ok) return step;
     steps.push(step.value);
@@ -141,7 +153,7 @@ function readBlock(lines: readonly NumberedLine[], state: ParserState): Result<S
     return errorResult(
       `Line ${skipped[0]}: found a directive under “${OUTPUT_SEPARATOR}”, where it would not run; expected an empty line before it.`,
     );
-  const expected = separatorIndex < 0 ? null : lines.slice(separatorIndex + 1).map(([, l]) => l.trimEnd());
+  const expected = commands.length === lines.length ? null : lines.slice(commands.length + 1).map(([, l]) => l.trimEnd());
   return ok({ source: commands.map(([, l]) => l.trimEnd()), steps, expected });
 }
 

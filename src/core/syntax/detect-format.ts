@@ -24,7 +24,7 @@ const LESSON_SNIFF_LENGTH = 200_000;
 export function looksLikeLesson(text: string): boolean {
   let start = text.slice(0, LESSON_SNIFF_LENGTH).replace(/\r\n?/g, '\n').trimStart();
   while (start.startsWith('<!--') && start.includes('-->')) start = start.slice(start.indexOf('-->') + 3).trimStart();
-  if (!/^(#{1,2}[ \t\u00a0]+\S|---[ \t]*\n|<!--|.+\n=+[ \t]*\n)/.test(start) || looksLikeScenario(start)) return false;
+  if (!/^(#{1,2}[ \t\u00a0]+\S|(---|\+{3})[ \t]*\n|<!--|\[.+\]:|.+\n=+[ \t]*\n)/.test(start) || looksLikeScenario(start)) return false;
   return /\n[^\S\n]*(#{2,3}[ \t\u00a0]+\S|```|~~~)/.test(start.slice(0, SNIFF_LENGTH)) || /\n[^\S\n]*(```|~~~)/.test(start);
 }
 

@@ -39,7 +39,7 @@ const CONTENT_NAMES: Readonly<Record<PrivateContent, string>> = {
   later: 'the actions after the last step',
   branches: 'the branches outside the lecture',
   work: 'the work on the assignment',
-  comments: 'your comments',
+  comments: 'your comments and other hidden text',
 };
 
 export const isOutsideLecture = (content: PrivateContent): boolean => content === 'later' || content === 'branches' || content === 'work';

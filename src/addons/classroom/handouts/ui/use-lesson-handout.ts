@@ -111,7 +111,8 @@ function printPage(html: string): void {
 
 /** Checks the text of a user's lesson, and returns the lesson with the ID from that text. */
 function prepareUserLesson(lesson: Lesson, { isForStudents }: HandoutFormat): Lesson {
-  const [mistake] = parseUserLesson(lesson.id)?.errors ?? [];
+  const parsed = parseUserLesson(lesson.id);
+  const mistake = parsed?.sharingErrors[0] ?? parsed?.errors[0];
   if (mistake !== undefined) throw new Error(`Line ${mistake.line} of the lesson has an error. ${mistake.message}`);
   const note = isForStudents ? describeVisibleNote(findUserLesson(lesson.id)?.text ?? '') : null;
   if (note !== null) throw new Error(note);

@@ -6,12 +6,12 @@ import { closeDrawer, useUiState } from '../../../../ui/state/ui-state.ts';
 import type { Lesson } from '../../lessons/model/lesson.ts';
 import { parseLesson } from '../../lessons/model/parse-lesson.ts';
 import { contentStore } from '../../../../ui/state/content/content.ts';
-import { addUserLesson } from '../../lessons/state/lesson-edits.ts';
+import { hasHiddenText, parseShownLesson } from '../../lessons/model/student-lesson.ts';
 import { findLessonById, openLinkedLessonStop } from '../../lessons/state/player.ts';
-import { updateUserLesson } from '../../lessons/state/update-lesson.ts';
+import { addWithWorkOf, updateUserLesson } from '../../lessons/state/update-lesson.ts';
 import type { UserLesson } from '../../../../ui/state/content/user-lessons.ts';
 import { listOtherSites } from '../../../../ui/state/runs/tab-state.ts';
-import { hasComments, listSameLessons } from '../../lessons/state/lesson-identity.ts';
+import { listSameLessons } from '../../lessons/state/lesson-identity.ts';
 import type { PageNotice } from '../../../../ui/state/engine/run-state.ts';
 import type { CourseItem } from '../model/course.ts';
 import { findStoredLesson, originOf } from './course-origin.ts';
@@ -28,8 +28,10 @@ export async function openCourseLesson(item: CourseItem, stop?: number): Promise
   closeDrawer();
   // Another tab may have stored or corrected the lesson.
   await contentStore.sync();
-  const stored = findStoredLesson(item) ?? (await findLinkedCopy(item));
-  const id = stored?.id ?? addUserLesson({ name: lesson.id, text: item.text, imported: true, origin: originOf(item) });
+  const linked = findStoredLesson(item) === undefined ? await listLinkedCopies(item) : [];
+  // Hidden text may be an author's work, which the course's version must not replace.
+  const stored = findStoredLesson(item) ?? linked.find(({ text }) => !hasHiddenText(text));
+  const id = stored?.id ?? addWithWorkOf(linked[0], { name: lesson.id, text: item.text, imported: true, origin: originOf(item) });
   const notice =
     stored !== undefined && stored.origin?.version !== originOf(item).version ? await correctLesson(stored, item, lesson) : null;
   await openLinkedLessonStop(findLessonById(id)!, stop);
@@ -37,14 +39,12 @@ export async function openCourseLesson(item: CourseItem, stop?: number): Promise
   return true;
 }
 
-/** Finds the lesson if the student has opened it on this site from a file or link. An author's text never becomes the course's copy. */
-async function findLinkedCopy({ text }: CourseItem): Promise<UserLesson | undefined> {
+/** Lists the copies of the lesson that the student has opened on this site from a file or link. */
+async function listLinkedCopies({ text }: CourseItem): Promise<readonly UserLesson[]> {
   const runs = await engine.request('runs').catch(() => []);
   const isFromThisSite = ({ id }: UserLesson): boolean =>
     listOtherSites().length === 0 || runs.some((run) => run.id === useUiState.getState().lessonRuns[id]?.run);
-  return listSameLessons(text).find(
-    (own) => own.imported === true && own.origin === undefined && !hasComments(own.text) && isFromThisSite(own),
-  );
+  return listSameLessons(text).filter((own) => own.imported === true && own.origin === undefined && isFromThisSite(own));
 }
 
 /** Returns null if the student can see no difference. */
@@ -53,7 +53,7 @@ async function correctLesson(stored: UserLesson, item: CourseItem, lesson: Lesso
   const findRun = (): string => useUiState.getState().lessonRuns[id]?.run ?? '';
   const earlierRun = findRun();
   const update = await updateUserLesson(stored, { name: lesson.id, text: item.text, imported: true, created, origin: originOf(item) });
-  if (sameJson({ ...parseLesson(text).lesson, engine: lesson.engine }, lesson)) return null;
+  if (sameJson({ ...parseShownLesson(text).lesson, engine: lesson.engine }, parseShownLesson(item.text).lesson)) return null;
   const sentences = [...update.sentences];
   if (findRun() !== earlierRun && !update.hasReopenedQuestions)
     sentences.push('The lesson’s run has changed. If you acted in the earlier run, it is in My runs.');

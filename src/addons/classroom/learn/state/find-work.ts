@@ -4,7 +4,7 @@ import type { StoredRunSummary } from '../../../../runtime/host/protocol.ts';
 import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import type { ContentItem } from '../../../../ui/state/content/content-items.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
-import { parseLesson } from '../../lessons/model/parse-lesson.ts';
+import { parseShownLesson } from '../../lessons/model/student-lesson.ts';
 import { findRunOrigin } from '../../lessons/state/run-origins.ts';
 import { useUserLessons, type UserLesson } from '../../../../ui/state/content/user-lessons.ts';
 import { listCopiedItems, findItemOfCopy, versionOf, type Course, type CourseItem } from '../model/course.ts';
@@ -61,7 +61,7 @@ export async function findCourseWork(course: Course, source: WorkSource): Promis
 }
 
 export function compareLessonTexts(first: string, second: string): 'content' | 'title' | null {
-  const [a, b] = [parseLesson(first).lesson, parseLesson(second).lesson];
+  const [a, b] = [parseShownLesson(first).lesson, parseShownLesson(second).lesson];
   if (a === null || b === null) return null;
   if (sameJson(a.stops, b.stops)) return 'content';
   return a.title === b.title ? 'title' : null;

@@ -5,14 +5,17 @@ import { loadAndSetUpScenario } from '../../../../core/scenario/open-scenario.ts
 import { errorToDiagnostic } from './lesson-scenarios.ts';
 import type { LessonParseResult } from './parse-lesson.ts';
 import { lastLessonStopPerRun } from './stop-scenario.ts';
+import { findStudentCopyError } from './student-lesson.ts';
 import type { LessonDiagnostic } from './diagnostics.ts';
 
-/** Returns the parse errors or, if there are none, the errors found by running the scenarios with `open`. */
+/** Returns what prevents sharing: the errors of the text or, if there are none, those found by running the scenarios with `open`. */
 export function checkLesson(
-  { lesson, errors, scenarios, stopLines }: LessonParseResult,
+  { text, lesson, errors, sharingErrors, scenarios, stopLines }: LessonParseResult,
   open: (scenario: string) => Result<unknown> = loadAndSetUpScenario,
 ): readonly LessonDiagnostic[] {
-  if (lesson === null || errors.length > 0) return errors;
+  if (lesson === null || errors.length + sharingErrors.length > 0) return [...sharingErrors, ...errors].sort((a, b) => a.line - b.line);
+  const copyError = findStudentCopyError(text);
+  if (copyError !== null) return [copyError];
   const found = lastLessonStopPerRun(lesson).flatMap((last): LessonDiagnostic[] => {
     const opened = open(scenarios[last]!);
     return opened.ok ? [] : [errorToDiagnostic(opened.error)];

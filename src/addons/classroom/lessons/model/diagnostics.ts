@@ -14,10 +14,15 @@ export const truncateForDiagnostic = (text: string): string => truncateText(text
 
 export class DiagnosticCollector {
   readonly errors: LessonDiagnostic[] = [];
+  readonly sharingErrors: LessonDiagnostic[] = [];
   readonly warnings: LessonDiagnostic[] = [];
 
   error(line: number, message: string): void {
     this.errors.push({ line, message });
+  }
+
+  preventSharing(line: number, message: string): void {
+    this.sharingErrors.push({ line, message });
   }
 
   warn(line: number, message: string): void {
@@ -26,9 +31,9 @@ export class DiagnosticCollector {
   }
 
   /** Returns the first errors and warnings, sorted by line. */
-  result(): { readonly errors: readonly LessonDiagnostic[]; readonly warnings: readonly LessonDiagnostic[] } {
+  result(): Readonly<Record<'errors' | 'sharingErrors' | 'warnings', readonly LessonDiagnostic[]>> {
     const first = (all: readonly LessonDiagnostic[]): LessonDiagnostic[] =>
       [...all].sort((a, b) => a.line - b.line).slice(0, MAX_DIAGNOSTICS);
-    return { errors: first(this.errors), warnings: first(this.warnings) };
+    return { errors: first(this.errors), sharingErrors: first(this.sharingErrors), warnings: first(this.warnings) };
   }
 }

@@ -3,6 +3,7 @@ import { normalizeImportedText, NON_LF_LINE_ENDINGS } from '../../../../core/sce
 import { truncateForDiagnostic, type DiagnosticCollector } from './diagnostics.ts';
 import {
   isFieldAllowedIn,
+  isMarkdownField,
   LESSON_HEADER_FIELDS,
   listAllowedFields,
   parseLessonField,
@@ -27,11 +28,20 @@ import { inlineToPlainText, isEmbeddedImage, isSafeLink } from '../../../../core
 import { parseOptionItem, parseQuestionHeading, splitHeading, type QuestionKind, type SourceLine } from './lesson-lines.ts';
 import { readFrontMatter } from './front-matter.ts';
 
-export type LessonBlock = SourceLine &
-  (
-    | { readonly kind: 'title' | 'stop'; readonly id: string }
+interface HeadingBlock {
+  readonly kind: 'title' | 'stop';
+  readonly id: string;
+  /** True if the heading ends with `{#id}`. */
+  readonly hasOwnId: boolean;
+  /** The inline Markdown, of which `text` is the plain text. */
+  readonly markdown: string;
+}
+
+export type LessonBlock = SourceLine & { readonly frontMatterKey?: string } & (
+    | HeadingBlock
     | { readonly kind: 'question'; readonly type: QuestionKind }
-    | { readonly kind: 'option'; readonly right: boolean }
+    /** `bullet` is `-` or a number such as `1.`, and `mark` the character in the checkbox. */
+    | { readonly kind: 'option'; readonly right: boolean; readonly bullet: string; readonly mark: string }
     | { readonly kind: 'field'; readonly field: LessonField }
     /** An `example` is a code block with scenario lines that is displayed rather than executed. */
     | { readonly kind: 'scenario' | 'reply' | 'prose' | 'subheading' | 'example' }
@@ -64,10 +74,11 @@ function withFrontMatter(body: readonly LessonBlock[], values: ReadonlyMap<strin
   const title = values.get('title');
   const blocks = [...body];
   if (title !== undefined && !body.some((b) => b.kind === 'title'))
-    blocks.unshift({ kind: 'title', ...title, id: titleToLessonId(title.text) });
+    blocks.unshift({ kind: 'title', ...title, id: titleToLessonId(title.text), hasOwnId: false, markdown: '', frontMatterKey: 'title' });
   const fields = LESSON_HEADER_FIELDS.flatMap((field): LessonBlock[] => {
-    const value = values.get(field) ?? (field === 'language' ? values.get('lang') : undefined);
-    return value === undefined ? [] : [{ kind: 'field', field, ...value }];
+    const frontMatterKey = field === 'language' && !values.has(field) ? 'lang' : field;
+    const value = values.get(frontMatterKey);
+    return value === undefined ? [] : [{ kind: 'field', field, ...value, frontMatterKey }];
   });
   const index = blocks.findIndex((b) => b.kind === 'title');
   if (index >= 0) blocks.splice(index + 1, 0, ...fields);
@@ -158,14 +169,15 @@ class Classifier {
   private addHeading(node: MarkdownTokenNode, lines: Lines, next: MarkdownTokenNode | undefined): void {
     const { tag, markup, map } = node.token;
     const { line } = lines[map![0]]!;
-    const { text, id } = splitHeading(inlineSource(node));
+    const { text, id, hasOwnId } = splitHeading(inlineSource(node));
     const strayUnderline = this.usesHashHeadings && !markup.startsWith('#');
     const question = parseQuestionHeading(text);
     this.question = 'none';
     if (tag <= 'h2' && !strayUnderline) {
       this.section = tag === 'h1' ? 'header' : 'stop';
-      const title = inlineToPlainText(this.fragment(text)).replace(NON_LF_LINE_ENDINGS, ' ');
-      this.blocks.push({ kind: tag === 'h1' ? 'title' : 'stop', line, id, text: title });
+      const markdown = this.fragment(text);
+      const title = inlineToPlainText(markdown).replace(NON_LF_LINE_ENDINGS, ' ');
+      this.blocks.push({ kind: tag === 'h1' ? 'title' : 'stop', line, id, hasOwnId, markdown, text: title });
     } else if (!strayUnderline && (question !== null || hasReplies(next))) {
       if (question === null || question.text === '')
         this.diagnostics.error(
@@ -223,15 +235,15 @@ class Classifier {
   private classifyItem(item: MarkdownTokenNode, line: number, hasGoal: boolean): LessonBlock | null {
     const text = itemText(item);
     const option = this.question === 'none' ? null : parseOptionItem(text);
-    if (option !== null) return { kind: 'option', line, right: option.right, text: this.fragment(option.text) };
+    const bullet = item.token.info === '' ? '-' : `${item.token.info}.`;
+    if (option !== null) return { kind: 'option', line, bullet, ...option, text: this.fragment(option.text) };
     const found = /[-*+]/.test(item.token.markup) ? parseLessonField(text) : null;
     if (found === null || !isFieldAllowedIn(this.section, found.field)) return null;
     const { field, exact } = found;
     const isTaskText = field === 'try' || field === 'done';
     // A list item such as “Try this: …” counts as a task field only if it is next to a goal field.
     if (isTaskText && !exact && !hasGoal) return null;
-    const isMarkdown = isTaskText || field === 'look at' || field === 'worksheet text';
-    return { kind: 'field', line, field, text: isMarkdown ? this.fragment(found.text) : literalValue(found.text) };
+    return { kind: 'field', line, field, text: isMarkdownField(field) ? this.fragment(found.text) : literalValue(found.text) };
   }
 
   /** A misspelled lesson field or a misplaced answer option is valid Markdown, so it would go unnoticed without a warning. */

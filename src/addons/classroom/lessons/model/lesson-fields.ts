@@ -41,7 +41,12 @@ export const LESSON_FIELD_LABELS: Readonly<Record<LessonField, string>> = { ...L
 export const LESSON_HEADER_FIELDS = Object.keys(LESSON_FIELDS) as readonly LessonField[];
 
 export const isFieldAllowedIn = (section: LessonSection, field: LessonField): boolean => field in SECTIONS[section];
+/** Whether the field's value is inline Markdown. Other values are literal text. */
+export const isMarkdownField = (field: LessonField): boolean => ['try', 'done', 'look at', 'worksheet text'].includes(field);
 export const listAllowedFields = (section: LessonSection): string => Object.values(SECTIONS[section]).join(', ');
+
+/** Splits the value of a field such as `Teaches`. */
+export const splitFieldList = (text: string): readonly string[] => text.split(/[\s,]+/).filter((word) => word !== '');
 
 export interface ParsedLessonField {
   readonly field: LessonField;

@@ -8,11 +8,11 @@ export interface SourceLine {
 }
 
 /** Splits a heading such as `Title {#name}` into its text and ID. */
-export function splitHeading(heading: string): { readonly text: string; readonly id: string } {
+export function splitHeading(heading: string): { readonly text: string; readonly id: string; readonly hasOwnId: boolean } {
   const match = /(?<!\\)\{#([A-Za-z0-9-]{1,50})\}$/.exec(heading);
   return match === null
-    ? { text: heading, id: titleToLessonId(heading) }
-    : { text: heading.slice(0, match.index).trimEnd(), id: match[1]! };
+    ? { text: heading, id: titleToLessonId(heading), hasOwnId: false }
+    : { text: heading.slice(0, match.index).trimEnd(), id: match[1]!, hasOwnId: true };
 }
 
 export type QuestionKind = 'predict' | 'question' | 'recall';
@@ -23,8 +23,8 @@ export function parseQuestionHeading(heading: string): { readonly type: Question
   return match === null ? null : { type: match[2]!.toLowerCase() as QuestionKind, text: match[3]! };
 }
 
-/** Parses the list item `[x] On three nodes`. */
-export function parseOptionItem(item: string): { readonly text: string; readonly right: boolean } | null {
+/** Parses the list item `[x] On three nodes`. `mark` is the character between the brackets, or a space. */
+export function parseOptionItem(item: string): { readonly text: string; readonly right: boolean; readonly mark: string } | null {
   const match = /^\[\s*(?:([xX✓✔])\s*)?\]\s*(.*)$/s.exec(item);
-  return match === null ? null : { text: match[2]!, right: match[1] !== undefined };
+  return match === null ? null : { text: match[2]!, right: match[1] !== undefined, mark: match[1] ?? ' ' };
 }

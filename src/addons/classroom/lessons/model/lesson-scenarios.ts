@@ -5,7 +5,12 @@ import { capitalize, type Notation } from '../../../../base/index.ts';
 import { normalizeImportedText } from '../../../../core/scenario/clean-text.ts';
 import { parseDirective, type ScenarioDirective } from '../../../../core/scenario/directive.ts';
 import { declaredEngineVersion } from '../../../../core/scenario/engine-line.ts';
-import { parseScenario, isPlainCommandLine, parseScenarioWithoutDisks } from '../../../../core/scenario/parse-scenario.ts';
+import {
+  listDirectiveLines,
+  parseScenario,
+  isPlainCommandLine,
+  parseScenarioWithoutDisks,
+} from '../../../../core/scenario/parse-scenario.ts';
 import { tryParse, TokenReader, MAX_NODE_ID } from '../../../../core/syntax/token-reader.ts';
 import type { LessonDiagnostic } from './diagnostics.ts';
 import type { Lesson, LessonAction, LessonStop } from './lesson.ts';
@@ -22,7 +27,7 @@ export function parseLessonStopTransition(lines: readonly SourceLine[], first: b
     .join('\n')
     .trim();
   if (first || beginsRun(lines)) return { actions: [], until: null, scenario: text };
-  const directiveLines = text.split('\n').filter((l) => l.trim() !== '' && !l.trim().startsWith('#'));
+  const directiveLines = listDirectiveLines(text).flat();
   const directives = directiveLines.flatMap((line) => directiveOf(line, notation));
   const last = directives.at(-1);
   const endsWithWait = last?.kind === 'run-until' && last.within === null;

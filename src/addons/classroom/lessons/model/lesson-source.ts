@@ -129,7 +129,7 @@ class Scanner {
       nested ||= (close < 0 ? text : text.slice(0, close)).includes('<!--');
       if (close < 0) continue;
       if (nested)
-        this.diagnostics.warn(
+        this.diagnostics.preventSharing(
           start.index + 1,
           `This comment is not closed before the next comment starts, so everything up to line ${index + 1} is hidden. Close it with “-->”.`,
         );
@@ -139,7 +139,7 @@ class Scanner {
     }
     this.unclosedUntil = index;
     const last = inline ? this.findLine(start.index + 1, (text) => PARAGRAPH_BREAK.test(text) || isQuote(text)) - 1 : this.lines.length - 1;
-    this.diagnostics.warn(
+    this.diagnostics.preventSharing(
       start.index + 1,
       `This comment is not closed, so the rest of the ${inline ? 'paragraph' : 'lesson'} is hidden. Close it with “-->”.`,
     );

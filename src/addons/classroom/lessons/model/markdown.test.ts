@@ -109,9 +109,6 @@ describe('comments', () => {
 });
 
 it.each([
-  ['<!-- note —>\n\n## Next', 9, /rest of the lesson is hidden/],
-  ['a\nb <!-- note', 10, /rest of the paragraph is hidden/],
-  ['<!-- note\n## Next\n<!-- other -->', 9, /up to line 11 is hidden/],
   ['a <!— note —>', 9, /will see this comment/],
   ['%%note%%', 9, /Students will see/],
   ['$f+1$', 9, /not typeset/],
@@ -149,13 +146,24 @@ describe('the header', () => {
     expect(lessonOf(front + START).title).toBe('Title');
   });
 
+  it('can be TOML', () => {
+    const front = `+++\ntitle = 'A = b' # note\ndate = 2026-01-02\nengine = 4\nbuilds_on = ["gaps", "race"]\n[other]\nlang = "de"\n+++\n`;
+    expect(lessonOf(`${front}## Stop`)).toEqual(lessonOf('# A = b\n- Engine: 4\n- Builds on: gaps, race\n## Stop'));
+    expect(looksLikeLesson(`${front}## Stop`)).toBe(true);
+    expect(parseLesson(`+++\na = 1\nengine = "new"\n+++\n${START}`).errors).toMatchObject([{ line: 3 }]);
+    expect(parseLesson(`+++\na = 1\nb = c\n+++\n${START}`).warnings).toEqual([
+      { line: 3, message: expect.stringMatching(/TOML: [^:\n]+$/) },
+    ]);
+    expect(parseLesson(`+++\n${START}`).errors[0]!.message).toContain('expected a line “+++”');
+  });
+
   it('reports errors with their lines', () => {
     expect(parseLesson(`---\na: b\nengine: new\n---\n${START}`).errors).toMatchObject([{ line: 3 }]);
     expect(parseLesson(`---\na: b\nc: d: e\n---\n${START}`).warnings).toMatchObject([{ line: 3 }]);
     expect(parseLesson(`---\n${START}`).errors[0]!.message).toMatch(/not closed/);
   });
 
-  it.each(['\ufeff---\r\ntags: [a]\r\n---\r\n', '---\n---\n', `<!-- ${'note '.repeat(1000)}-->\n`])(
+  it.each(['\ufeff---\r\ntags: [a]\r\n---\r\n', '---\n---\n', '[//]: # (note)\n\n', `<!-- ${'note '.repeat(1000)}-->\n`])(
     'does not keep a file from being recognized (%#)',
     (prefix) => {
       expect(looksLikeLesson(prefix + START)).toBe(true);

@@ -91,7 +91,7 @@ describe('parseLesson', () => {
 
   it('gives the same result for text from Word, Notepad or an email client', () => {
     const odd = `\ufeff${SMALL.replaceAll('\n', '\r\n').replaceAll('- [', '– [').replace('cluster 3', 'Cluster\u00a03')}`;
-    expect(parseLesson(odd)).toEqual(parseLesson(SMALL));
+    expect(parseLesson(odd)).toEqual({ ...parseLesson(SMALL), text: odd });
   });
 
   it('keeps a scenario block verbatim if it is more than inputs and one wait', () => {

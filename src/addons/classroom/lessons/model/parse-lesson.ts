@@ -13,6 +13,7 @@ import {
   parseHideField,
   parseHighlightField,
   parseLessonSpeed,
+  splitFieldList,
   type LessonField,
 } from './lesson-fields.ts';
 import {
@@ -31,10 +32,13 @@ import { lastLessonStopPerRun } from './stop-scenario.ts';
 import type { QuestionKind, SourceLine } from './lesson-lines.ts';
 
 export interface LessonParseResult {
+  readonly text: string;
   /** Null if the text defines no lesson stop. */
   readonly lesson: Lesson | null;
   /** Errors, sorted by line. */
   readonly errors: readonly LessonDiagnostic[];
+  /** Errors that prevent sharing and publishing, but not playing, because earlier releases let such a lesson reach students. */
+  readonly sharingErrors: readonly LessonDiagnostic[];
   /** Warnings about text that may not render as intended, and scenario lines without effect. They do not prevent the lesson from running. */
   readonly warnings: readonly LessonDiagnostic[];
   readonly stopLines: readonly number[];
@@ -57,7 +61,7 @@ const NUMBER_FIELDS = {
 export function parseLesson(text: string): LessonParseResult {
   if (text.length > MAX_LESSON_LENGTH) {
     const message = `The lesson has ${text.length} characters; expected at most ${MAX_LESSON_LENGTH}.`;
-    return { lesson: null, errors: [{ line: 1, message }], warnings: [], stopLines: [], scenarios: [] };
+    return { text, lesson: null, errors: [{ line: 1, message }], sharingErrors: [], warnings: [], stopLines: [], scenarios: [] };
   }
   return new LessonParser().read(text);
 }
@@ -100,7 +104,7 @@ class LessonParser {
   read(text: string): LessonParseResult {
     const lesson = this.readLesson(text, true);
     const scenarios = lesson === null ? [] : this.scenarios(lesson, this.head!);
-    return { lesson, ...this.diagnostics.result(), stopLines: this.stops.map((s) => s.line), scenarios };
+    return { text, lesson, ...this.diagnostics.result(), stopLines: this.stops.map((s) => s.line), scenarios };
   }
 
   readLesson(text: string, checksMarkup: boolean): Lesson | null {
@@ -234,7 +238,7 @@ class LessonParser {
     const runs = scenarioLinesByLessonStop(this.stops.map((s) => s.scenario));
     const stops = this.stops.map((s, i) => this.stop(s, i, declaredNotation(runs[i]!.map((l) => l.text))));
     const field = (name: LessonField): string | undefined => head.fields.get(name)?.text;
-    const list = (name: LessonField): string[] => (field(name) ?? '').split(/[\s,]+/).filter((w) => w !== '');
+    const list = (name: LessonField): readonly string[] => splitFieldList(field(name) ?? '');
     const reviewQuestions = this.reviewDrafts.map((r) => this.question(r, head));
     const engine = this.numberField(head, 'engine');
     const { scenario = '', ...first } = stops[0]!;

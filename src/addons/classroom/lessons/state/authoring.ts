@@ -3,7 +3,7 @@ import doc from '../../../../../docs/reference/lessons.md?raw';
 import type { Audience, PrivateContent } from '../../../../core/scenario/student-copy.ts';
 import { downloadCopy } from '../../../../ui/state/sharing/shared-copy.ts';
 import { downloadText } from '../../../../ui/state/sharing/download.ts';
-import { describeVisibleNote, toStudentLesson } from '../model/student-lesson.ts';
+import { describeVisibleNote, hasHiddenText, toStudentLesson } from '../model/student-lesson.ts';
 import { dismissNotice, showNotice } from '../../../../ui/state/page/notices.ts';
 import { withEngineVersionField } from '../model/engine-field.ts';
 import { extractExampleLesson, toExampleIn } from '../model/guide.ts';
@@ -49,13 +49,14 @@ export const lessonNameOf = (lesson: Lesson | null): string => lesson?.id ?? 'wi
 
 export const lessonNameFromText = (text: string): string => lessonNameOf(parseLesson(text).lesson);
 
-const listPrivateLessonContent = (text: string): readonly PrivateContent[] => (toStudentLesson(text) === text ? [] : ['comments']);
+const listPrivateLessonContent = (text: string): readonly PrivateContent[] => (hasHiddenText(text) ? ['comments'] : []);
 
 const lessonFor = (audience: Audience, text: string): string => (audience === 'teacher' ? text : toStudentLesson(text));
 
 /** Also runs the scenarios, because the preview finds only the errors up to the step at the cursor. */
 async function describeFirstError(text: string): Promise<string | null> {
-  const error = parseLesson(text).errors[0] ?? (await runJob('findLessonErrors', text))[0];
+  const { errors, sharingErrors } = parseLesson(text);
+  const error = sharingErrors[0] ?? errors[0] ?? (await runJob('findLessonErrors', text))[0];
   if (error !== undefined) return `The lesson has an error in line ${error.line}: ${error.message}`;
   const note = describeVisibleNote(text);
   return note === null ? null : `In this lesson, ${note}`;

@@ -1,34 +1,53 @@
 // Translates a student's progress to another version of a lesson. Answers are stored by the indexes of their stop and option.
+import { markupKeyOf, parseBlockMarkdown, parseInlineMarkdown } from '../../../../core/markdown/markup.ts';
 import type { LessonProgress } from '../../../../ui/state/content/content-items.ts';
 import { findFinishingStop, type Lesson, type LessonAnswerOption, type LessonStop } from '../model/lesson.ts';
 import { answerAtLessonStop } from './progress.ts';
 
 const collapseSpaces = (text: string): string => text.replace(/\s+/g, ' ').trim();
 
-const optionKeyOf = ({ text, right }: LessonAnswerOption): string => `${right} ${collapseSpaces(text)}`;
+// Texts are compared as they are shown, because a student copy may write the same text in other Markdown.
+const inlineKeyOf = (markdown: string): string => collapseSpaces(markupKeyOf(parseInlineMarkdown(markdown)));
+const blockKeyOf = (markdown: string): string => collapseSpaces(markupKeyOf(parseBlockMarkdown(markdown)));
+
+const optionKeyOf = ({ text, right }: LessonAnswerOption): string => `${right} ${inlineKeyOf(text)}`;
 
 /** A question is its text, its options, and which option is right. The order of the options and their explanations are not part of it. */
 function questionKeyOf({ question, worksheet }: LessonStop): string {
   if (question === null) return '';
-  return JSON.stringify([[question.ask, ...(worksheet?.details ?? [])].map(collapseSpaces), question.options.map(optionKeyOf).sort()]);
+  return JSON.stringify([inlineKeyOf(question.ask), (worksheet?.details ?? []).map(blockKeyOf), question.options.map(optionKeyOf).sort()]);
 }
 
+type StopKeys = Readonly<Record<'id' | 'prose' | 'question', string>>;
+
+const stopKeysOf = (stop: LessonStop): StopKeys => ({
+  id: stop.id,
+  prose: stop.prose.map(blockKeyOf).join(' '),
+  question: questionKeyOf(stop),
+});
+
 /** What identifies a stop in two versions, most reliable first. An empty key identifies nothing. */
-const STOP_KEYS: readonly ((stop: LessonStop) => string)[] = [
-  (stop) => [stop.id, ...stop.prose, questionKeyOf(stop)].join('\n'),
-  (stop) => [...stop.prose, questionKeyOf(stop)].join('\n'),
-  (stop) => [stop.id, questionKeyOf(stop)].join('\n'),
-  questionKeyOf,
-  ({ id }) => id,
-  ({ prose }) => prose.join('\n'),
+const STOP_KEYS: readonly (readonly (keyof StopKeys)[])[] = [
+  ['id', 'prose', 'question'],
+  ['prose', 'question'],
+  ['id', 'question'],
+  ['question'],
+  ['id'],
+  ['prose'],
 ];
 
 /** Returns the new index of each old stop, or -1 if it cannot be identified. A key counts only if it is unique in both versions. */
 export function matchStops(before: Lesson, after: Lesson): readonly number[] {
   const matches = before.stops.map(() => -1);
-  for (const keyOf of STOP_KEYS) {
-    const oldKeys = before.stops.map((stop, i) => (matches[i] === -1 ? keyOf(stop) : ''));
-    const newKeys = after.stops.map((stop, i) => (matches.includes(i) ? '' : keyOf(stop)));
+  const [oldStops, newStops] = [before.stops.map(stopKeysOf), after.stops.map(stopKeysOf)];
+  for (const parts of STOP_KEYS) {
+    const keyOf = (stop: StopKeys): string =>
+      parts
+        .map((part) => stop[part])
+        .join('\n')
+        .trim();
+    const oldKeys = oldStops.map((stop, i) => (matches[i] === -1 ? keyOf(stop) : ''));
+    const newKeys = newStops.map((stop, i) => (matches.includes(i) ? '' : keyOf(stop)));
     for (const [i, key] of oldKeys.entries())
       if (key !== '' && [oldKeys, newKeys].every((keys) => keys.indexOf(key) === keys.lastIndexOf(key))) matches[i] = newKeys.indexOf(key);
   }

@@ -14,7 +14,7 @@ import { parseUserLesson } from './parse-user-lesson.ts';
 import type { QueuedLessonImport } from './pending-lesson.ts';
 import { findLessonById, openLinkedLessonStop, resumeLesson } from './player.ts';
 import { keepProgressInSavedPage } from './saved-page-progress.ts';
-import { replaceUserLesson, updateUserLesson } from './update-lesson.ts';
+import { addWithWorkOf, replaceUserLesson, updateUserLesson } from './update-lesson.ts';
 
 export type ConflictChoice = 'cancel' | 'update' | 'keep-both';
 
@@ -25,7 +25,7 @@ export type ResolveConflict = (source: string, namesake: Lesson) => Promise<Conf
 async function store(source: string, text: string, parsed: Lesson | null, resolveConflict: ResolveConflict): Promise<string | null> {
   const lesson = { name: lessonNameOf(parsed), text, imported: true };
   const plan = planLessonImport(text, parsed);
-  if (plan.action === 'add') return addUserLesson(lesson);
+  if (plan.action === 'add') return addWithWorkOf(plan.sameLesson, lesson);
   const { action, stored } = plan;
   if (action === 'add-comments') await updateUserLesson(stored, { ...lesson, created: stored.created, copy: stored.copy });
   if (action !== 'ask') return stored.id;
@@ -55,7 +55,7 @@ export async function importLesson(pending: QueuedLessonImport, resolveConflict:
     );
   }
   const { name, text } = pending;
-  const { lesson, errors, warnings } = parseLesson(text);
+  const { lesson, errors, sharingErrors, warnings } = parseLesson(text);
   if (text.length > MAX_LESSON_LENGTH) return showImportError(`${name} was not opened`, errors[0]!.message);
   const before = useUserLessons.getState().lessons;
   const id = await store(name, text, lesson, resolveConflict);
@@ -70,12 +70,13 @@ export async function importLesson(pending: QueuedLessonImport, resolveConflict:
   await openLinkedLessonStop(parseUserLesson(id)!.lesson!, pending.stop);
   if (drawer === 'writing' && isNewText && !pending.linked) openLessonEditor(id);
   // Hide warnings for a lesson opened from a link: they are meant for the author, and links are mostly opened by students.
-  const [warning] = pending.linked ? [] : warnings;
+  const problems = pending.linked ? [] : [...sharingErrors, ...warnings];
+  const [warning] = problems;
   if (warning !== undefined)
     showNotice({
       id: 'opened',
       tone: 'warning',
-      title: `${name} has ${pluralize(warnings.length, 'warning')}`,
+      title: `${name} has ${pluralize(problems.length, 'warning')}`,
       text: `Line ${warning.line}: ${warning.message}`,
       action: { label: 'Edit the lesson', run: () => openLessonEditor(id) },
     });

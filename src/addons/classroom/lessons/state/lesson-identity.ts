@@ -8,7 +8,7 @@ import { withEngineVersionField } from '../model/engine-field.ts';
 import type { Lesson } from '../model/lesson.ts';
 import { withNotationLines } from '../model/notation-line.ts';
 import { parseLesson } from '../model/parse-lesson.ts';
-import { toStudentLesson } from '../model/student-lesson.ts';
+import { hasHiddenText, parseShownLesson } from '../model/student-lesson.ts';
 import { matchStops } from './carry-progress.ts';
 import { parseUserLesson } from './parse-user-lesson.ts';
 
@@ -19,13 +19,11 @@ export function toPortableText(text: string): string {
   return withNotationLines(withEngineVersionField(text), notation);
 }
 
-export const hasComments = (text: string): boolean => toStudentLesson(text) !== text;
-
 const normalize = (text: string): string => toPortableText(text.replace(/\r\n?/g, '\n').trim());
 
 /** What a student sees of a lesson. The text itself stands for a lesson with errors. */
 function contentOf(text: string): Lesson | string {
-  const { lesson, errors } = parseLesson(toStudentLesson(normalize(text)));
+  const { lesson, errors } = parseShownLesson(normalize(text));
   return lesson === null || errors.length > 0 ? normalize(text) : lesson;
 }
 
@@ -58,19 +56,22 @@ function findNamesake(lesson: Lesson): UserLesson | undefined {
   return candidates.sort((a, b) => a.sharedStops - b.sharedStops).at(-1)?.stored;
 }
 
-/** `add-comments` opens the stored student copy as the teacher copy. `ask` lets the user update the stored lesson, or keep both. */
+/**
+ * `add` takes over the work on `sameLesson`, which differs only in hidden text. `add-comments` opens the stored student copy as the teacher
+ * copy. `ask` lets the user update the stored lesson, or keep both.
+ */
 export type LessonImportPlan =
-  | { readonly action: 'add' }
+  | { readonly action: 'add'; readonly sameLesson: UserLesson | undefined }
   | { readonly action: 'open' | 'add-comments' | 'ask'; readonly stored: UserLesson };
 
 /** `lesson` is the result of parsing `text`. */
 export function planLessonImport(text: string, lesson: Lesson | null): LessonImportPlan {
   const same = listSameLessons(text, lesson?.title);
-  // Comments are the author's work, so a text that has others than the stored one is another version.
-  const complete = same.length > 0 && hasComments(text) ? same.find((stored) => normalize(stored.text) === normalize(text)) : same[0];
+  // Hidden text is the author's work, so a text that hides something else than the stored one is another version.
+  const complete = same.length > 0 && hasHiddenText(text) ? same.find((stored) => normalize(stored.text) === normalize(text)) : same[0];
   if (complete !== undefined) return { action: 'open', stored: complete };
-  const studentCopy = same.find((stored) => stored.imported === true && stored.origin === undefined && !hasComments(stored.text));
+  const studentCopy = same.find((stored) => stored.imported === true && stored.origin === undefined && !hasHiddenText(stored.text));
   if (studentCopy !== undefined) return { action: 'add-comments', stored: studentCopy };
   const namesake = lesson === null ? undefined : findNamesake(lesson);
-  return namesake === undefined ? { action: 'add' } : { action: 'ask', stored: namesake };
+  return namesake === undefined ? { action: 'add', sameLesson: same[0] } : { action: 'ask', stored: namesake };
 }

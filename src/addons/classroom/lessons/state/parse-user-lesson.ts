@@ -5,21 +5,17 @@ import { parseLesson, type LessonParseResult } from '../model/parse-lesson.ts';
 import { scenarioUpToLessonStop } from '../model/stop-scenario.ts';
 import { findUserLesson } from '../../../../ui/state/content/user-lessons.ts';
 
-interface ParsedUserLesson extends LessonParseResult {
-  readonly text: string;
-}
-
-const cache = new Map<string, ParsedUserLesson>();
+const cache = new Map<string, LessonParseResult>();
 
 /** Returns the parsed lesson, keeping the last valid version if the current text does not parse. Returns null if the ID is unknown. */
-export function parseUserLesson(id: string): ParsedUserLesson | null {
+export function parseUserLesson(id: string): LessonParseResult | null {
   const own = findUserLesson(id);
   if (own === undefined) return null;
   const before = cache.get(id);
   if (before?.text === own.text) return before;
   const read = parseLesson(own.text);
   const lesson = read.lesson === null ? (before?.lesson ?? null) : { ...read.lesson, id };
-  const now = { ...read, lesson, text: own.text };
+  const now = { ...read, lesson };
   cache.set(id, now);
   return now;
 }

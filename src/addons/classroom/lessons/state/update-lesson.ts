@@ -1,6 +1,7 @@
 // Replaces a stored lesson with another version, together with the student's answers and position.
 import { formatWordList, sameJson } from '../../../../base/index.ts';
 import { removeEngineDirective } from '../../../../core/scenario/engine-line.ts';
+import { listDirectiveLines } from '../../../../core/scenario/parse-scenario.ts';
 import type { ContentItem, LessonProgress } from '../../../../ui/state/content/content-items.ts';
 import { showNotice } from '../../../../ui/state/page/notices.ts';
 import { randomId } from '../../../../ui/state/content/content-store.ts';
@@ -39,9 +40,7 @@ function storeWork(id: string, { progress, position }: LessonWork): void {
 }
 
 const scenarioTextsOf = (lesson: Lesson, stop: number): readonly string[] =>
-  removeEngineDirective(scenarioUpToLessonStop({ ...lesson, title: '', about: '' }, stop))
-    .split('\n')
-    .filter((line) => line.trim() !== '');
+  listDirectiveLines(removeEngineDirective(scenarioUpToLessonStop({ ...lesson, title: '', about: '' }, stop))).flat();
 
 /** The position moves to the first reopened question. It keeps the student's run only if the lesson still reaches the stop in the same way. */
 function carryWork({ lesson: before, progress, position }: LessonWork, lesson: Lesson): CarriedWork {
@@ -89,6 +88,16 @@ export function editUserLesson(edited: UserLesson, name: string, text: string): 
 /** Ignores the furthest stop, which the editor's preview advances. */
 const isSameResult = ({ progress, position }: LessonWork, stored?: LessonProgress, storedPosition?: LessonWork['position']): boolean =>
   sameJson([progress.answers, progress.done, position], [stored?.answers, stored?.done, storedPosition ?? null]);
+
+/** Stores a new lesson and returns its ID. It starts with the answers and the step of `source`, which keeps its text and its run. */
+export function addWithWorkOf(source: UserLesson | undefined, added: Parameters<typeof addUserLesson>[0]): string {
+  const id = addUserLesson(added);
+  const [work, { lesson }] = [source === undefined ? null : readWork(source), parseLesson(added.text)];
+  if (work === null || lesson === null) return id;
+  const carried = carryWork(work, lesson);
+  storeWork(id, { ...carried, position: carried.position && positionWithoutRun(carried.position.at.stop) });
+  return id;
+}
 
 export interface LessonUpdate {
   /** Sentences that tell the student about reopened questions, and where the earlier version is. */

@@ -89,7 +89,7 @@ function LessonEditor({ stored }: { readonly stored: UserLesson }) {
   const parsed = parseUserLesson(id)!;
   const stop = Math.max(0, parsed.stopLines.filter((start) => start <= line).length - 1);
   const runResult = useLivePreview(id, parsed, stop);
-  const errors = runResult === null ? parsed.errors : [...parsed.errors, runResult];
+  const errors = [...parsed.sharingErrors, ...parsed.errors, ...(runResult === null ? [] : [runResult])];
   const phone = useLayoutMode() === 'phone';
   return (
     <div className="writing">
