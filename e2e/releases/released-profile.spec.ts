@@ -131,6 +131,13 @@ for (const release of readdirSync(RECORDS_FOLDER).filter((name) => /^\d+\./.test
       await expectLessonAnswer(page, step);
     };
 
+    if (!['0.3.0', '0.5.0'].includes(release))
+      await test.step('the position in the course’s lecture', async () => {
+        await page.goto(`${server.address}#course=lecture`);
+        await expect(lab.headline()).toHaveText('My experiment');
+        await lab.command('Go to the start');
+      });
+
     await test.step('the course work, before and after a correction', async () => {
       await expectCourseWork('Caption 0', '1 of 1', 'step 2 of 3');
       server.files = correctedSite;
