@@ -3,6 +3,9 @@ import '../../src/protocols/register/all.ts';
 import { readFile } from 'node:fs/promises';
 import { chromium } from '@playwright/test';
 import { getBuiltInLesson } from '../../src/addons/classroom/lessons/model/built-in-lessons.ts';
+import { elect } from '../support/course-work.ts';
+import { dropFiles } from '../support/drop-files.ts';
+import { ASSIGNMENT } from '../support/sample-course.ts';
 import { HEALTHY_SCENARIO, expect, LabPage, test, watchErrors, type DownloadedFile } from '../support/lab.ts';
 import { APP_PORT, APP_BASE_PATH, CHROMIUM_OPTIONS } from '../playwright-config.ts';
 
@@ -185,4 +188,23 @@ test('a second tab, and a tab that has lost its run, save the stored run', async
   await second.ready();
   await crash(second, 3);
   expect(listCrashes(await lab.download(() => page.locator('body').press('s')))).toEqual(['1', '2', '3']);
+});
+
+test('a second tab submits the best branch of the stored run', async ({ lab, page, context }) => {
+  await lab.openPaused();
+  await dropFiles(page, [['homework.txt', ASSIGNMENT]]);
+  await page.getByLabel('Your name').fill('Ada');
+  await expect.poll(async () => (await lab.run()).author).toBe('Ada');
+  const { tipEvent: start } = await lab.run();
+  const second = new LabPage(await context.newPage());
+  await second.open();
+  await expect(second.page.getByLabel('Your name')).toHaveValue('Ada');
+
+  await elect(lab, 5);
+  await page.evaluate((event) => window.synod.seek(event), start);
+  await elect(lab, 4);
+  await page.getByLabel('Your name').fill('Ada King');
+  const submit = (tab: LabPage): Promise<DownloadedFile> => tab.download(() => tab.button('Save submission').click());
+  expect(await submit(lab)).toEqual(await submit(second));
+  await expect(second.notice('Saved your best branch')).toBeVisible();
 });

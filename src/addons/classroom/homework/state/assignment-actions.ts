@@ -94,14 +94,16 @@ export async function editOpenAssignment(bookmark: BookmarkViewModel): Promise<v
 /** Downloads the run as a submission file named after the student. An assignment of levels needs `submittedCode`. */
 export async function downloadSubmission(assigned: BookmarkViewModel, author: string, submittedCode?: string): Promise<void> {
   await pausePlayback();
-  const { session, branches } = useRunState.getState().run!;
+  let run = useRunState.getState().run!;
   const saved = await requestOrShowError('The submission was not saved', async (): Promise<SubmittedBranch> => {
     if (submittedCode !== undefined) await engine.request('submit-code', { submittedCode });
     const { text } = await engine.request('save');
-    return submittedCode === undefined && branches.length > 1 ? runJob('chooseSubmittedBranch', text) : { trace: text, other: null };
+    // A read-only tab has now loaded the other tab's work.
+    run = useRunState.getState().run!;
+    return submittedCode === undefined && run.branches.length > 1 ? runJob('chooseSubmittedBranch', text) : { trace: text, other: null };
   });
   if (saved === null) return;
-  const name = `${sanitizeFileName(author)} - ${sanitizeFileName(assigned.title)}.synod.json`;
+  const name = `${sanitizeFileName(run.readOnly ? run.author : author)} - ${sanitizeFileName(assigned.title)}.synod.json`;
   downloadText(name, saved.trace);
   const { other } = saved;
   if (other === null)
@@ -110,9 +112,9 @@ export async function downloadSubmission(assigned: BookmarkViewModel, author: st
       title: `Saved as ${name}`,
       text: `This file contains your ${submittedCode === undefined ? 'run' : 'code'}, your answer and your name. Synod has not sent it anywhere, so submit it to your teacher.`,
     });
-  const { name: branchName, tipEvent } = branches.find(({ id }) => id === other.branch)!;
+  const { name: branchName, tipEvent } = run.branches.find(({ id }) => id === other.branch)!;
   const goals = `${other.reachedGoals} of ${pluralize(assigned.assignment!.goals.length, 'goal')}`;
-  const isStillOpen = useRunState.getState().run?.session === session;
+  const isStillOpen = useRunState.getState().run?.session === run.session;
   showNotice({
     id: 'handed-in',
     // A phone shows only the title.
