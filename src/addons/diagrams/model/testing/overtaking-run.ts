@@ -18,7 +18,7 @@ interface Request {
   readonly proposal?: { readonly slot: number; readonly value: string };
 }
 
-export interface OvertakingRun {
+interface OvertakingRun {
   readonly text: string;
   /** By slot. */
   readonly chosen: ReadonlyMap<number, string>;
