@@ -99,7 +99,7 @@ it('does not replace a lecture file without --force', async () =>
   expect(await runCli(['run', 'world:calm', '--out', LECTURE])).toMatchObject({ code: 3, err: expect.stringContaining('--force') }));
 
 it('export says how to shorten a run that has too many steps for slides', { tags: ['soak'] }, async () => {
-  const failovers = 'crash n1\nrun 600ms\nrestart n1\nrun 300ms\ncrash n2\nrun 600ms\nrestart n2\nrun 300ms\n'.repeat(30);
+  const failovers = 'crash n1\nrun 600ms\nrestart n1\nrun 300ms\ncrash n2\nrun 600ms\nrestart n2\nrun 300ms\n'.repeat(60);
   const { code, err } = await runCli(
     ['export', '-', '--format', 'slides', '--teacher-copy', '--out', at('long.pdf')],
     `cluster 3 clients=0\n${failovers}`,

@@ -16,8 +16,8 @@ describe('a lecture file', () => {
 
   it('is refused if it is cut anywhere', () => {
     const text = writeLectureFile(LECTURE).trimEnd();
-    for (let length = 0; length < text.length; length++) expect(errorOf(text.slice(0, length))).toMatch(/^week3, line \d/);
-    expect(errorOf(text.slice(0, -20))).toContain('incomplete or damaged');
+    for (let length = 0; length < text.length; length++)
+      expect(errorOf(text.slice(0, length))).toMatch(/^week3, line \d.* incomplete or damaged/);
   });
 
   it('names the line of a typing error, and the field with a wrong type', () => {

@@ -24,6 +24,8 @@ export function parseJsonFile(text: string, name: string, limits: JsonLimits): R
 
 const LITERAL = /true|false|null|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
 const ESCAPE = /\\(?:["\\/bfnrt]|u[\da-fA-F]{4})/y;
+/** The rest of a file that ends inside a string, which can be within an escape. */
+const CUT_OFF = /^(?:\\(?:u[\da-fA-F]{0,3})?)?\s*$/;
 const [QUOTE, BACKSLASH, SPACE] = [0x22, 0x5c, 0x20];
 const INCOMPLETE = 'The file is incomplete or damaged';
 
@@ -100,12 +102,12 @@ class JsonScanner {
     this.offset++;
     while (this.offset < this.#text.length) {
       const code = this.#text.charCodeAt(this.offset);
-      if (code < SPACE) break;
+      if (code < SPACE || (code === BACKSLASH && !this.#skipMatch(ESCAPE))) break;
       if (code !== BACKSLASH) this.offset++;
-      else if (!this.#skipMatch(ESCAPE)) return this.#describeUnexpected('an escape such as \\n, or \\\\ for a backslash');
       if (code === QUOTE) return null;
     }
-    if (this.#text.slice(this.offset).trim() === '') return `found the end of the file; expected a closing quote. ${INCOMPLETE}`;
+    if (CUT_OFF.test(this.#text.slice(this.offset))) return `found the end of the file; expected a closing quote. ${INCOMPLETE}`;
+    if (this.#text[this.offset] === '\\') return this.#describeUnexpected('an escape such as \\n, or \\\\ for a backslash');
     return 'found a line break, tab or other control character in a text; expected a closing quote, or an escape such as \\n';
   }
 

@@ -55,7 +55,7 @@ describe('a question slide', () => {
         drawLectureSlide(frame, { ...content, revealed }, { theme: 'light', view: 'log', footer }),
       );
       expect(findTextCollisions(answered!)).toEqual([]);
-      expect(textsOf(answered!).filter((text) => text.endsWith('…')).length).toBeLessThanOrEqual(1);
+      expect(textsOf(answered!).filter((text) => text.endsWith('…'))).toEqual([]);
       const lastOption = [asked!, answered!].map(({ shapes }) =>
         flattenShapes(shapes).find(({ shape }) => shape.kind === 'text' && shape.text === 'F'),
       );
