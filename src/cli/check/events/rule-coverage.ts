@@ -5,7 +5,7 @@ import type { Fact, ShownFacts } from '../../../addons/verification/model/specif
 export type HeaderFact = 'alpha in the header' | 'empty initial disks';
 
 /** Any one of these facts meets the need. */
-export type Need = readonly (Fact | HeaderFact)[];
+type Need = readonly (Fact | HeaderFact)[];
 
 export interface RuleCheck {
   readonly rule: string;

@@ -6,7 +6,7 @@ import { isAssumable } from './pending-requests.ts';
 import type { CompletionProblem } from './problem.ts';
 import { describeRequestsToDraw, nameActors, nameBallot, nameLines, nameMessage } from './wording.ts';
 
-export const listAddedRequests = ({ steps }: Completion): MessageStep[] =>
+const listAddedRequests = ({ steps }: Completion): MessageStep[] =>
   steps.filter(isMessageStep).filter(({ kind, line, isOwn }) => kind === 'deliver' && line === undefined && isOwn !== true);
 
 /** Lists the added requests that the text must draw before the diagram is possible. */
