@@ -154,6 +154,7 @@ it('changes a part only on request, and an edit on a detour does not replace its
   expect(await exportParts()).toEqual(prepared);
   await act(moveLectureToCurrentBranch);
   expect((await exportParts()).slides[0]!.join()).toContain('An aside');
+  await expect(engine.request('remove-branch', { branch: currentBranchOf(run()) })).rejects.toThrow('The lecture needs this branch');
 });
 
 it('saves the steps of a part that have not been played', async () => {

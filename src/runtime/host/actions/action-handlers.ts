@@ -1,5 +1,6 @@
 // Handlers that change the open run: its inputs, branches, title and notes. Each change is persisted before the reply.
 import { findForkParent } from '../../../core/history/branch.ts';
+import { branchPathOf, findLecture } from '../../../core/history/lecture.ts';
 import { restoreDeletedBranches } from '../../../core/history/restore.ts';
 import { describeInput } from '../../../core/narration/describe-input.ts';
 import { describeNodeRefusal } from '../../../core/narration/describe.ts';
@@ -105,6 +106,7 @@ export const actionHandlers = {
   'remove-branch': (context, { branch }) =>
     queueMutation(context, async (run) => {
       assertRunWritable(run);
+      assertKeepsLecture(run, branch);
       const before = run.timeline.current;
       const pruned = unwrapOrReject(run.timeline.deleteBranchTree(branch));
       run.lastDeletedBranches = { ...pruned, actsAfter: run.timeline.userInputCount };
@@ -161,6 +163,14 @@ export const actionHandlers = {
   about: (context, { title, author, notes, privateNotes }) =>
     annotate(context, { title, author, notes, ...(privateNotes !== undefined && { privateNotes }) }),
 } satisfies Partial<RequestHandlerMap>;
+
+/** Undo restores selected steps with their branch. A lecture without any would be replaced by another branch for good. */
+function assertKeepsLecture({ timeline }: LiveRun, deleted: number): void {
+  const run = timeline.run();
+  const { branch, isSelection, end } = findLecture(run);
+  if (!isSelection && end !== undefined && branchPathOf(run.branches, branch).has(deleted))
+    throw new UserFacingError('The lecture needs this branch. First move it to another one, under Teach > Lecture and notes.');
+}
 
 function retryProposers(run: LiveRun, at: Micros): void {
   if (modeOf(run.timeline.header.config).hasProposers) retryStuckProposers(run, at);
