@@ -14,8 +14,13 @@ it.each([
   ['table -', 'P1 -> A1, A2: Prepare(1)\nP1 -> A1, A2: Accept(1, tea)', 'actors role name displayName inferences runNotes'],
   [
     'table -',
-    'P1 -> A1, A2: Prepare(1)\nP2 -> A2, A3: Prepare(2)\nP1 -> A1, A2: Accept(1, tea)\nA2 -> P1: Accepted(1, tea)\nA2 -> P2: Promise(2, (1, tea))',
-    'line rule correctedRun description completion',
+    'P1 -> A1, A2: Prepare(1)\nP2 -> A2, A3: Prepare(2)\nA2 -> P2: Promise(2)\nP1 -> A1, A2: Accept(1, tea)\nA2 -> P1: Accepted(1, tea)',
+    'line rule correctedRun description',
+  ],
+  [
+    'table -',
+    'P -> A, B: Prepare(1)\nA -> P: Promise(1)\nB -> P: Promise(1)\nP -> A: Accept(1, X)\nQ -> A, B: Prepare(2)\nP -> B: Accept(1, X)\nB -> P: Accepted(1, X)',
+    'completion',
   ],
   [
     'table -',

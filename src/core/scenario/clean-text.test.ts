@@ -50,6 +50,6 @@ describe('JSON', () => {
   it('is not repaired', () => {
     const typed = '{\n\u201cformat\u201d: \u201csynod-scenario\u201d, "version": 1, "steps": []\n}\n';
     expect(normalizeImportedText(typed)).toBe(typed);
-    expect(readScenario(typed)).toMatchObject({ error: expect.stringContaining('JSON') as string });
+    expect(readScenario(typed)).toMatchObject({ error: expect.stringContaining('line 2, column 1') as string });
   });
 });

@@ -5,6 +5,9 @@ import type { WorldConfig } from '../../sim/index.ts';
 /** Mermaid's default limit is 50,000 characters. */
 export const MAX_MERMAID_CHARACTERS = 48_000;
 
+/** The reader of diagrams knows this note, which says nothing about the votes in the drawn slots. */
+export const BACKGROUND_NOTE = 'The background traffic of the run is not shown.';
+
 export const mermaidNote = (node: number, label: string): string => `Note over ${spellAddress(node)}: ${escapeMermaid(label)}`;
 
 /** A note across the initial nodes. */

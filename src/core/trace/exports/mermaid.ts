@@ -31,7 +31,15 @@ import type { DiagramRow, DiagramSelection, MessageRow } from '../../view/row-di
 import { recoveredNodes } from '../../narration/recovery.ts';
 import { OneValueMermaidWriter } from './mermaid-one-value.ts';
 import { MermaidRange } from './mermaid-range.ts';
-import { escapeMermaid, listQuorumNotes, MAX_MERMAID_CHARACTERS, mermaidBand, mermaidNote, mermaidWideNote } from './mermaid-text.ts';
+import {
+  BACKGROUND_NOTE,
+  escapeMermaid,
+  listQuorumNotes,
+  MAX_MERMAID_CHARACTERS,
+  mermaidBand,
+  mermaidNote,
+  mermaidWideNote,
+} from './mermaid-text.ts';
 import { MessageRowMaker } from '../../steps/diagram/message-rows.ts';
 import { isLaterCrashOfSender } from '../../view/row-diagram/row-order.ts';
 import { nameMessageRow } from '../../view/row-diagram/rows.ts';
@@ -53,7 +61,6 @@ interface HandledRequest extends Arrow {
   readonly written: readonly Lsn[];
 }
 
-const BACKGROUND_NOTE = 'The background traffic of the run is not shown.';
 const ERASED_REMARK = ' (lost in the crash)';
 /** An arrow is drawn where its message arrives, which can be below the crash of its sender. */
 const SENT_EARLIER_REMARK = ' (sent before the crash)';

@@ -10,7 +10,7 @@ const MAX_EVENTS = 45_000;
 const UNCONFIRMED = /^a (tip of 1000000|hundred branches)\b/;
 /** Modified traces that are still valid: only text or an irrelevant line order changed, or the branches are short enough to run. */
 const MAY_OPEN =
-  /^(line \d+( and the one before are swapped| comes last|: (name|title|text|author|notes|parent) is )|scrambled|a hundred branches|a tip of \d+ and no digest)/;
+  /^(line \d+( and the one before are swapped| comes last|: (name|title|text|author|notes|parent) is |: lectureEnd is nothing)|scrambled|a hundred branches|a tip of \d+ and no digest)/;
 
 async function tryToOpen(page: HostTestPage, { name, text }: InvalidTraceFile): Promise<string | null> {
   try {

@@ -1,4 +1,5 @@
 // Reads a sequence diagram as its lifelines, and the arrows and notes on one path through its blocks.
+import { BACKGROUND_NOTE } from '../../../../core/trace/exports/mermaid-text.ts';
 import { quote, refuse, type SourceLine } from '../../../../core/syntax/source-line.ts';
 import { flattenBlock, type DiagramBlock } from './blocks.ts';
 import { parseDiagramText, toPlainLabel } from './diagram-lines.ts';
@@ -121,7 +122,7 @@ class DiagramReader {
   }
 
   private readNote(over: string, text: string, source: SourceLine): void {
-    if (EXPORTED_BAND.test(text)) return this.log.ignore(source);
+    if (EXPORTED_BAND.test(text) || text.trim() === BACKGROUND_NOTE) return this.log.ignore(source);
     const departure = parseDepartureNote(over, text);
     if (departure !== null) this.addArrows(departure, source);
     else this.add({ kind: 'note', source, over: this.names.resolve(over, source), label: toPlainLabel(text) });
