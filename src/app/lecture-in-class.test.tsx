@@ -8,7 +8,8 @@ import { makeRandomStream, pickRandom, randomBelow, type RandomStream } from '..
 import { seedRangesByTier } from '../base/tier-testing.ts';
 import { findBuiltInScenario } from '../core/scenario/built-in-scenarios.ts';
 import { displayedPositionOf, toStopPosition } from '../core/view/board/sequence.ts';
-import { moveLectureToCurrentBranch } from '../features/bookmarks/state/bookmarks.ts';
+import { positionOf } from '../core/view/board/step.ts';
+import { moveLectureWithUndo } from '../features/bookmarks/state/bookmarks.ts';
 import { traceToLessonText } from '../features/export/job/lesson.ts';
 import { planLectureDeck, planRunDeck } from '../features/export/job/plan-deck.ts';
 import type { Deck } from '../features/export/job/slide-deck.ts';
@@ -152,9 +153,39 @@ it('changes a part only on request, and an edit on a detour does not replace its
   await crashLeader();
   await editDisplayedStep('An aside');
   expect(await exportParts()).toEqual(prepared);
-  await act(moveLectureToCurrentBranch);
+  await act(() => moveLectureWithUndo('part'));
   expect((await exportParts()).slides[0]!.join()).toContain('An aside');
   await expect(engine.request('remove-branch', { branch: currentBranchOf(run()) })).rejects.toThrow('The lecture needs this branch');
+  act(() =>
+    useRunState
+      .getState()
+      .notices.find(({ id }) => id === 'lecture-moved')!
+      .action!.run(),
+  );
+  await settle();
+  expect(await exportParts()).toEqual(prepared);
+});
+
+it('shows each step of the slides once, ends with the last, and returns to it', async () => {
+  await prepareRun('calm', 'nothing');
+  await editDisplayedStep('The opening');
+  await addPart(true);
+  const { text } = await engine.request('shared-trace', { scope: 'lecture' });
+  const { pauses } = planRunDeck({ name: 'The part', text }, { audience: 'teacher' }).parts[0]!;
+  await act(() => startLecture('one', null));
+  const shown = [displayedPositionOf(currentFrame())];
+  while (shown.length <= pauses.length && (await act(() => showStep('next')))) shown.push(displayedPositionOf(currentFrame()));
+  expect(shown).toEqual(pauses.map(positionOf));
+  await crashLeader();
+  await returnToLecture();
+  expect(displayedPositionOf(currentFrame())).toEqual(shown.at(-1));
+});
+
+it('draws each part in the view in which it opens', async () => {
+  for (const [i, id] of ['torn-write', 'calm'].entries()) await prepareRun(id, 'nothing').then(() => addPart(i === 0));
+  const sources = (await collectLecture('teacher')).parts.map((text) => ({ name: 'A part', text }));
+  const { parts } = planLectureDeck('Week 3', sources, { audience: 'teacher', hasTitleSlides: false }, () => undefined);
+  expect(parts.map(({ pauses }) => pauses[0]!.view)).toEqual(['records', 'both']);
 });
 
 it('saves the steps of a part that have not been played', async () => {

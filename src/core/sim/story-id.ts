@@ -5,6 +5,7 @@ export type StoryId = (typeof STORY_IDS)[number];
 /** What a run can be about. Play then shows the substeps of that subject. A run about recovery also opens in Records. */
 export const RUN_SUBJECTS = ['recovery', 'takeover'] as const;
 export type RunSubject = (typeof RUN_SUBJECTS)[number];
+export const SUBJECT_VIEWS = { recovery: 'records', takeover: 'both' } as const satisfies Record<RunSubject, string>;
 
 /** Returns the header for a run that starts like a story or an example but has another purpose, such as an assignment. */
 export const withoutStory = <Header extends { readonly storyId?: StoryId; readonly subject?: RunSubject }>({

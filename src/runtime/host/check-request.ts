@@ -11,6 +11,7 @@ import {
   nodeIdSchema,
 } from '../../core/trace/value-schemas.ts';
 import {
+  lectureEndSchema,
   lectureSchema,
   authorSchema,
   bookmarkSchema,
@@ -264,7 +265,7 @@ const requestSchema = v.variant('type', [
   // Sets whether the lecture shows all steps or only the bookmarked ones. Also adds any `bookmarks`, in the same transaction.
   withFields('lecture', { lecture: lectureSchema, bookmarks: v.optional(v.array(bookmarkSchema)) }),
   // Makes the selected steps of the current branch the lecture.
-  withoutFields('move-lecture'),
+  withFields('move-lecture', { to: v.optional(lectureEndSchema) }),
   withFields('store-lecture-end', { session: v.string() }),
   // Adds a bookmark, or replaces the bookmark at that step.
   withFields('put-bookmark', { bookmark: bookmarkSchema }),

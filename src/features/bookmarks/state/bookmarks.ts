@@ -8,6 +8,7 @@ import {
   type Bookmark,
   type BookmarkLocation,
   type LectureContent,
+  type LectureEnd,
 } from '../../../core/history/run-annotations.ts';
 import { sequenceAround, toStopPosition, type SequenceItem } from '../../../core/view/board/sequence.ts';
 import { isSamePosition, positionOf, type StepPosition } from '../../../core/view/board/step.ts';
@@ -20,6 +21,7 @@ import {
   branchOfEvent,
   findAdjacentBookmark,
   findUpcomingStop,
+  lectureOf,
   listUnreachedSteps,
 } from '../../../ui/state/lecture/bookmark-queries.ts';
 import { engine } from '../../../ui/state/engine/engine-client.ts';
@@ -129,11 +131,26 @@ export async function selectStep(item: SequenceItem<Bookmark>): Promise<void> {
   const isStored = await putBookmark(withoutSkipped(findStoredBookmark(bookmark) ?? bookmark));
   if (isStored && run.lecture === undefined) await setLectureContent('bookmarks');
   const isUnreached = listUnreachedSteps(useRunState.getState().run).some((other) => bookmarkKeyOf(other) === bookmarkKeyOf(bookmark));
-  if (isUnreached) await moveLectureToCurrentBranch();
+  if (isUnreached) await moveLecture();
 }
 
-export async function moveLectureToCurrentBranch(): Promise<void> {
-  await requestOrShowError('Could not change the lecture', () => engine.request('move-lecture'));
+/** By default, the lecture moves to the current branch. Resolves to false if that fails. */
+const moveLecture = async (to?: LectureEnd): Promise<boolean> =>
+  (await requestOrShowError('Could not change the lecture', () => engine.request('move-lecture', { to }).then(() => true))) !== null;
+
+export async function moveLectureWithUndo(subject: 'lecture' | 'part'): Promise<void> {
+  const before = useRunState.getState().run!;
+  const { branch, end } = lectureOf(before);
+  if (!(await moveLecture())) return;
+  const undo = (): void => {
+    if (useRunState.getState().run?.session === before.session) void moveLecture(end ?? { branch });
+  };
+  showNotice({
+    id: 'lecture-moved',
+    title: `The ${subject} was changed`,
+    text: 'It now has the steps of the displayed branch.',
+    action: { label: 'Undo', run: undo },
+  });
 }
 
 /** Takes a step out of the lecture, but keeps what the teacher has written for it. */

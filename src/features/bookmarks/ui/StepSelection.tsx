@@ -33,7 +33,7 @@ import { useRunState } from '../../../ui/state/engine/run-state.ts';
 import { goToBookmark } from '../../../ui/state/playback/step-playback.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { useLatestReply } from '../../../ui/state/engine/use-reply.ts';
-import { showListedStep, deselectStep, moveLectureToCurrentBranch, selectStep, setLectureContent } from '../state/bookmarks.ts';
+import { showListedStep, deselectStep, moveLectureWithUndo, selectStep, setLectureContent } from '../state/bookmarks.ts';
 import { LectureSummary, OtherBranchWarning } from '../../../ui/panels/LectureSummary.tsx';
 import { ConcealmentNote } from '../../../ui/panels/ConcealmentNote.tsx';
 import { DetourButton } from '../../../ui/panels/DetourButton.tsx';
@@ -99,7 +99,10 @@ export function StepSelection({ run }: { readonly run: RunViewModel }): ReactNod
   const firstUnplayed = extent?.isSelection === false && !isDetour && items.find((item) => compareStepPositions(item, extent.last) > 0);
   const openingEvent = subject === 'part' && extent?.isSelection === false ? extent.startEvent : 0;
   const afterOpening =
-    openingEvent > 0 && items[0] !== undefined && items[0].event <= openingEvent && items.find(({ event }) => event > openingEvent);
+    openingEvent > 0 &&
+    items[0] !== undefined &&
+    items[0].event <= openingEvent &&
+    items.find(({ event, stop }) => event > openingEvent || (stop !== null && !stop.skipped));
   const introducedEvent = useRunState(({ frame }) => (frame?.openingCaption === undefined ? null : frame.event));
   const firstAfterIntroduction = introducedEvent !== null && items.find(({ event }) => event > introducedEvent);
   return (
@@ -197,7 +200,7 @@ function DetourNote({ run, subject }: NoteProps): ReactNode {
     <div className="kit-actions" role="note">
       <p className="kit-sentence">{`This branch is not in the ${subject}. Selecting one of its own steps moves the ${subject} here.`}</p>
       <DetourButton />
-      {canMove && !run.readOnly && <Button onClick={() => void moveLectureToCurrentBranch()}>{`Move the ${subject} here`}</Button>}
+      {canMove && !run.readOnly && <Button onClick={() => void moveLectureWithUndo(subject)}>{`Move the ${subject} here`}</Button>}
     </div>
   );
 }
@@ -206,7 +209,7 @@ function PastEndNote({ run, subject }: NoteProps): ReactNode {
   return (
     <div className="kit-actions" role="note">
       <p className="kit-sentence">{`This step comes after the end of the ${subject}.`}</p>
-      {!run.readOnly && <Button onClick={() => void moveLectureToCurrentBranch()}>{`Extend the ${subject}`}</Button>}
+      {!run.readOnly && <Button onClick={() => void moveLectureWithUndo(subject)}>{`Extend the ${subject}`}</Button>}
     </div>
   );
 }

@@ -88,7 +88,7 @@ export interface LectureSlidesJob extends SlidesOptions {
 export interface DeckJob extends SlidesOptions {
   readonly kind: 'deck';
   readonly lecture: LectureFile;
-  /** The view of steps whose bookmark names none. The default is the cluster and the log. */
+  /** The view of steps whose bookmark names none. The default is the view in which each part opens. */
   readonly view?: BoardView;
 }
 

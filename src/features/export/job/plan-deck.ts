@@ -4,6 +4,7 @@ import { findFirstQuestion, findLecture, findRunStart, isPlainRun } from '../../
 import { formatRunTitle } from '../../../core/history/run-annotations.ts';
 import type { Run } from '../../../core/history/run.ts';
 import { findAssignmentBookmark, toStudentTrace } from '../../../core/scenario/student-copy.ts';
+import { SUBJECT_VIEWS } from '../../../core/sim/story-id.ts';
 import { listLectureSteps, positionOfStop } from '../../../core/view/board/sequence.ts';
 import { compareStepPositions, LAST_STEP_INDEX, type StepPosition } from '../../../core/view/board/step.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
@@ -76,7 +77,7 @@ function planRunSlides(trace: TraceOperationInput, options: DeckOptions, isPart:
 function listLectureSlides(
   run: Run,
   cursor: RunCursor,
-  { audience, view }: DeckOptions,
+  { audience, view = run.header.subject && SUBJECT_VIEWS[run.header.subject] }: DeckOptions,
   isPart: boolean,
 ): Pick<DeckPart, 'cursor' | 'pauses' | 'endNote'> {
   const lecture = findLecture(run);

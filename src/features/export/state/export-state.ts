@@ -47,6 +47,8 @@ export interface ExportDialogOptions {
   readonly figureView: BoardView;
   readonly figure: { readonly question: boolean; readonly title: boolean; readonly caption: boolean };
   readonly slidesView: BoardView;
+  /** The view of a whole lecture's slides. Null leaves each part in the view in which it opens. */
+  readonly deckView: BoardView | null;
   readonly boardOnly: boolean;
   readonly slidesFormat: SlidesFormat;
   readonly videoFormat: VideoFormat;
@@ -76,6 +78,7 @@ const DEFAULT_OPTIONS: ExportDialogOptions = {
   format: 'slides',
   ...DEFAULT_COPY,
   ...SLOTS_VIEWS,
+  deckView: null,
   pictureFormat: 'svg',
   figureFormat: VECTOR_FORMAT,
   figure: { question: false, title: false, caption: false },

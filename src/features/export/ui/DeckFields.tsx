@@ -19,7 +19,7 @@ export function DeckFields({ deck, theme }: { readonly deck: DeckExport; readonl
           <SlideFormatField />
           <AudienceField copy={deck.copy} onChange={updateExportOptions} />
           <MoreOptions startsOpen={boardOnly}>
-            <SlideStyleFields theme={theme} />
+            <SlideStyleFields theme={theme} isDeck />
           </MoreOptions>
         </div>
         <ol className="export-parts" aria-label="Parts of the lecture">

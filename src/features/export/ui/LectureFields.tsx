@@ -1,7 +1,7 @@
 // Options of slides and video: a preview of the run's lecture, and how they draw the board.
 import { useMemo, useState, type ReactNode } from 'react';
 import { ChevronLeft, ChevronRight } from 'lucide-react';
-import type { Bookmark } from '../../../core/history/run-annotations.ts';
+import type { BoardView, Bookmark } from '../../../core/history/run-annotations.ts';
 import type { SlotRange } from '../../../core/print/figure-style.ts';
 import { drawLectureSlide } from '../../../core/view/board/draw-slide.ts';
 import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
@@ -31,12 +31,21 @@ import { positionOf, showsPlainState } from '../../../core/history/step-position
 
 const DEFAULT_SLOTS = 6;
 
-export function SlideStyleFields({ theme }: { readonly theme: ImageTheme }) {
-  const { format, slidesView, slidesFormat, boardOnly } = useExportState((s) => s.options);
+export function SlideStyleFields({ theme, isDeck = false }: { readonly theme: ImageTheme; readonly isDeck?: boolean }) {
+  const { format, slidesView, deckView, slidesFormat, boardOnly } = useExportState((s) => s.options);
   const views = useBoardViews();
   return (
     <>
-      <Select label="View" value={slidesView} options={views} onChange={(view) => updateExportOptions({ slidesView: view })} />
+      {isDeck ? (
+        <Select<BoardView | 'own'>
+          label="View"
+          value={deckView ?? 'own'}
+          options={[{ value: 'own', label: 'Each part’s own' }, ...views]}
+          onChange={(view) => updateExportOptions({ deckView: view === 'own' ? null : view })}
+        />
+      ) : (
+        <Select label="View" value={slidesView} options={views} onChange={(view) => updateExportOptions({ slidesView: view })} />
+      )}
       <ExportThemeField theme={theme} />
       {format === 'slides' && slidesFormat !== 'pptx' && (
         <ToggleSwitch

@@ -47,7 +47,7 @@ export function useDeck(options: ExportDialogOptions, theme: ImageTheme): DeckEx
     theme,
     audience: hidesAnswers ? 'students' : 'teacher',
     lecture: { title: lecture.title, parts: file.parts },
-    view: options.slidesView,
+    ...(options.deckView && { view: options.deckView }),
     hasSpeakerNotes: hasSpeakerNotes(copy),
     isBoardOnly: options.boardOnly,
   } as const;

@@ -20,8 +20,8 @@ export const lectureHandlers = {
 
   'remove-bookmark': (context, location) => editLecture(context, ({ annotations }) => unwrapOrReject(annotations.remove(location))),
 
-  'move-lecture': (context) =>
-    updateMetadata(context, (run) => tieLecture(run, { branch: run.timeline.current.id }, isDraft(run.timeline.run()))),
+  'move-lecture': (context, { to }) =>
+    updateMetadata(context, (run) => tieLecture(run, to ?? { branch: run.timeline.current.id }, isDraft(run.timeline.run()))),
 
   /** Does nothing if another run has opened since the page sent the request. */
   'store-lecture-end': (context, { session }) =>

@@ -1,7 +1,8 @@
 // A scenario's description and suggestions, as a run stores them and as the page shows them.
 import { currentNotation, notateProse, truncateText, type EventNumber } from '../../../base/index.ts';
 import { findForkParent } from '../../../core/history/branch.ts';
-import { ANNOTATION_LIMITS, type Introduction } from '../../../core/history/run-annotations.ts';
+import { ANNOTATION_LIMITS, type Bookmark, type Introduction } from '../../../core/history/run-annotations.ts';
+import { isSamePosition, positionOfStop } from '../../../core/history/step-position.ts';
 import type { LoadedScenario } from '../../../core/scenario/execute-scenario.ts';
 import type { ScenarioProse } from '../../../core/scenario/first-visit-scenarios.ts';
 import { isRoutineStep, type Step } from '../../../core/view/board/step.ts';
@@ -41,13 +42,17 @@ export function wordIntroduction({ timeline: { annotations } }: LiveRun): Scenar
 const awaitsFirstStep = (board: Frame['board'], event: EventNumber, opening: EventNumber): boolean =>
   board?.zoom === 'out' && opening < event && ((board.recentStep?.event ?? 0) <= opening || board.recentStep?.kind === 'elected');
 
-/** A move to a step at the same event shows that step's caption instead, so that no step is hidden. So does a violation. */
+/** A move to a step at the same event shows that step's caption instead, so that no step is hidden. So do a violation and a teacher's stop. */
 export function findOpeningCaption(run: LiveRun, board: Frame['board']): Frame['openingCaption'] {
   const { shown, current, annotations } = run.timeline;
   const opening = annotations.introduction?.event;
   if (opening === undefined || findForkParent(current, shown.event).parent !== null) return undefined;
   const isAtOpening = shown.event === opening || awaitsFirstStep(board, shown.event, opening);
   if (!isAtOpening || run.steps.isSelected || shown.violation !== null) return undefined;
+  const first = { event: opening, index: 0 };
+  const isAtFirstStep = (stop: Bookmark): boolean =>
+    !stop.skipped && stop.branch === findForkParent(current, opening).id && isSamePosition(positionOfStop(stop), first);
+  if (annotations.bookmarks().some(isAtFirstStep)) return undefined;
   const { title, description } = wordIntroduction(run)!;
   return description === '' ? undefined : { title, description };
 }

@@ -10,7 +10,7 @@ import { useRunState } from '../engine/run-state.ts';
 import { reportDisplayError } from '../page/error-reports.ts';
 import { pausePlayback } from '../playback/playback.ts';
 import { finishMotion } from '../playback/step-motion.ts';
-import { moveInSequence } from '../playback/step-playback.ts';
+import { moveInSequence, notifyLectureEnd } from '../playback/step-playback.ts';
 import { runTransition } from '../playback/transitions.ts';
 import type { OpenRunResult } from '../runs/open-run.ts';
 import { markRunSaved } from '../runs/unsaved-changes.ts';
@@ -106,11 +106,19 @@ function isAtStart(): boolean {
   return frame.openingCaption !== undefined || frame.board?.earlier.at(-1)?.event !== start.event;
 }
 
+/** A presentation has a notice of its own. */
+function stayAtEnd(): false {
+  if (useUiState.getState().lecture === 'off') notifyLectureEnd();
+  return false;
+}
+
 /** Moves to the next step, which after the last one is the start of `next`. Resolves to false if nothing has changed. */
 export async function moveForward(next: Continuation | null): Promise<boolean> {
-  if (next === null) return moveInSequence('next');
+  const { isSelection, end } = lectureOf(openRun());
+  if (next === null && (isSelection || end === undefined)) return moveInSequence('next');
   if (revealAnswer()) return true;
   if (useRunState.getState().playing) await pausePlayback();
+  if (next === null) return (await isAtEnd()) ? stayAtEnd() : moveInSequence('next');
   return (!(await isAtEnd()) && (await moveInSequence('next'))) || continueIn(next, 'start');
 }
 

@@ -1,10 +1,9 @@
 // The user's choice of the board's view.
 import { bookmarkKeyOf, type BoardView } from '../../../core/history/run-annotations.ts';
+import { SUBJECT_VIEWS } from '../../../core/sim/story-id.ts';
 import { useRunState, type RunState } from '../engine/run-state.ts';
 import { bookmarkAt } from '../lecture/bookmark-queries.ts';
 import { useUiState, type UiState } from '../ui-state.ts';
-
-const SUBJECT_VIEWS = { recovery: 'records', takeover: 'both' } as const;
 
 interface BookmarkedView {
   readonly view: BoardView;

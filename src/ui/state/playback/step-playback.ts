@@ -69,7 +69,7 @@ async function moveToTarget(to: StepTarget): Promise<boolean> {
   return moveTo(item?.step === null ? positionOf(item) : to);
 }
 
-function notifyLectureEnd(): void {
+export function notifyLectureEnd(): void {
   if (offerToContinueOldRun('End of the lecture')) return;
   showNotice({
     id: 'lecture-end',

@@ -1,6 +1,7 @@
 // The way back after the user has left a story, a lesson, an assignment, a lecture or a recorded run.
 import { branchPathOf } from '../../../core/history/lecture.ts';
 import type { BookmarkLocation, BranchPoint } from '../../../core/history/run-annotations.ts';
+import { LAST_STEP_INDEX } from '../../../core/view/board/step.ts';
 import { MIN_STORY_NODES } from '../../../core/view/board/story-frame.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
@@ -44,9 +45,13 @@ function findLectureDetour(run: RunViewModel, frame: Frame): Detour | undefined 
   if (hasWholeLecture && frame.event <= (end?.event ?? Infinity)) return undefined;
   const reached = stops.filter((stop) => isOnCurrentBranchPath(run, stop));
   const isForkInLecture = !hasWholeLecture && (!isSelection || (run.lecture === 'steps' && reached.length > 0));
-  const target = isForkInLecture ? findFork(run, branch) : isSelection ? (reached.at(-1) ?? stops[0]!) : end!;
+  const target = isForkInLecture ? findFork(run, branch) : isSelection ? (reached.at(-1) ?? stops[0]!) : lastStepOf(run, end!);
   return { from: 'lecture', goBack: () => goToBookmark(target, branch) };
 }
+
+/** A lecture that ends where its scenario opens has only the scenario's caption. */
+const lastStepOf = (run: RunViewModel, end: BranchPoint): BookmarkLocation =>
+  end.event === run.introduction?.event ? end : { ...end, step: LAST_STEP_INDEX };
 
 function findRecordingDetour(run: RunViewModel): Detour | undefined {
   const end = recordedEnd;
