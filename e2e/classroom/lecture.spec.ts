@@ -55,6 +55,8 @@ test('a lecture with two windows: bookmarks, questions, a remote, an action, and
   await audience.setViewportSize({ width: 1920, height: 1080 });
   const presenter: Locator = page.getByRole('region', { name: 'Lecture', exact: true });
   const question = audience.getByRole('region', { name: 'Question' });
+  await expect(audience.locator('.hall-sentence')).toHaveText('5 nodes start without a leader.');
+  await lab.button('Skip to the next lecture step').click();
 
   await test.step('the audience sees the cluster, caption and question, but no notes or later bookmarks', async () => {
     await expect(audience.locator('.hall-sentence')).toHaveText(SAMPLE_STOPS[0].title);
@@ -159,6 +161,7 @@ test('the projector keeps its question during an action, and when the presenterâ
   await prepareSampleLecture(lab);
   const [audience] = await Promise.all([page.waitForEvent('popup'), lab.choose('Teach', 'Present on two screens')]);
   const question = audience.getByRole('region', { name: 'Question' });
+  await lab.button('Skip to the next lecture step').click();
   await expect(question).toContainText(SAMPLE_STOPS[0].ask!);
   await waitForStablePage(audience);
   const seen = await audience.evaluateHandle(() => {

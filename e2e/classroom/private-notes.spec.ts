@@ -32,7 +32,7 @@ for (const [material, prepare] of Object.entries(MATERIALS))
       await lab.command(`Present on ${screens}`);
       const audience = await opened;
       for (const title of ['First', 'Second']) {
-        if (title === 'Second') await page.getByRole('button', { name: 'Skip to the next lecture step' }).click();
+        if (title === 'Second' || material === 'lecture') await page.getByRole('button', { name: 'Skip to the next lecture step' }).click();
         await expect(audience.locator('.hall-sentence')).toContainText(title);
         if (title === 'Second') await expect(page.getByTestId('spoken')).toContainText(title);
         await expect(page.getByTestId('spoken')).not.toContainText(NOTE);

@@ -98,7 +98,7 @@ test(
     });
 
     await test.step('an action in a part without selected steps is a detour', async () => {
-      await lecturer.page.getByRole('radio', { name: 'Records' }).click();
+      await lecturer.page.locator('.disk-view-switch').getByText('Records').click();
       await lecturer.button('Power failure').click();
       await lecturer.button('Back to the lecture').click();
       await expect(lecturer.page.locator('.hall-sentence')).toHaveText(CALM);

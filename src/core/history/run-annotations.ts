@@ -44,7 +44,7 @@ export type BranchPoint = Pick<Bookmark, 'branch' | 'event'>;
 
 /**
  * Ties a lecture to a branch, whichever branch is current. While the lecture is a draft, it has no `event`, and grows with that branch.
- * The event is stored once the lecture is presented, shared or made a part. From then on, an action on that branch forks.
+ * The event is stored once the lecture is presented or made a part. From then on, an action on that branch forks.
  */
 export interface LectureEnd {
   readonly branch: number;

@@ -196,14 +196,16 @@ function endWithLecture(lines: readonly TraceLine[], extent: CopyExtent): readon
 const precedes = ({ type, event }: EventLine, end: EventNumber): boolean => (type === 'input' ? event < end : event <= end);
 
 /**
- * A copy with the rest of the run stores no end, so that nothing is cut from it when it is published. A selection needs none, because its
- * last step is its end. Merging branches may have changed the ID of the lecture's branch, which is the current one.
+ * Only a part without a selection keeps its end, because nothing else marks it as a lecture. A run with edited steps may be an exercise,
+ * which the student continues and saves. Merging branches may have changed the ID of the lecture's branch, which is the current one.
  */
 function withEndOfCopy(lines: readonly TraceLine[], extent: CopyExtent): TraceLine[] {
   const outline = outlineOf(lines);
   const { lectureEnd, ...header } = lines[0] as HeaderLine;
-  const keepsEnd = lectureEnd !== undefined && endsWithLecture(outline, extent) && !findLecture(outline).isSelection;
-  return [keepsEnd ? { ...(lines[0] as HeaderLine), lectureEnd: { ...lectureEnd, branch: outline.current } } : header, ...lines.slice(1)];
+  const isPart = extent === 'part' || outline.bookmarks.length === 0;
+  const keepsEnd = lectureEnd !== undefined && isPart && endsWithLecture(outline, extent) && !findLecture(outline).isSelection;
+  const headerWithEnd = { ...(lines[0] as HeaderLine), lectureEnd: { ...lectureEnd, branch: outline.current } };
+  return [keepsEnd ? headerWithEnd : header, ...lines.slice(1)];
 }
 
 function toStudentLines(line: TraceLine): TraceLine[] {

@@ -143,8 +143,8 @@ function countLectureSteps(index: StepIndex, range: StepRange, stops: readonly B
 export function prepareSharedTrace(run: SharedSource, scope: ShareScope, maxDigests: number): TraceFile {
   const { timeline } = run;
   const { branch, end, tip } = findSharedBranch(run, scope);
-  // The branch of a draft must not replace another branch that the user has chosen to share.
-  const lectureEnd = end ?? findLecture(timeline.run()).end;
+  // A draft stays one, and is tied to the shared branch.
+  const lectureEnd = findLecture(timeline.run()).end ?? (end && { branch: end.branch });
   const file = executeAhead(timeline, prepareTraceExport(timeline, maxDigests, lectureEnd ?? null), { branch: branch.id, event: tip });
   return { ...file, run: { ...file.run, current: branch.id } };
 }

@@ -6,6 +6,7 @@ import {
   findLecture,
   findRunStart,
   isOnBranchPath,
+  isPlainRun,
   listPathBookmarks,
   listStops,
   type Lecture,
@@ -50,11 +51,10 @@ export function findAdjacentBookmark(run: Run, frame: SequenceFrame, direction: 
 export const findUpcomingStop = (run: RunViewModel, frame: SequenceFrame): BookmarkViewModel | undefined =>
   findAdjacentBookmark(run, frame, 1) ?? lectureOf(run).stops.find((stop) => !isOnCurrentBranchPath(run, stop));
 
-/** Returns where the class starts, or undefined if the run is no lecture. A run with questions must not open on their answers. */
+/** Returns where the class starts, or undefined if the run is no lecture. */
 export function findLectureStart(run: RunViewModel | null): BookmarkLocation | undefined {
   if (run === null || assignedBookmark(run) !== undefined) return undefined;
-  const { stops, end } = lectureOf(run);
-  return end !== undefined || stops.some(({ question }) => question !== undefined) ? startOf(run) : undefined;
+  return isPlainRun(lectureOf(run)) ? undefined : startOf(run);
 }
 
 /** Lists the selected steps that are not on the lecture's branch. */
