@@ -167,7 +167,8 @@ for (const [name, makeRun] of [
     // The file also has the listed steps after the recorded end.
     const original = parseRun(recorded.trace);
     const branches = original.branches.map((branch) => ({ ...branch, tip: expect.any(Number) }));
-    expect(parseRun(await downloadRun(lab))).toEqual({ ...original, branches });
+    const lectureEnd = original.bookmarks.length > 0 ? { branch: original.current } : undefined;
+    expect(parseRun(await downloadRun(lab))).toEqual({ ...original, branches, lectureEnd });
     expect(await page.evaluate(() => 'hit' in window)).toBe(false);
     expect(requests).toEqual([]);
   });

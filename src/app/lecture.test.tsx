@@ -13,6 +13,7 @@ import { crashAtNextWrite } from '../ui/state/playback/run-until.ts';
 import { engine } from '../ui/state/engine/engine-client.ts';
 import { chooseNotation } from '../ui/state/page/notation.ts';
 import { openTraceFile } from '../ui/state/runs/open-file.ts';
+import { lectureOf } from '../ui/state/lecture/bookmark-queries.ts';
 import { useRunState } from '../ui/state/engine/run-state.ts';
 import { showStep } from '../ui/state/playback/step-playback.ts';
 import { useUiState } from '../ui/state/ui-state.ts';
@@ -263,7 +264,7 @@ it('moves the lecture to the branch of a newly selected step, and back on reques
   expect(screen.getByText(/leaves out 2 steps/)).toBeDefined();
   await click('Go there');
   await click('Move the lecture here');
-  expect(run().lectureEnd).toEqual({ branch: 1, event: selection()[2]![0] });
+  expect(lectureOf(run()).end).toEqual({ branch: 1, event: selection()[2]![0] });
 });
 
 eachByTier(it, { slow: 1 }, [copyRunLink, shareRunAsFile])('%o names both branches during a detour', async (share) => {

@@ -16,6 +16,7 @@ async function presentInTwoWindows(t: PageDriver): Promise<Page> {
   await t.key('Shift+F');
   const audienceWindow = await opening;
   await expect(t.page.getByRole('region', { name: 'Lecture', exact: true })).toContainText('window is open');
+  await t.lab.button('Skip to the next lecture step').click();
   return audienceWindow;
 }
 
@@ -26,6 +27,7 @@ async function presentInOneWindow(t: PageDriver): Promise<Locator> {
   });
   await t.key('Shift+F');
   await t.page.getByRole('button', { name: 'Use this window' }).click();
+  await t.lab.button('Skip to the next lecture step').click();
   const question = t.page.getByRole('region', { name: 'Question' });
   await expect(question).toBeVisible();
   return question;
