@@ -68,7 +68,7 @@ test('the author and bookmarks are saved in the file and appear when it is opene
   await (await choosing).setFiles({ name: 'run.synod.json', mimeType: 'application/json', buffer: Buffer.from(text) });
   await expect.poll(async () => (await student.run()).author).toBe('Ada');
   expect(await titles(student)).toEqual(['Two answers', 'Six <b>answers</b>']);
-  await student.page.locator('body').press('Shift+J');
+  await student.page.locator('body').press('j');
   await expect(card(student.page)).toContainText('What did they cost?');
   expect((await student.digest()).event).toBe((await student.run()).bookmarks[0]!.event);
   expect(errors).toEqual([]);
