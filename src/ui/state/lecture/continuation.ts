@@ -106,6 +106,11 @@ function isAtStart(): boolean {
   return frame.openingCaption !== undefined || frame.board?.earlier.at(-1)?.event !== start.event;
 }
 
+function endsWithoutSelection({ run } = useRunState.getState()): boolean {
+  const lecture = run && lectureOf(run);
+  return lecture?.end !== undefined && !lecture.isSelection;
+}
+
 /** A presentation has a notice of its own. */
 function stayAtEnd(): false {
   if (useUiState.getState().lecture === 'off') notifyLectureEnd();
@@ -114,8 +119,7 @@ function stayAtEnd(): false {
 
 /** Moves to the next step, which after the last one is the start of `next`. Resolves to false if nothing has changed. */
 export async function moveForward(next: Continuation | null): Promise<boolean> {
-  const { isSelection, end } = lectureOf(openRun());
-  if (next === null && (isSelection || end === undefined)) return moveInSequence('next');
+  if (next === null && !endsWithoutSelection()) return moveInSequence('next');
   if (revealAnswer()) return true;
   if (useRunState.getState().playing) await pausePlayback();
   if (next === null) return (await isAtEnd()) ? stayAtEnd() : moveInSequence('next');
