@@ -343,7 +343,7 @@ function GoalChecklist({ bookmark, assignment, progress }: OpenAssignmentProps) 
       </p>
       {by !== null && (
         <p className="kit-sentence" data-tone={late && remaining > 0 ? 'bad' : undefined}>
-          {late && remaining > 0 ? 'Time is up. Go back and try again. ' : ''}
+          {late && remaining > 0 ? 'Time is up on this branch. Go back to try again; your best branch counts. ' : ''}
           {describeTimeLimit(bookmark.at, by)}
         </p>
       )}
