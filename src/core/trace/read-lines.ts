@@ -59,7 +59,7 @@ export function quoteForError(text: string, maxLength = 60): string {
 }
 
 // Runs before parsing, so that deeply nested input never reaches the parser.
-function isTooDeep(line: string): boolean {
+export function isTooDeep(line: string): boolean {
   let depth = 0;
   let inString = false;
   for (let i = 0; i < line.length; i++) {

@@ -260,6 +260,10 @@ describe('event logs from a system without versions', () => {
     expect(problemsOf(line)).toEqual([expect.stringContaining(`format: Line 2: ${says}`)]);
   });
 
+  it('refuse a long, deeply nested line before parsing it', () => {
+    expect(problemsOf(`"kind":${'['.repeat(200_000)}`)).toEqual([expect.stringContaining('Line 2: it is nested too deeply')]);
+  });
+
   it('may contain blank lines and a code fence, which count toward line numbers', () => {
     const header = '{"format":"synod-events","version":1,"nodes":["a"],"members":["a"]}';
     expect(checkEventLog(['```json', header, '', '```'])).toMatchObject({ lines: 1, problems: [] });

@@ -2,6 +2,7 @@
 // oracle. Also backs `synod check`.
 import { hasOldBehavior } from '../../../consensus/old-behavior.ts';
 import { isOldEngine } from '../../../core/sim/engines.ts';
+import { isTooDeep, MAX_JSON_DEPTH } from '../../../core/trace/read-lines.ts';
 import { AppliedLogChecker } from './applied-checker.ts';
 import { Findings, type NumberedLine, type RuleViolation } from '../../../addons/verification/model/specification/findings.ts';
 import { PaxosValidator } from '../../../addons/verification/model/specification/paxos-validator.ts';
@@ -82,6 +83,7 @@ export class EventLogChecker {
     // Skip blank lines and Markdown code fences left over from copying.
     if (/^(```\w*)?$/.test(text.trim())) return true;
     this.count++;
+    if (isTooDeepToParse(text)) return this.stop(`it is nested too deeply; expected at most ${MAX_JSON_DEPTH} levels`);
     const json: unknown = parseJsonOrUndefined(text);
     if (json === undefined) return this.stop('it is not valid JSON; expected one whole JSON object on each line');
     if (this.file === null) {
@@ -262,6 +264,11 @@ function checkLostRecords(
   if (lsn !== undefined) findings.report('durability', line, `${line.node}’s record ${lsn} was synced, but is lost.`);
 }
 
+/** Scanning every line would slow the check, and a short one cannot exhaust the memory. */
+const MAX_UNSCANNED_LINE_LENGTH = 100_000;
+
+const isTooDeepToParse = (text: string): boolean => text.length > MAX_UNSCANNED_LINE_LENGTH && isTooDeep(text);
+
 function parseJsonOrUndefined(text: string): unknown {
   try {
     return JSON.parse(text);
@@ -272,7 +279,7 @@ function parseJsonOrUndefined(text: string): unknown {
 
 /** Whether the line is a header that names an earlier engine. */
 export function namesOldEngine(text: string): boolean {
-  const json = parseJsonOrUndefined(text);
+  const json = isTooDeepToParse(text) ? undefined : parseJsonOrUndefined(text);
   const engine = hasField(json, 'configuration') && hasField(json.configuration, 'engine') ? json.configuration.engine : undefined;
   return typeof engine === 'number' && isOldEngine(engine);
 }

@@ -204,6 +204,7 @@ describe('text and link submissions', () => {
       `<body><h1>Task</h1><div>\n  <p><span>${RUN.replaceAll('"', '&quot;').replaceAll('\n', '<br />')}</span></p></div>`,
     ],
     ['ada_1_assignsubmission_onlinetext/onlinetext.html', `<pre>${RUN.replaceAll('"', '&#x22;')}</pre>`],
+    ['ada_1_assignsubmission_onlinetext/onlinetext.html', `<html><body><p>${RUN.trim().replaceAll('\n', '</p><p>')}</p></body></html>`],
     ['ada_1_2_run.url', `[InternetShortcut]\r\nURL=${link}\r\n`],
   ])('finds the run in %s', async (path, text) => expect(await read({ [path]: text })).toMatchObject([{ student: 'ada', text: RUN }]));
 

@@ -50,7 +50,8 @@ export function readSubmissionContent(bytes: Uint8Array, name: string): readonly
 }
 
 function classify(text: string, name: string): SubmissionContent | null {
-  if (isTraceText(text)) return { kind: 'trace', text, refusal: '' };
+  // A web page can have a pasted run in its first line.
+  if (isTraceText(text) && !/^\s*</.test(text)) return { kind: 'trace', text, refusal: '' };
   if (isChallengeFileText(text))
     return { kind: 'challenge', text, refusal: `${name} is an assignment, not a run; ${EXPECTED_SUBMISSION_MESSAGE}` };
   if (looksLikeScenario(text)) return { kind: 'scenario', text, refusal: '' };
