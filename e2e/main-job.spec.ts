@@ -13,7 +13,7 @@ test(
       await lab.selectFastestAutomaticSpeed();
       await lab.button('Crash the leader').click();
       await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
-      await expect(leader).toBeVisible();
+      await lab.playUntil(() => leader.isVisible());
       await lab.pause();
     });
     const { event, digest } = await lab.digest();

@@ -9,14 +9,11 @@ async function openAndHurry(lab: LabPage): Promise<void> {
 }
 
 /** Waits until the clock has reached a step of this kind that lies after the event `after`. */
-async function watchUntil({ page }: LabPage, kind: Step['kind'], after = 0): Promise<void> {
-  await page.waitForFunction(
-    (wanted) => {
-      const { earlier, step } = window.synod.frame()!.board!;
-      return [...earlier, step].some((passed) => passed?.kind === wanted.kind && passed.event > wanted.after);
-    },
-    { kind, after },
-  );
+async function watchUntil(lab: LabPage, kind: Step['kind'], after = 0): Promise<void> {
+  await lab.playUntil(async () => {
+    const { earlier, step } = (await lab.frame()).board!;
+    return [...earlier, step].some((passed) => passed?.kind === kind && passed.event > after);
+  });
 }
 
 test('the election and the write play by themselves, and Play starts the next chapter', async ({ lab, page }) => {
@@ -46,7 +43,8 @@ test('a command in Search demonstrates a checkpoint and its transfer', { tag: '@
 });
 
 test('two clicks slow one disk, and one partitions the cluster', async ({ lab, page }) => {
-  await openAndHurry(lab);
+  // At four times the speed, the story could pause by itself before the click.
+  await lab.open();
   await lab.card(2).click();
   await lab.waitUntilPaused();
   await page.getByRole('menuitem', { name: 'Slow down its disk' }).click();

@@ -191,6 +191,14 @@ export class LabPage {
     }
   }
 
+  /** Watches the result of an action in the story. On a slow machine, the story has paused at a chapter's end first, and needs Play. */
+  async playUntil(isDone: () => Promise<boolean>): Promise<void> {
+    await this.waitForFrame();
+    const isPlaying = await this.page.evaluate(() => window.synod.playing());
+    if (!isPlaying && !(await isDone())) await this.button('Play').click();
+    await expect.poll(isDone).toBe(true);
+  }
+
   /** Runs an action that opens and plays a run, then waits for the play request. Until then, the page may show other events. */
   async waitForPlayAfter(action: () => Promise<void>): Promise<void> {
     const original = await this.page.evaluateHandle(() => Reflect.get(Worker.prototype, 'postMessage'));

@@ -93,6 +93,8 @@ export async function renderPage(scenario: string): Promise<void> {
   expect(useRunState.getState()).toMatchObject({ engine: 'ready', engineError: '' });
   await waitFor(() => expect(currentFrame()).not.toBeNull());
   render(<Shell />);
+  // The live region repeats earlier texts after a delay in real time, so a query would find them only on some machines.
+  screen.getByTestId('spoken').remove();
 }
 
 export function closePage(): void {

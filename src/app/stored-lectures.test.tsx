@@ -96,11 +96,11 @@ eachByTier(
   await expectStops(bookmarks);
 });
 
-/** Includes the values of fields and the names that only a screen reader gets, but not the announcements of earlier tests. */
+/** Includes the values of fields and the names that only a screen reader gets. */
 function displayedTextOf(element: Element): string {
   const fields = Array.from(element.querySelectorAll('textarea, input'), (field) => (field as HTMLInputElement).value);
   const names = Array.from(element.querySelectorAll('[aria-label], [title]'), (part) => [part.ariaLabel, part.getAttribute('title')]);
-  return [element.textContent.replace(screen.getByTestId('spoken').textContent, ''), ...fields, ...names.flat()].join(' ');
+  return [element.textContent, ...fields, ...names.flat()].join(' ');
 }
 
 function expectPageWithOpenQuestion(question: AskedQuestion, output: string): void {
