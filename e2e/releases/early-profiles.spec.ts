@@ -46,7 +46,7 @@ for (const [release, items] of Object.entries(ITEMS_BY_RELEASE))
       await lab.button('Back').click();
       await expect(page.locator('.answer', { hasText: 'The old members' })).toHaveAttribute('aria-pressed', 'true');
       await expect.poll(() => lab.digest()).toMatchObject({ digest: lesson[0]!.digest });
-      await lab.button('Next').click();
+      while (!(await lab.lessonHeading(lesson[1]!.title).isVisible())) await lab.next();
       await expect.poll(() => lab.digest()).toMatchObject({ digest: lesson[1]!.digest });
 
       await (await lab.openDrawer('My runs')).getByText(submission.title, { exact: true }).click();
