@@ -19,6 +19,11 @@ describe.each([
     ['that names the acceptors', `Note over Q: B und C hatten schon Pflaume | ${PREPARE}`],
     ['as a sentence about votes', `a majority has accepted plum earlier | ${PREPARE}`],
     ['between the phases', `${PREPARE} | Note over B,C: melden Pflaume`],
+    [
+      'that suggests a vote, before promises that name none',
+      `Note over A,B: already accepted (1, plum) | ${PREPARE} | A, B -> Q: Promise(6)`,
+    ],
+    ['before one such Promise of a majority', `Note over B: already accepted (1, plum) | ${PREPARE} | A, B -> Q: Promise(6)`],
     ['before an omitted Phase 1', 'Note over A,B: hatten schon Pflaume'],
     [
       'over the acceptor that completes a majority',
@@ -28,7 +33,7 @@ describe.each([
     expect(judgeMermaid(lines, PEAR)).toMatchObject({
       verdict: 'undecided',
       chosen: [],
-      reason: expect.stringContaining('The text does not draw Promise(6) from') as string,
+      reason: expect.stringContaining('The text does not say what Promise(6) from') as string,
     });
   });
 
@@ -36,6 +41,9 @@ describe.each([
     ['over the proposer', `Note over Q: denkt nach | ${PREPARE}`, ''],
     ['over an acceptor that no majority needs', `Note over C: hatte schon Pflaume | ${PREPARE}`, ''],
     ['if a majority’s promises are drawn', `Note over A,C: ganz neu | ${PREPARE} | A, B -> Q: Promise(6, none)`, ''],
+    ['if the other drawn promises are a majority', `Note over C: already accepted (1, plum) | ${PREPARE} | A, B, C -> Q: Promise(6)`, ''],
+    ['if the acceptor’s Promise arrives after the Accept', `Note over C: already accepted (1, plum) | ${PREPARE}`, 'C -> Q: Promise(6)'],
+    ['that suggests no vote, before drawn promises', `Note over A,B: idle | ${PREPARE} | A, B -> Q: Promise(6)`, ''],
     ['after the Accept', PREPARE, 'Note over A,C: fertig'],
   ])('has no effect %s', (_title, before, after) => {
     expect(judgeMermaid(before, PEAR, after)).toMatchObject({ verdict: 'yes', scenario: expect.any(String) as string });
@@ -44,10 +52,12 @@ describe.each([
   it.each([
     ['B', '', 'undecided'],
     ['A', '', 'no'],
-    ['B', 'B -> Q: Promise(6) | C -> Q: Promise(6)', 'no'],
+    ['B', 'B -> Q: Promise(6) | C -> Q: Promise(6)', 'undecided'],
+    ['A', 'B -> Q: Promise(6) | C -> Q: Promise(6)', 'no'],
+    ['C', 'B -> Q: Promise(6) | C -> Q: Promise(6, none)', 'no'],
   ])('over %s, with the promises “%s”, gives an ignored vote the verdict %s', (acceptor, promises, verdict) => {
     const plum = `P -> A, B: Prepare(4) | P -> B: ${accept(4, 'plum')} | B -> P: Accepted`;
-    expect(judge(plum, `Note over ${acceptor}: stimmt noch einmal ab | Q -> B, C: Prepare(6)`, promises, PEAR).verdict).toBe(verdict);
+    expect(judge(plum, `Note over ${acceptor}: also accepted (5, pear) | Q -> B, C: Prepare(6)`, promises, PEAR).verdict).toBe(verdict);
   });
 
   it('keeps the chosen values if it may state a violation', () => {

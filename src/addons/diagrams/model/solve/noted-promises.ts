@@ -1,4 +1,5 @@
-// An unread note over an acceptor may describe a vote, which its inferred Promise would have to report. No verdict may rest on such a Promise.
+// An unread note over an acceptor may describe a vote, which its Promise would have to report. No verdict may rest on that Promise if the
+// text omits it, or draws it without saying what it reports.
 import { majorityOf } from '../../../../base/index.ts';
 import type { BallotIndex, ReadingCaveats, UnreadNote } from '../sequence.ts';
 import type { Violation } from './answer-broken-line.ts';
@@ -15,6 +16,8 @@ interface NotedPromise {
   /** The first line that needs the ballot's promises. */
   readonly line: number;
   readonly notes: readonly UnreadNote[];
+  /** Whether the text shows that the Promise arrives before `line`. */
+  readonly isDrawn: boolean;
 }
 
 /** Returns the first line of a ballot's Phase 2. If only its Phase 1 is drawn, a later decision stands for that line. */
@@ -28,21 +31,25 @@ function findProposalLine({ statements }: CompletionProblem, ballot: BallotIndex
 function listNotedPromises(problem: CompletionProblem, caveats: ReadingCaveats): NotedPromise[] {
   return problem.ballots.flatMap(({ proposer }, ballot) => {
     const line = findProposalLine(problem, ballot) ?? 0;
-    const prepare = problem.statements
-      .filter(isMessageStatement)
-      .find(({ envelope }) => envelope.type === 'Prepare' && envelope.ballot === ballot);
+    const own = problem.statements.filter(isMessageStatement).filter(({ envelope }) => envelope.ballot === ballot);
+    const prepare = own.find(({ envelope }) => envelope.type === 'Prepare');
     return listAcceptors(problem).flatMap((from) => {
       const envelope = { type: 'Promise', ballot, from, to: proposer } as const;
+      const key = envelopeKeyOf(envelope);
+      const copies = own.filter((each) => envelopeKeyOf(each.envelope) === key);
+      const isDrawn = copies.some((each) => each.kind === 'deliver' && each.line < line);
       // A server promises when it sends its Prepare.
-      const notes = listNotesOver(caveats, from, from === proposer ? Math.min(line, prepare?.line ?? line) : line);
-      return notes.length === 0 || problem.shown.has(envelopeKeyOf(envelope)) ? [] : { envelope, line, notes };
+      const notes = listNotesOver(caveats, from, from === proposer ? Math.min(line, prepare?.line ?? line) : line, isDrawn);
+      const statesReport = copies.some(({ message }) => message.type === 'Promise' && message.vote !== null);
+      const isUsable = isDrawn || !problem.shown.has(key);
+      return notes.length > 0 && isUsable && !statesReport ? { envelope, line, notes, isDrawn } : [];
     });
   });
 }
 
 function listUsedPromises(problem: CompletionProblem, { inferredPromises }: Completion, caveats: ReadingCaveats): NotedPromise[] {
   const used = new Set(inferredPromises.map(envelopeKeyOf));
-  return listNotedPromises(problem, caveats).filter(({ envelope }) => used.has(envelopeKeyOf(envelope)));
+  return listNotedPromises(problem, caveats).filter(({ envelope, isDrawn }) => isDrawn || used.has(envelopeKeyOf(envelope)));
 }
 
 function completeWithout(
@@ -51,7 +58,12 @@ function completeWithout(
   found: Completion,
   maxWork: number,
 ): Completion | null {
-  const excludedPromises = new Set(noted.map(({ envelope }) => envelopeKeyOf(envelope)));
+  // An omitted Promise of another acceptor must not replace a drawn one.
+  const replacements = noted
+    .filter(({ isDrawn }) => isDrawn)
+    .flatMap(({ envelope }) => listAcceptors(problem).map((from) => ({ ...envelope, from })))
+    .filter((envelope) => envelope.from !== envelope.to && !problem.shown.has(envelopeKeyOf(envelope)));
+  const excludedPromises = new Set([...noted.map(({ envelope }) => envelope), ...replacements].map(envelopeKeyOf));
   const search = new CompletionSearch({ ...problem, excludedPromises }, 'assumable', maxWork);
   return search.complete(found.delayedRequests.length > 0 ? withDelays(search.allScopes) : search.allScopes);
 }
@@ -69,8 +81,8 @@ export function completeWithoutNotedPromises(
   const used = listUsedPromises(problem, found, caveats);
   if (used.length === 0) return found;
   const completion = completeWithout(problem, listNotedPromises(problem, caveats), found, maxWork);
-  // On the engine, a server always uses its own promise.
-  return completion !== null && used.some(({ envelope }) => envelope.from === envelope.to) ? found : completion;
+  // The played run keeps a drawn promise at its line, and a server always uses its own promise.
+  return completion !== null && used.some(({ envelope, isDrawn }) => isDrawn || envelope.from === envelope.to) ? found : completion;
 }
 
 function describe(problem: CompletionProblem, noted: readonly NotedPromise[]): string {
@@ -108,11 +120,12 @@ export function describeNotedQuorum({ rule, index, search }: Violation, earlierR
   const earlier = problem.statements.slice(0, index).filter(isMessageStatement);
   const own = earlier.filter(({ envelope }) => envelope.ballot === ballot);
   const drawn = new Set(own.flatMap(({ kind, envelope }) => (kind === 'deliver' && envelope.type === 'Promise' ? envelope.from : [])));
-  if (drawn.size >= majorityOf(listAcceptors(problem).length)) return [];
+  const needsOmitted = drawn.size < majorityOf(listAcceptors(problem).length);
   const prepared =
     earlierRun !== null && own.some(({ envelope }) => envelope.type === 'Prepare') ? listGranted(earlierRun, 'Prepare', ballot) : null;
   const noted = listNotedPromises(problem, caveats).filter(
-    ({ envelope }) => envelope.ballot === ballot && (prepared?.some((step) => step.envelope.to === envelope.from) ?? true),
+    ({ envelope, isDrawn }) =>
+      envelope.ballot === ballot && (isDrawn || (needsOmitted && (prepared?.some((step) => step.envelope.to === envelope.from) ?? true))),
   );
   return noted.length === 0 ? [] : [describe(problem, noted)];
 }

@@ -50,7 +50,7 @@ export interface CompletionProblem {
   readonly shown: ReadonlySet<string>;
   /** True if the text draws each Accept of a server to itself. A text about a slot often draws only the server's own Prepare. */
   readonly drawsOwnAccepts: boolean;
-  /** The keys of the omitted promises that no proposer may use. */
+  /** The keys of the promises that no proposer may use. */
   readonly excludedPromises?: ReadonlySet<string>;
   /** The values that the text mentions. */
   readonly values: readonly string[];

@@ -322,7 +322,7 @@ export class SymbolicRun {
   /** A reply that the text shows arrives only where the text says. Any other reply may arrive as soon as it is sent. */
   private mayHaveArrived(reply: Envelope): boolean {
     const key = envelopeKeyOf(reply);
-    return this.isShown(reply) ? this.delivered.has(key) : this.problem.excludedPromises?.has(key) !== true;
+    return this.problem.excludedPromises?.has(key) !== true && (!this.isShown(reply) || this.delivered.has(key));
   }
 
   /** A proposer can use only the promises that have arrived when it picks its value (rule L1). */

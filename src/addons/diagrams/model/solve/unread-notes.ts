@@ -1,4 +1,4 @@
-// An unread note may mean that the later Accepts without a reply are lost, or that an acceptor has a vote which an inferred Promise would
+// An unread note may mean that the later Accepts without a reply are lost, or that an acceptor has a vote which its Promise would
 // report. This file words these doubts for both solvers.
 import { phrase } from '../../../../base/index.ts';
 import { quote } from '../../../../core/syntax/source-line.ts';
@@ -12,8 +12,11 @@ export const CHOSEN_IF_ACCEPTS_ARRIVE = 'Chosen if these Accepts arrive';
 export const POSSIBLE_VIOLATION_MESSAGE =
   'It may state a violation, but the messages alone follow the rules. The next answer says what they choose. To have a claim checked, write it as in “X is chosen”.';
 
-export const listNotesOver = ({ unreadNotes }: ReadingCaveats, acceptor: ActorIndex, beforeLine: number): UnreadNote[] =>
-  unreadNotes.filter(({ line, actors }) => line < beforeLine && actors.includes(acceptor));
+/** Lists the notes that may change an acceptor's Promise. A drawn Promise usually means no vote, so only a note that suggests one counts. */
+export function listNotesOver(caveats: ReadingCaveats, acceptor: ActorIndex, beforeLine: number, isPromiseDrawn: boolean): UnreadNote[] {
+  const notes = caveats.unreadNotes.filter(({ line, actors }) => line < beforeLine && actors.includes(acceptor));
+  return isPromiseDrawn ? notes.filter(({ line }) => caveats.successLines.includes(line)) : notes;
+}
 
 /** `promise` is a phrase such as `Promise(2) from A1 and A2`. */
 export function describeNotedPromise(notes: readonly UnreadNote[], promise: string): string {
@@ -22,7 +25,7 @@ export function describeNotedPromise(notes: readonly UnreadNote[], promise: stri
     otherNote === undefined
       ? `the note ${quote(note!.text)} on line ${note!.line}`
       : `the notes on ${nameLines(notes.map(({ line }) => line))}`;
-  return `The text does not draw ${promise}, and Synod has not read ${unread}, which may describe ${phrase('a vote')} to report. Draw the promises of a majority, or remove the ${otherNote === undefined ? 'note' : 'notes'}.`;
+  return `The text does not say what ${promise} reports, and Synod has not read ${unread}, which may describe ${phrase('a vote')} to report. Draw the promises of a majority with their votes or “none”, or remove the ${otherNote === undefined ? 'note' : 'notes'}.`;
 }
 
 /** Keeps what the messages do not choose, and calls nothing chosen. */

@@ -48,7 +48,7 @@ export class VotingHistory {
   readonly arrivals: Arrival[] = [];
   readonly proposals: SlotProposal[] = [];
   readonly votes: CastVote[] = [];
-  /** The proposals that are legal only with an inferred promise which an unread note may change. */
+  /** The proposals that are legal only with a promise whose report an unread note may change. */
   readonly notedPromises: Doubt[] = [];
   private readonly voting: PaxosVoting;
 
