@@ -43,8 +43,11 @@ test('a command in Search demonstrates a checkpoint and its transfer', { tag: '@
 });
 
 test('two clicks slow one disk, and one partitions the cluster', async ({ lab, page }) => {
-  // At four times the speed, the story could pause by itself before the click.
   await lab.open();
+  // The test needs a playing run. The story would pause at the end of a chapter, but this run never does.
+  await lab.world('title Idle\ncluster 3 clients=0\ntimeout n1\nrun until leader n1');
+  await lab.button('Play').click();
+  await expect(lab.button('Pause')).toBeVisible();
   await lab.card(2).click();
   await lab.waitUntilPaused();
   await page.getByRole('menuitem', { name: 'Slow down its disk' }).click();

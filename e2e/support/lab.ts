@@ -191,7 +191,7 @@ export class LabPage {
     }
   }
 
-  /** Watches the result of an action in the story. On a slow machine, the story has paused at a chapter's end first, and needs Play. */
+  /** Waits until `isDone` returns true. Presses Play first if playback is paused, as it is at the end of each chapter of the story. */
   async playUntil(isDone: () => Promise<boolean>): Promise<void> {
     await this.waitForFrame();
     const isPlaying = await this.page.evaluate(() => window.synod.playing());

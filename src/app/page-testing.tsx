@@ -93,7 +93,7 @@ export async function renderPage(scenario: string): Promise<void> {
   expect(useRunState.getState()).toMatchObject({ engine: 'ready', engineError: '' });
   await waitFor(() => expect(currentFrame()).not.toBeNull());
   render(<Shell />);
-  // The live region repeats earlier texts after a delay in real time, so a query would find them only on some machines.
+  // A timer copies captions into the ARIA live region. Remove that region, so that text queries do not depend on the timer.
   screen.getByTestId('spoken').remove();
 }
 

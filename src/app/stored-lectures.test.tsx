@@ -96,7 +96,7 @@ eachByTier(
   await expectStops(bookmarks);
 });
 
-/** Includes the values of fields and the names that only a screen reader gets. */
+/** Returns the element's text, the values of its form fields, and its `aria-label` and `title` attributes. */
 function displayedTextOf(element: Element): string {
   const fields = Array.from(element.querySelectorAll('textarea, input'), (field) => (field as HTMLInputElement).value);
   const names = Array.from(element.querySelectorAll('[aria-label], [title]'), (part) => [part.ariaLabel, part.getAttribute('title')]);
