@@ -10,6 +10,7 @@ import type { Script, Stage } from './stages.ts';
 import { makeAnyWorld } from '../sim/world.ts';
 import type { RunHeader } from '../sim/inputs.ts';
 import { runningLeaders } from '../steps/delays/connectivity.ts';
+import { chapterOf } from '../steps/story/chapters.ts';
 import { storyNamedBy } from '../steps/story/stories.ts';
 import { findLastCrash, listRepairs } from './user-faults.ts';
 
@@ -100,7 +101,7 @@ export function planScript(name: ScriptName, origin: ScriptOrigin, isChapter = f
   return task.ok ? planFromBeginning(task.value) : task;
 }
 
-/** Plans the chapter that a press of Send or Crash the leader opens. Returns null if the chapter would need any preparation. */
+/** Plans the chapter that a press of Crash the leader opens. Returns null if the chapter would need any preparation. */
 export function planChapterFromAction(name: ScriptName, origin: ScriptOrigin): ScriptPlan | null {
   const task = makeTask(name, origin, true);
   const result = task.ok ? rehearse(task.value, 'needed', 0, { ...NO_PROGRESS, stageEnds: [origin.world.events] }) : task;
@@ -121,7 +122,9 @@ export function findPreparation(plan: ScriptPlan, origin: ScriptOrigin): ScriptP
   const { name, isChapter, stageEnds } = plan[0]!.script!;
   const main = plan.find(({ script }) => script!.role === 'main') ?? plan[0]!;
   if (isChapter) {
-    const isRepeated = appliedInputsOf(origin).some(({ script }) => script?.isChapter === true && script.name === name);
+    const isRepeated = appliedInputsOf(origin).some(
+      ({ script }) => script?.isChapter === true && chapterOf(script.name) === chapterOf(name),
+    );
     return isRepeated ? { kind: 'repeated-chapter', end: stageEnds.at(-1)! } : undefined;
   }
   if (runningLeaders(origin.world).length === 0) return { kind: name === 'crash-leader' ? 'waiting-crash' : 'election', end: main.event };
@@ -148,7 +151,7 @@ const endsScript = (input: SimulationInput): boolean =>
 
 /** Whether the user crashes the leader before a script that is about to do so. The script would then crash the next leader too. */
 const preemptsCrash = (input: SimulationInput, { name, node }: ScriptMark, { world, journal }: ScriptOrigin): boolean =>
-  name === 'crash-leader' &&
+  chapterOf(name) === 'crash-leader' &&
   input.kind === 'crash' &&
   runningLeaders(world).includes(input.node) &&
   journal.some((entry) => entry.event >= world.events && entry.input.kind === 'crash' && entry.input.node === node);

@@ -3,13 +3,13 @@ import type { AnyWorld } from '../sim/index.ts';
 import { errorResult, ok, type Result } from '../../base/index.ts';
 import type { ScriptName } from '../sim/script-mark.ts';
 import { protocolStepsOf } from '../steps/step-context.ts';
-import { needsMoreNodes } from '../steps/story/chapters.ts';
+import { chapterOf, needsMoreNodes } from '../steps/story/chapters.ts';
 import { TOO_FEW_NODES_MESSAGE } from '../view/board/story-frame.ts';
 import { CHECKPOINT_SCRIPT, LOCAL_CHECKPOINT_SCRIPT } from './checkpoint-script.ts';
 import { explainMissingLeader, isUserWaiting, toleratesCrash } from './cluster-state.ts';
 import { GAP_SCRIPT, OVERWRITE_SCRIPT } from './gap-script.ts';
 import { runningLeaders } from '../steps/delays/connectivity.ts';
-import { setUpCluster, waitForLeader } from './setup.ts';
+import { setUpCluster, waitForLeader, waitForQuiet } from './setup.ts';
 import { crashNode, withLeader, type Script, type Stage } from './stages.ts';
 
 const NO_ELECTION_MESSAGE = 'With these settings, the nodes elect no new leader in time.';
@@ -34,13 +34,25 @@ const ELECTION_SCRIPT: Script = {
   failureMessage: NO_ELECTION_MESSAGE,
 };
 
+const sendToLeader = withLeader((rehearsal, leader) => rehearsal.sendCommand(leader));
+
+const waitForReplies: Stage = (rehearsal) => rehearsal.waitFor(() => !isUserWaiting(rehearsal.world));
+
 const SEND_SCRIPT: Script = {
   setUp: (rehearsal) => setUpCluster(rehearsal, 0),
-  stages: [
-    withLeader((rehearsal, leader) => rehearsal.sendCommand(leader)),
-    (rehearsal) => rehearsal.waitFor(() => !isUserWaiting(rehearsal.world)),
-  ],
+  stages: [sendToLeader, waitForReplies],
   failureMessage: 'Too many of your commands are still waiting for a reply.',
+};
+
+const waitForFollowers: Stage = (rehearsal) => {
+  waitForQuiet(rehearsal);
+  return waitForLeader(rehearsal);
+};
+
+/** The first write is shown to its end, when the followers apply it. The third follows the reply to the second. */
+const THREE_WRITES_SCRIPT: Script = {
+  ...SEND_SCRIPT,
+  stages: [sendToLeader, waitForReplies, waitForFollowers, sendToLeader, waitForReplies, waitForLeader, sendToLeader, waitForReplies],
 };
 
 const crashLeader: Stage = (rehearsal) => {
@@ -48,10 +60,16 @@ const crashLeader: Stage = (rehearsal) => {
   return rehearsal.node !== 0 && crashNode(rehearsal);
 };
 
-const FAILOVER_SCRIPT: Script = {
+const CRASH_LEADER_SCRIPT: Script = {
   setUp: (rehearsal) => setUpCluster(rehearsal, 1),
   stages: [crashLeader, waitForLeader],
   failureMessage: NO_ELECTION_MESSAGE,
+};
+
+/** The client does not know of the crash, so it sends its write to the old leader. */
+const FAILOVER_SCRIPT: Script = {
+  ...CRASH_LEADER_SCRIPT,
+  stages: [crashLeader, (rehearsal) => rehearsal.sendCommand(rehearsal.node), waitForLeader, waitForReplies],
 };
 
 /** What Crash the leader does while there is none. */
@@ -66,14 +84,18 @@ export function selectScript(name: ScriptName, world: AnyWorld, isChapter: boole
   if (world.config.oneValue) return errorResult('This needs a log, and this run decides only one value.');
   const protocol = protocolStepsOf(world.config);
   if (protocol.modes(world.config).isBasic) return errorResult('This needs a lasting leader, and Basic Paxos has none.');
-  if (isChapter && needsMoreNodes(name, world.nodes.length)) return errorResult(TOO_FEW_NODES_MESSAGE);
+  if (isChapter && needsMoreNodes(chapterOf(name), world.nodes.length)) return errorResult(TOO_FEW_NODES_MESSAGE);
   switch (name) {
     case 'election':
       return ok(ELECTION_SCRIPT);
     case 'send':
       return ok(SEND_SCRIPT);
+    case 'three-writes':
+      return ok(THREE_WRITES_SCRIPT);
+    case 'failover':
+      return ok(FAILOVER_SCRIPT);
     case 'crash-leader':
-      return ok(isChapter ? FAILOVER_SCRIPT : makeWaitingCrashScript(world));
+      return ok(isChapter ? CRASH_LEADER_SCRIPT : makeWaitingCrashScript(world));
     case 'partition':
       return errorResult('A partition is a single action.'); // Stored runs can have this mark.
     case 'gap':

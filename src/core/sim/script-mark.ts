@@ -6,7 +6,7 @@ import type { EventNumber, NodeId, Slot } from '../../base/units.ts';
 export const SCRIPT_IDS = ['send', 'crash-leader', 'gap', 'checkpoint', 'partition'] as const;
 export type ScriptId = (typeof SCRIPT_IDS)[number];
 
-export const SCRIPT_NAMES = ['election', ...SCRIPT_IDS] as const;
+export const SCRIPT_NAMES = ['election', ...SCRIPT_IDS, 'three-writes', 'failover'] as const;
 export type ScriptName = (typeof SCRIPT_NAMES)[number];
 
 /** A `setup` input repairs the cluster for the script. A `touch` is the user's own input, which opens the script or after which it continues. */

@@ -7,7 +7,7 @@ import type { InputJournalEntry, SimulationInput, WorldConfig } from '../../sim/
 import type { Step } from '../../view/board/step.ts';
 import { isSameCommand, protocolStepsOf } from '../step-context.ts';
 import type { Caption, CaptionContext } from './caption.ts';
-import { CHAPTER_SCRIPTS, listChapterTitles } from './chapters.ts';
+import { CHAPTER_IDS, chapterOf, listChapterTitles } from './chapters.ts';
 import { SETUP_CAPTIONS } from './shared-captions.ts';
 import type { StepSource } from '../step-index.ts';
 import { compareWithSlowDisks, type WriteComparison } from './slow-write.ts';
@@ -82,7 +82,7 @@ class Narrator {
     const mark = findScriptAt(this.journal, step.event);
     if (mark === undefined) return step;
     if (mark.isChapter) {
-      const title = this.hasLeftChapter(step, mark) ? undefined : listChapterTitles(this.config)[CHAPTER_SCRIPTS.indexOf(mark.name)];
+      const title = this.hasLeftChapter(step, mark) ? undefined : listChapterTitles(this.config)[CHAPTER_IDS.indexOf(chapterOf(mark.name))];
       return this.narrateScriptStep({ ...step, episode: title ?? step.episode }, mark);
     }
     // Out of order, only the two long scripts need to be shortened.

@@ -3,10 +3,10 @@ import type { EventNumber } from '../../../base/index.ts';
 import type { Moment } from '../../history/moment.ts';
 import { hasScriptBegun } from '../../history/running-script.ts';
 import { isUnsafeConfig } from '../../sim/index.ts';
-import { scriptEndOf, scriptGoalOf, type ScriptMark, type ScriptName } from '../../sim/script-mark.ts';
+import { scriptEndOf, scriptGoalOf, type ScriptMark } from '../../sim/script-mark.ts';
 import type { InputJournalEntry } from '../../sim/types.ts';
 import type { StoryFrame } from '../../view/board/story-frame.ts';
-import { CHAPTER_SCRIPTS, needsMoreNodes } from './chapters.ts';
+import { CHAPTER_IDS, chapterOf, needsMoreNodes, type ChapterId } from './chapters.ts';
 import { isSettingInput } from '../../sim/input-kinds.ts';
 
 /** One execution of a script on a branch. */
@@ -32,12 +32,12 @@ export const listChapterEnds = (journal: readonly InputJournalEntry[]): EventNum
 const hasReachedGoal = ({ mark, end }: ScriptSpan, event: EventNumber): boolean => Math.min(event, end) >= scriptGoalOf(mark);
 
 /** Returns the chapters that have not made their point. The election is never among them, because every chapter elects a leader if needed. */
-export function listUnfinishedChapters(journal: readonly InputJournalEntry[], event: EventNumber): ScriptName[] {
+export function listUnfinishedChapters(journal: readonly InputJournalEntry[], event: EventNumber): ChapterId[] {
   const finished = listScriptSpans(journal).filter((span) => span.mark.isChapter && hasReachedGoal(span, event));
-  return CHAPTER_SCRIPTS.filter((name) => name !== 'election' && !finished.some(({ mark }) => mark.name === name));
+  return CHAPTER_IDS.filter((name) => name !== 'election' && !finished.some(({ mark }) => chapterOf(mark.name) === name));
 }
 
-const chapterIndexOf = (name: ScriptName | undefined): number | null => (name === undefined ? null : CHAPTER_SCRIPTS.indexOf(name));
+const chapterIndexOf = (name: ChapterId | undefined): number | null => (name === undefined ? null : CHAPTER_IDS.indexOf(name));
 
 /** The log is still empty after the election, so a visitor who has at most changed a setting gets the write without a press. */
 const isOpeningInput = ({ input, script }: InputJournalEntry): boolean =>
@@ -52,9 +52,9 @@ export function findStoryProgress(
   const unfinished = listUnfinishedChapters(journal, event);
   const next = chapterIndexOf(unfinished[0]);
   if (chapter === undefined) return { current: 0, status: 'detour', next };
-  const current = CHAPTER_SCRIPTS.indexOf(chapter.mark.name);
+  const current = CHAPTER_IDS.indexOf(chapterOf(chapter.mark.name));
   if (event < chapter.end && violation === null)
-    return { current, status: 'playing', next: chapterIndexOf(unfinished.find((name) => name !== chapter.mark.name)) };
+    return { current, status: 'playing', next: chapterIndexOf(unfinished.find((name) => name !== chapterOf(chapter.mark.name))) };
   if (next === null) return { current, status: 'finished', next };
   const hasOtherScript = begun.some(({ mark }) => mark.start > chapter.mark.start && mark.name !== 'send');
   const hasLaterFault = journal.some(

@@ -1,9 +1,11 @@
 // Two parts of a write that only the story's chapter about it spells out: a follower's reply, and how a follower learns the result.
 import type { InputJournalEntry, NodeEvent } from '../../sim/index.ts';
 import { claim, commandsOf, deliveredMessages, sentMessages, type Claims, type StepContext } from '../step-context.ts';
+import { chapterOf } from './chapters.ts';
 
-export const isChapterWrite = ({ script }: InputJournalEntry): boolean =>
-  script?.name === 'send' && script.isChapter && script.role === 'main';
+/** Whether the input is the chapter's first write, which its first stage sends. */
+export const isChapterWrite = ({ event, script }: InputJournalEntry): boolean =>
+  script?.isChapter === true && chapterOf(script.name) === 'send' && script.role === 'main' && event < script.stageEnds[1]!;
 
 export function expectWriteDetails({ memory }: StepContext): void {
   for (const kind of ['next-fsync', 'next-acknowledgment'] as const) memory.expect({ kind });

@@ -1,12 +1,12 @@
 // The story's progress at the displayed position, for the page.
 import type { EventNumber } from '../../../base/units.ts';
 import type { StepPosition } from './step.ts';
-import type { ScriptMark } from '../../sim/script-mark.ts';
+import type { ScriptId } from '../../sim/script-mark.ts';
 
 export interface StoryChapter {
   readonly title: string;
   /** A chapter is either a script that continues this run, or a built-in scenario that opens as a new run. */
-  readonly script?: ScriptMark['name'];
+  readonly script?: 'election' | ScriptId;
   readonly scenario?: string;
   /** The chapter's first step, and the event at which it ends. Null if the branch does not have the chapter yet. */
   readonly first: StepPosition | null;

@@ -119,6 +119,8 @@ export const PAXOS_CAPTIONS: StoryCaptions = {
   election: [...ELECTION, ELECTION_END_CAPTION],
   send: [...WRITE, WRITE_END_CAPTION],
   'crash-leader': [...FAILOVER, FAILOVER_END_CAPTION],
+  'three-writes': [...WRITE, WRITE_END_CAPTION],
+  failover: [...FAILOVER, FAILOVER_END_CAPTION],
   gap: GAP,
   checkpoint: CHECKPOINT_CAPTIONS,
   intro: [

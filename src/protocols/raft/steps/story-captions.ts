@@ -108,6 +108,8 @@ export const RAFT_CAPTIONS: StoryCaptions = {
   election: [...ELECTION, ELECTION_END_CAPTION],
   send: [...WRITE, WRITE_END_CAPTION],
   'crash-leader': [...FAILOVER, FAILOVER_END_CAPTION],
+  'three-writes': [...WRITE, WRITE_END_CAPTION],
+  failover: [...FAILOVER, FAILOVER_END_CAPTION],
   gap: OVERWRITE,
   checkpoint: CHECKPOINT_CAPTIONS,
   intro: [

@@ -6,8 +6,9 @@ import { appliedInputsOf, type ScriptOrigin } from '../../../core/scripts/rehear
 import { findSingleAction } from '../../../core/scripts/single-action.ts';
 import { listRepairs, type Repair } from '../../../core/scripts/user-faults.ts';
 import { isUnsafeConfig } from '../../../core/sim/index.ts';
-import { scriptGoalOf, type ScriptName } from '../../../core/sim/script-mark.ts';
+import { scriptGoalOf } from '../../../core/sim/script-mark.ts';
 import { protocolStepsOf } from '../../../core/steps/step-context.ts';
+import { chapterOf, scriptOfChapter, type ChapterId } from '../../../core/steps/story/chapters.ts';
 import { findStoryProgress, listChapterEnds, listUnfinishedChapters } from '../../../core/steps/story/progress.ts';
 import { LAST_STEP_INDEX } from '../../../core/view/board/step.ts';
 import { applyInputs, scriptOriginOf } from './apply-action.ts';
@@ -36,7 +37,7 @@ interface ButtonPress {
   readonly request: ScriptRequest;
   readonly origin: ScriptOrigin;
   /** The script that has not reached its goal yet, if any. */
-  readonly interrupted: ScriptName | undefined;
+  readonly interrupted: ChapterId | undefined;
 }
 
 async function runScript(context: HandlerContext, run: LiveRun, request: ScriptRequest): Promise<ScriptReply> {
@@ -69,14 +70,15 @@ function runInAutomaticMode(press: ButtonPress): ScriptReply | Promise<ScriptRep
   if (needsSeveralActions) return demonstrate(press, isNextChapter(press));
   const mustWaitForLeader = script === 'crash-leader' && !findSingleAction(script, origin, command).ok;
   if (mustWaitForLeader) return demonstrate(press, false);
-  const startsChapter = isNextChapter(press) && interrupted === undefined && command === undefined;
-  const chapter = startsChapter ? planChapterFromAction(script, origin) : null;
+  // Send a write sends one write, and its chapter has three.
+  const startsChapter = script !== 'send' && isNextChapter(press) && interrupted === undefined;
+  const chapter = startsChapter ? planChapterFromAction(scriptOfChapter(script), origin) : null;
   return chapter === null ? applySingleAction(press) : startPlan(context, run, chapter);
 }
 
-function findUnfinishedScript({ journal, world }: ScriptOrigin): ScriptName | undefined {
+function findUnfinishedScript({ journal, world }: ScriptOrigin): ChapterId | undefined {
   const running = findRunningScript(journal, world.events);
-  return running !== undefined && world.events < scriptGoalOf(running) ? running.name : undefined;
+  return running !== undefined && world.events < scriptGoalOf(running) ? chapterOf(running.name) : undefined;
 }
 
 function isNextChapter({ run, request, origin: { journal, world } }: ButtonPress): boolean {
@@ -86,7 +88,7 @@ function isNextChapter({ run, request, origin: { journal, world } }: ButtonPress
 
 function demonstrate({ context, run, request, origin, interrupted }: ButtonPress, isChapter: boolean): Promise<ScriptReply> {
   const { script, approved = [] } = request;
-  const plan = unwrapOrReject(planScript(script, origin, isChapter));
+  const plan = unwrapOrReject(planScript(isChapter ? scriptOfChapter(script) : script, origin, isChapter));
   const waitsForLeader = script === 'crash-leader' && !isChapter;
   if (waitsForLeader && isAfterCrash(origin)) throw new UserFacingError(NO_LEADER_YET_MESSAGE);
   if (interrupted === script) throw new UserFacingError(UNDER_WAY_MESSAGE);
@@ -165,7 +167,7 @@ function planChapterAt(run: LiveRun, event: EventNumber, at: Micros): Result<Dem
   const moment = run.timeline.momentAt(event);
   if (moment.violation !== null) return errorResult('The story cannot continue after a violation.');
   const origin = scriptOriginOf(run, at, moment);
-  const plan = planScript(listUnfinishedChapters(origin.journal, event)[0]!, origin, true);
+  const plan = planScript(scriptOfChapter(listUnfinishedChapters(origin.journal, event)[0]!), origin, true);
   return plan.ok ? ok({ origin, plan: plan.value }) : plan;
 }
 
