@@ -101,17 +101,6 @@ export function planScript(name: ScriptName, origin: ScriptOrigin, isChapter = f
   return task.ok ? planFromBeginning(task.value) : task;
 }
 
-/** Plans the chapter that a press of Crash the leader opens. Returns null if the chapter would need any preparation. */
-export function planChapterFromAction(name: ScriptName, origin: ScriptOrigin): ScriptPlan | null {
-  const task = makeTask(name, origin, true);
-  const result = task.ok ? rehearse(task.value, 'needed', 0, { ...NO_PROGRESS, stageEnds: [origin.world.events] }) : task;
-  if (!result.ok) return null;
-  // The crash is the user's, so a later chapter must ask before it restarts that node.
-  return result.value.plan.map((entry) =>
-    entry.input.kind === 'crash' ? { ...entry, script: { ...entry.script!, role: 'touch' } } : entry,
-  );
-}
-
 /** What happens before the action that a button names. `end` is the event at which the preparation ends. */
 export interface ScriptPreparation {
   readonly kind: 'election' | 'waiting-crash' | 'crash-follower' | 'repeated-chapter';

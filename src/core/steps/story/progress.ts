@@ -1,7 +1,7 @@
 // Derives the story's progress from the marks on a branch's inputs.
 import type { EventNumber } from '../../../base/index.ts';
 import type { Moment } from '../../history/moment.ts';
-import { hasScriptBegun } from '../../history/running-script.ts';
+import { countAppliedInputs, hasScriptBegun } from '../../history/running-script.ts';
 import { isUnsafeConfig } from '../../sim/index.ts';
 import { scriptEndOf, scriptGoalOf, type ScriptMark } from '../../sim/script-mark.ts';
 import type { InputJournalEntry } from '../../sim/types.ts';
@@ -43,6 +43,10 @@ const chapterIndexOf = (name: ChapterId | undefined): number | null => (name ===
 const isOpeningInput = ({ input, script }: InputJournalEntry): boolean =>
   isSettingInput(input) || (script?.name === 'election' && script.role !== 'touch');
 
+/** Any action of the user's except a command or a setting. Next starts no chapter if there has been one since the last chapter began. */
+const isExperiment = ({ input, script }: InputJournalEntry): boolean =>
+  (script === undefined || script.role === 'touch') && input.kind !== 'command' && !isSettingInput(input);
+
 export function findStoryProgress(
   journal: readonly InputJournalEntry[],
   { event, violation, world }: Moment,
@@ -56,16 +60,14 @@ export function findStoryProgress(
   if (event < chapter.end && violation === null)
     return { current, status: 'playing', next: chapterIndexOf(unfinished.find((name) => name !== chapterOf(chapter.mark.name))) };
   if (next === null) return { current, status: 'finished', next };
-  const hasOtherScript = begun.some(({ mark }) => mark.start > chapter.mark.start && mark.name !== 'send');
-  const hasLaterFault = journal.some(
-    ({ input, event: at }) => at >= chapter.end && at < event && input.kind !== 'command' && !isSettingInput(input),
-  );
+  const sinceChapterBegan = journal.slice(countAppliedInputs(journal, chapter.mark.start), countAppliedInputs(journal, event));
+  const hasExperimented = begun.at(-1) !== chapter || sinceChapterBegan.some(isExperiment);
   const suitsStory =
     violation === null &&
     world.config.clients === 0 &&
     !isUnsafeConfig(world.config) &&
     !needsMoreNodes(unfinished[0]!, world.nodes.length);
-  if (!hasReachedGoal(chapter, event) || hasOtherScript || hasLaterFault || !suitsStory) return { current, status: 'detour', next };
+  if (!hasReachedGoal(chapter, event) || hasExperimented || !suitsStory) return { current, status: 'detour', next };
   const playsOn = chapter.mark.name === 'election' && event === chapter.end && journal.every(isOpeningInput);
   return { current, status: 'waiting', next, ...(playsOn && { playsOn }) };
 }

@@ -1,11 +1,10 @@
 // Handlers for the action buttons and the story's next chapter. Neither pauses nor starts playback.
 import { errorResult, ok, sameJson, type EventNumber, type Micros, type Result } from '../../../base/index.ts';
 import { countAppliedInputs, findRunningScript } from '../../../core/history/running-script.ts';
-import { findPreparation, planChapterFromAction, planScript, type ScriptPlan } from '../../../core/scripts/plan-script.ts';
+import { findPreparation, planScript, type ScriptPlan } from '../../../core/scripts/plan-script.ts';
 import { appliedInputsOf, type ScriptOrigin } from '../../../core/scripts/rehearsal.ts';
 import { findSingleAction } from '../../../core/scripts/single-action.ts';
 import { listRepairs, type Repair } from '../../../core/scripts/user-faults.ts';
-import { isUnsafeConfig } from '../../../core/sim/index.ts';
 import { scriptGoalOf } from '../../../core/sim/script-mark.ts';
 import { protocolStepsOf } from '../../../core/steps/step-context.ts';
 import { chapterOf, scriptOfChapter, type ChapterId } from '../../../core/steps/story/chapters.ts';
@@ -47,43 +46,26 @@ async function runScript(context: HandlerContext, run: LiveRun, request: ScriptR
   // An action before the story's first input would replace its first chapter.
   if (run.isStory && timeline.shown.event === 0) run.advanceTo(1);
   const origin = scriptOriginOf(run, context.playhead.at(), timeline.momentAt(findScriptStart(run)));
-  const { config } = origin.world;
   const press: ButtonPress = { context, run, request, origin, interrupted: findUnfinishedScript(origin) };
 
+  // Only the bar of chapters asks for a chapter. An action button never starts one.
   if (request.asChapter === true && run.isStory) return demonstrate(press, true);
+  return needsScript(press) ? demonstrate(press, false) : applySingleAction(press);
+}
+
+function needsScript({ run, request: { script, command }, origin }: ButtonPress): boolean {
   // A student takes every action personally.
-  if (run.isAssignment) return applySingleAction(press);
-  const isDrivenByUser = config.byHand || protocolStepsOf(config).modes(config).isBasic;
-  return isDrivenByUser ? runInManualMode(press) : runInAutomaticMode(press);
-}
-
-/** The user delivers the messages or starts each round. Only a gap is demonstrated, because no single action makes one. */
-function runInManualMode(press: ButtonPress): ScriptReply | Promise<ScriptReply> {
-  return press.request.script === 'gap' ? demonstrate(press, isNextChapter(press)) : applySingleAction(press);
-}
-
-/** The cluster runs by itself, so a script can wait for it, and an action can start the story's next chapter. */
-function runInAutomaticMode(press: ButtonPress): ScriptReply | Promise<ScriptReply> {
-  const { context, run, origin, interrupted } = press;
-  const { script, command } = press.request;
-  const needsSeveralActions = script === 'gap' || script === 'checkpoint';
-  if (needsSeveralActions) return demonstrate(press, isNextChapter(press));
-  const mustWaitForLeader = script === 'crash-leader' && !findSingleAction(script, origin, command).ok;
-  if (mustWaitForLeader) return demonstrate(press, false);
-  // Send a write sends one write, and its chapter has three.
-  const startsChapter = script !== 'send' && isNextChapter(press) && interrupted === undefined;
-  const chapter = startsChapter ? planChapterFromAction(scriptOfChapter(script), origin) : null;
-  return chapter === null ? applySingleAction(press) : startPlan(context, run, chapter);
+  if (run.isAssignment) return false;
+  if (script === 'gap') return true;
+  // A script waits for the cluster, which does nothing while the user delivers the messages or starts each round.
+  const { config } = origin.world;
+  if (config.byHand || protocolStepsOf(config).modes(config).isBasic) return false;
+  return script === 'checkpoint' || (script === 'crash-leader' && !findSingleAction(script, origin, command).ok);
 }
 
 function findUnfinishedScript({ journal, world }: ScriptOrigin): ChapterId | undefined {
   const running = findRunningScript(journal, world.events);
   return running !== undefined && world.events < scriptGoalOf(running) ? chapterOf(running.name) : undefined;
-}
-
-function isNextChapter({ run, request, origin: { journal, world } }: ButtonPress): boolean {
-  const allowsChapters = run.isStory && !isUnsafeConfig(world.config) && world.config.clients === 0;
-  return allowsChapters && listUnfinishedChapters(journal, world.events)[0] === request.script;
 }
 
 function demonstrate({ context, run, request, origin, interrupted }: ButtonPress, isChapter: boolean): Promise<ScriptReply> {

@@ -5,7 +5,7 @@ import type { SimulationInput } from '../../../core/sim/types.ts';
 import type { Step } from '../../../core/view/board/step.ts';
 import type { EngineReplies, WriteTimeReport } from '../protocol.ts';
 import { HostTestPage } from '../testing.ts';
-import { countStorySteps, openStory, pressNextUntil, storyOf } from './story-testing.ts';
+import { countStorySteps, finishStory, openStory, pressNextUntil, storyOf } from './story-testing.ts';
 
 async function open(scenario: string, title = 'A write'): Promise<HostTestPage> {
   const page = await HostTestPage.open(undefined, { fallback: { title, scenario } });
@@ -146,7 +146,7 @@ describe.each([
       const previewed = await preview(page, 100_000);
       await act(page, setFsync(100_000));
       expect([previewed, await report(page)], `step ${presses}`).toMatchObject([SLOW_STORY_WRITE, SLOW_STORY_WRITE]);
-      await pressNextUntil(page);
+      await finishStory(page);
       expect([presses, storyOf(page).status, page.frame.frame.config.syncMicros]).toEqual([presses, 'finished', 100_000]);
     }
   });

@@ -75,12 +75,12 @@ describe.each(['story', 'raft-story'])('in %s', (id) => {
     expect((await page.request('run-script', { script: 'gap', approved: [restart(3)] })).unapproved).toEqual([restart(2), restart(3)]);
   });
 
-  it('Next asks before it restarts a leader that the user has crashed', async () => {
+  it('Back to the story asks before it restarts a leader that the user has crashed', async () => {
     const page = await openWith(id);
     await goTo(page, 'summary');
     await page.request('run-script', { script: 'crash-leader' });
-    expect((await pressNextUntil(page)).at(-1)!.headline).toContain('has taken over');
-    expect(await page.request('show-step', { to: 'next' })).toMatchObject({ moved: false, chapter: { unapproved: [restart(1)] } });
+    expect((await pressNextUntil(page)).at(-1)!.headline).toContain('The run has settled');
+    expect((await page.request('continue-story')).unapproved).toEqual([restart(1)]);
   });
 
   it('a node gets the write and the read that are sent to it', async () => {
@@ -115,7 +115,7 @@ describe('Make a gap', () => {
     for (const input of [restart(2), { kind: 'campaign', node: 2 } as const]) await page.request('input', { input });
     expect(kindsOf(await goTo(page, 'summary'))).not.toContain('fill');
     expect(stepOf(page).headline).not.toContain('no-op');
-    expect(storyOf(page)).toMatchObject({ status: 'waiting', next: 4 });
+    expect(storyOf(page)).toMatchObject({ status: 'detour', next: 4 });
   });
 
   it('leaves the client waiting if the new leader skips the no-op', async () => {
