@@ -65,6 +65,10 @@ export interface Terms {
   /** The phrase that follows "messages sent", such as "for elections" for Phase 1 in Raft. */
   readonly inPhase1: string;
   readonly inPhase2: string;
+  /** What a node needs once to become the leader. Prepare; election. */
+  readonly election: Noun;
+  /** The names of one election, from long to short. Prepare 1.n1; term 1. */
+  readonly electionNames: (ballot: string) => readonly string[];
 
   /** Example ballot shown as placeholder text, such as "t3". */
   readonly exampleBallot: string;

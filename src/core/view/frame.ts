@@ -8,6 +8,7 @@ import type { BoardFrame } from './board/board-frame.ts';
 import type { StandingLoss } from '../sim/cluster/standing-loss.ts';
 import type { ProtocolName } from '../sim/protocol/protocol-registry.ts';
 import type { MessageContent } from '../sim/messages/content.ts';
+import type { BracketViewModel } from './bracket.ts';
 import type { CountersViewModel } from './counters-view-model.ts';
 import type { DiskContents } from './disk-contents.ts';
 import type { ChosenValue, OneValueNodeViewModel } from './one-value/model.ts';
@@ -340,6 +341,8 @@ export interface Frame {
   readonly standingLosses: readonly StandingLoss[];
   readonly messageTypes: readonly StandingLoss['type'][];
   readonly log: LogViewModel;
+  /** The latest leaders and their slots. A question can hide them. */
+  readonly brackets?: readonly BracketViewModel[] | undefined;
   /** Set in Paxos for one value. More than one value violates agreement. */
   readonly chosenValues?: readonly ChosenValue[];
   /** Set in the displayed frame, whose buttons need the values also without a board. */

@@ -5,8 +5,10 @@ import { formatOperation, formatSession, type Operation, type OperationResult } 
 import { MAX_KEPT_ANSWERS, type ClientAnswer, type SimClientSession } from '../sim/cluster/clients.ts';
 import { networkMessageTypesOf, type AnyWorld, type ChosenValueLookup, type Violation } from '../sim/index.ts';
 import { estimatePowerFailureLoss } from '../metrics/crash-cost.ts';
+import type { Leadership } from '../metrics/leaderships.ts';
 import type { AnswerViewModel, InvariantCheckViewModel, ClientViewModel, Frame, NodeViewModel, LogViewModel } from './frame.ts';
 import type { CountersViewModel } from './counters-view-model.ts';
+import { projectBrackets } from './project-brackets.ts';
 import { toMessageFrames } from './project-flight.ts';
 import { buildLogFrame, type LogViewport } from './project-log.ts';
 import { buildLeaderFrame, buildNodeFrame } from './project-node.ts';
@@ -31,6 +33,7 @@ interface InvariantCheckerState extends ChosenValueLookup {
 interface FrameExtras {
   readonly violation?: Violation | null;
   readonly counters?: Partial<CountersViewModel>;
+  readonly leaderships?: readonly Leadership[];
 }
 
 /** Shows a node as a member once its votes count, even if it has not yet learned of the membership change. */
@@ -91,6 +94,7 @@ export function buildPictureFrame(world: AnyWorld, log: LogViewModel, checks: In
     standingLosses: world.network.standingLosses,
     messageTypes: networkMessageTypesOf(world.config),
     log,
+    ...(modeOf(world.config).hasLeader && { brackets: projectBrackets(world, extras.leaderships ?? []) }),
     ...(!modeOf(world.config).hasLog && { chosenValues: listChosenValues(world, checks) }),
     leader: modeOf(world.config).hasLeader ? buildLeaderFrame(world) : null,
     members,

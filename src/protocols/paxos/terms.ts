@@ -26,6 +26,8 @@ export const paxosTerms = perNotation((): Terms => ({
   phase2: 'Phase 2',
   inPhase1: 'in Phase 1',
   inPhase2: 'in Phase 2',
+  election: makeNoun('a', 'Prepare'),
+  electionNames: (label) => [`Prepare ${label}`, 'Prepare'],
 
   exampleBallot: formatBallot({ round: 3, node: 1 }),
   nameBallot: (label) => `${phrase('ballot')} ${label}`,

@@ -25,6 +25,8 @@ export const RAFT_TERMS: Terms = {
   phase2: 'Replication',
   inPhase1: 'for elections',
   inPhase2: 'for replication',
+  election: makeNoun('an', 'election'),
+  electionNames: (label) => [RAFT_TERMS.nameBallot(label)],
 
   exampleBallot: 't3',
   nameBallot: (label) => `term ${label.slice(1)}`,

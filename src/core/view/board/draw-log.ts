@@ -15,6 +15,7 @@ import {
 } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/text-width.ts';
 import type { BoardArea, BoardScene } from './board-scene.ts';
+import { drawBrackets } from './draw-brackets.ts';
 import { detailSize, drawLabel, type CellBox, type Label } from './draw-cell.ts';
 import { cellBoxOf, drawChosenRow, drawNodeRow, drawProposalRow, drawRowFsync } from './draw-log-rows.ts';
 import { findSlotMarks, type SlotMark } from './log-content.ts';
@@ -68,6 +69,10 @@ function drawStillLayers(scene: BoardScene, layout: LogLayout): GroupShape[] {
   const marks = findSlotMarks(scene, layout.slots, layout.log);
   const ruleY = (layout.headerHeight + frame.nodes.length * rowHeight + lastRowTop) / 2;
   const columnBox = { ...cellBoxOf(scene, layout, layout.slotWidth), h: lastRowTop + rowHeight - titleHeight };
+  const hasNote = marks.length > 0 || wordLogNote(scene, layout) !== null;
+  // Brackets without their own room take the place of the key, but not that of a note.
+  const sharesLine = layout.brackets.height === 0;
+  const brackets = hasProposals || (sharesLine && hasNote) ? [] : drawBrackets(scene, layout);
   const layers = [
     segmentShapes(
       frame.nodes.map((_, row) => [0, rowTop(layout, row), layout.width, rowTop(layout, row)]),
@@ -82,7 +87,8 @@ function drawStillLayers(scene: BoardScene, layout: LogLayout): GroupShape[] {
       lineShape(0, ruleY, layout.width, ruleY, { stroke: c.line, width: 1.5 }),
       makeGroupShape(0, lastRowTop, hasProposals ? drawProposalRow(scene, layout, takeover) : drawChosenRow(scene, layout)),
     ],
-    hasProposals ? [] : drawNote(scene, layout, marks[0]),
+    brackets,
+    hasProposals || (sharesLine && brackets.length > 0) ? [] : drawNote(scene, layout, marks[0]),
   ];
   // Separate groups let the page keep the elements of one layer when another changes.
   return layers.map((shapes) => makeGroupShape(0, 0, shapes));

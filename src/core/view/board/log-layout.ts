@@ -6,6 +6,7 @@ import type { DiskContents } from '../disk-contents.ts';
 import type { LogViewModel } from '../frame.ts';
 import { firstBoardSlot, MAX_BOARD_COLUMNS, slotsToShow, type BoardLog, type ColumnChoice } from './board-frame.ts';
 import type { BoardArea, BoardScene } from './board-scene.ts';
+import { reserveBracketRoom, type BracketRoom } from './bracket-layout.ts';
 import { cellValueOf, formatPromise, minCellWidth } from './draw-cell.ts';
 import { boardLogOf, diskContentsOf, foldedLogOf } from './log-content.ts';
 import { lastSlotOfColumn, toColumnNumber, toColumnNumbers, toColumnSlot } from './no-op-range.ts';
@@ -29,6 +30,7 @@ interface RowLayout {
   /** The space between two cells of a row. */
   readonly cellGap: number;
   readonly lastRowTop: number;
+  readonly brackets: BracketRoom;
   readonly noteHeight: number;
   readonly height: number;
 }
@@ -74,7 +76,9 @@ function layOutRows(nodeCount: number, area: BoardArea): RowLayout {
   const titleHeight = Math.max(hasTitle ? lineHeight : 0, controls?.switchHeight ?? 0);
   const headerHeight = titleHeight + lineHeight;
   const ruleSpace = lineHeight * 0.3;
-  const rowHeight = Math.min(minFontSize * 8, (height - headerHeight - ruleSpace - lineHeight) / rowCount);
+  const roomForRows = height - headerHeight - ruleSpace - lineHeight;
+  const brackets = reserveBracketRoom(roomForRows, rowCount, minFontSize, lineHeight);
+  const rowHeight = Math.min(minFontSize * 8, (roomForRows - brackets.height) / rowCount);
   const lastRowTop = headerHeight + nodeCount * rowHeight + ruleSpace;
   return {
     fontSize: Math.max(minFontSize, Math.min((preferred * 8) / 7, minFontSize * 1.5, rowHeight * 0.46)),
@@ -86,8 +90,9 @@ function layOutRows(nodeCount: number, area: BoardArea): RowLayout {
     cellHeight: Math.min(rowHeight * 0.82, minFontSize * 4.6),
     cellGap: minFontSize * 0.6,
     lastRowTop,
+    brackets,
     noteHeight: lineHeight,
-    height: lastRowTop + rowHeight + lineHeight,
+    height: lastRowTop + rowHeight + brackets.height + lineHeight,
   };
 }
 

@@ -31,6 +31,7 @@ export const PAXOS_STATE_READER: NodeStateReader<MultiPaxos> = {
   chosen: (node, slot) => node.log.chosen(slot),
   findChosen,
   voteIn: (record) => (record.type === 'vote' ? record : null),
+  nextSlot: (node) => node.leadership?.nextSlot ?? node.commitIndex + 1,
   openSlotCount: (node) => node.leadership?.proposals.size ?? 0,
   lastRecoveredSlot: (node) => node.leadership?.recoverTo,
   queuedRequestCount: (node) => node.queue.length,

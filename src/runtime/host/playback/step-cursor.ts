@@ -244,7 +244,8 @@ export class StepCursor {
     const { index } = this.steps(branch);
     const source = { journal: branch.journal, momentAt: (wanted: EventNumber) => this.momentOf(branch, wanted) };
     const moment = source.momentAt(event);
-    const frame = buildViewFrame(moment.world, { firstSlot: null, slots: 1 }, moment.checks, '', { violation: moment.violation });
+    const { world, checks, violation, leaderships } = moment;
+    const frame = buildViewFrame(world, { firstSlot: null, slots: 1 }, checks, '', { violation, leaderships });
     return { ...frame, violation: rewordViolation(this.timeline, moment, source), board: buildBoardFrame(moment, source, index, request) };
   }
 
