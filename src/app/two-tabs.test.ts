@@ -51,6 +51,7 @@ async function openTab(start: RunStartOptions = { fresh: true }) {
     ...(await import('../features/runs/state/backup.ts')),
     ...(await import('../features/bookmarks/state/bookmarks.ts')),
     ...(await import('../ui/state/ui-state.ts')),
+    ...(await import('../ui/state/edit-ui-state.ts')),
     ...(await import('../ui/state/content/content.ts')),
     ...(await import('../ui/state/engine/engine-client.ts')),
     ...(await import('../addons/classroom/lessons/state/lesson-edits.ts')),
@@ -173,7 +174,7 @@ const ACTIONS: Readonly<Record<string, (step: Step) => unknown>> = {
   answer({ tab, expected, text }) {
     expected.answers[text] = 1;
     expected.attempts++;
-    tab.useUiState.setState((c) => {
+    tab.editUiState((c) => {
       (c.lessons['gaps'] ??= { stop: 0, answers: {}, done: false }).answers[text] = 1;
       (c.practised['A1'] ??= { right: 0, wrong: 0 }).right++;
     });

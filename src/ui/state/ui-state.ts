@@ -1,7 +1,6 @@
 // UI state: selection, hover, panels and theme. Preferences are persisted on this device and validated when read; invalid values are
 // ignored.
 import { create } from 'zustand';
-import { immer } from 'zustand/middleware/immer';
 import type { ClientId, EventNumber, Lsn, NodeId, Slot } from '../../base/index.ts';
 import type { BoardView } from '../../core/history/run-annotations.ts';
 import type { BoardHighlight } from '../../core/view/board/board-scene.ts';
@@ -85,55 +84,53 @@ export interface UiState extends StoredPreferences {
   hidesBallots: boolean;
 }
 
-export const useUiState = create<UiState>()(
-  immer((): UiState => ({
-    selection: null,
-    hoverCommand: '',
-    hoverFlight: null,
-    drawer: null,
-    theme: 'system',
-    notation: '',
-    presenter: false,
-    view: defaultView(readPreferences()),
-    boardView: 'both',
-    viewSelectedIn: null,
-    dismissedView: null,
-    recordAnchors: [],
-    selectedRecord: null,
-    eventFilter: { text: '', topics: [], actor: 0, notableOnly: true },
-    logFirst: null,
-    closed: [],
-    beside: 'log',
-    diagram: { heartbeats: false, clients: false },
-    layout: {},
-    hints: true,
-    letterKeys: true,
-    warned: false,
-    playOnStart: true,
-    lessons: {},
-    lessonRuns: {},
-    recalled: {},
-    knowsStart: false,
-    courseAddress: '',
-    practised: {},
-    phoneTab: 'lesson',
-    diagramScale: null,
-    embed: startsInEmbedMode,
-    lecture: isProjectorPage ? 'projector' : startsInAudienceView ? 'hall' : 'off',
-    dialog: null,
-    diskNode: 1,
-    hiddenSheet: '',
-    rules: [],
-    lesson: '',
-    lessonAt: null,
-    lessonHighlight: null,
-    isViolationExpected: false,
-    hasPlainBoard: false,
-    hidesBallots: false,
-    writing: '',
-    ...readPreferences(),
-  })),
-);
+export const useUiState = create<UiState>(() => ({
+  selection: null,
+  hoverCommand: '',
+  hoverFlight: null,
+  drawer: null,
+  theme: 'system',
+  notation: '',
+  presenter: false,
+  view: defaultView(readPreferences()),
+  boardView: 'both',
+  viewSelectedIn: null,
+  dismissedView: null,
+  recordAnchors: [],
+  selectedRecord: null,
+  eventFilter: { text: '', topics: [], actor: 0, notableOnly: true },
+  logFirst: null,
+  closed: [],
+  beside: 'log',
+  diagram: { heartbeats: false, clients: false },
+  layout: {},
+  hints: true,
+  letterKeys: true,
+  warned: false,
+  playOnStart: true,
+  lessons: {},
+  lessonRuns: {},
+  recalled: {},
+  knowsStart: false,
+  courseAddress: '',
+  practised: {},
+  phoneTab: 'lesson',
+  diagramScale: null,
+  embed: startsInEmbedMode,
+  lecture: isProjectorPage ? 'projector' : startsInAudienceView ? 'hall' : 'off',
+  dialog: null,
+  diskNode: 1,
+  hiddenSheet: '',
+  rules: [],
+  lesson: '',
+  lessonAt: null,
+  lessonHighlight: null,
+  isViolationExpected: false,
+  hasPlainBoard: false,
+  hidesBallots: false,
+  writing: '',
+  ...readPreferences(),
+}));
 useUiState.subscribe(savePreferences);
 
 export const toggleDrawer = (drawer: DrawerName): void => useUiState.setState((c) => ({ drawer: c.drawer === drawer ? null : drawer }));
@@ -161,9 +158,9 @@ export const selectPhoneTab = (phoneTab: PhoneTab): void => useUiState.setState(
 export const selectPhoneLessonTab = (): void => selectPhoneTab('lesson');
 
 export function setPanelOpen(panel: PanelName, open: boolean): void {
-  useUiState.setState((c) => {
-    c.closed = c.closed.filter((p) => p !== panel);
-    if (!open) c.closed.push(panel);
+  useUiState.setState(({ closed }) => {
+    const others = closed.filter((p) => p !== panel);
+    return { closed: open ? others : [...others, panel] };
   });
 }
 

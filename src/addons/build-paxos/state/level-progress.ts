@@ -1,6 +1,7 @@
 // The progress in Build Paxos. A level is stored like a lesson.
 import { useUiState, type UiState } from '../../../ui/state/ui-state.ts';
 import { LADDER_ID, LEVELS } from '../model/ladder/levels.ts';
+import { editUiState } from '../../../ui/state/edit-ui-state.ts';
 
 const progressIdOf = (draftKey: string, levelId: string): string => `${draftKey}/${levelId}`;
 
@@ -11,7 +12,7 @@ export const countPassedLevels = (lessons: UiState['lessons']): number =>
   LEVELS.filter(({ id }) => isLevelPassed(lessons, LADDER_ID, id)).length;
 
 function markDone(id: string): void {
-  useUiState.setState(({ lessons }) => {
+  editUiState(({ lessons }) => {
     lessons[id] = { stop: 0, answers: {}, done: true };
   });
 }

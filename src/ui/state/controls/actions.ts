@@ -231,10 +231,8 @@ export async function showBranchEvent(branch: number, event: EventNumber): Promi
 const CLUSTER_ITEMS: readonly SelectedItem['kind'][] = ['node', 'flight', 'client'];
 
 export function selectItem(selection: SelectedItem | null): void {
-  useUiState.setState((c) => {
-    c.selection = withSender(selection);
-    if (selection !== null && CLUSTER_ITEMS.includes(selection.kind)) c.phoneTab = 'inspector';
-  });
+  const showsInspector = selection !== null && CLUSTER_ITEMS.includes(selection.kind);
+  useUiState.setState(({ phoneTab }) => ({ selection: withSender(selection), phoneTab: showsInspector ? 'inspector' : phoneTab }));
 }
 /** Records the sending event, so that a selected message can be found after it is delivered or lost. */
 function withSender(selection: SelectedItem | null): SelectedItem | null {

@@ -15,8 +15,6 @@ export function useIsAssignmentPanelOpen(): boolean {
 
 export function setAssignmentPanelOpen(shown: boolean): void {
   const session = useRunState.getState().run?.session ?? '';
-  useUiState.setState((c) => {
-    c.hiddenSheet = shown ? '' : session;
-  });
+  useUiState.setState({ hiddenSheet: shown ? '' : session });
   if (shown) selectPhoneLessonTab();
 }

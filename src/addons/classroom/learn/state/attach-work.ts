@@ -13,6 +13,7 @@ import { assignmentProgressId, listStoredLessons, originOf } from './course-orig
 import { compareLessonTexts, isProgressDone, type CourseWork, type FoundLesson, type FoundRun } from './find-work.ts';
 import { copyLectureAnswers } from './lecture-answers.ts';
 import { markPathItemDone } from './path-progress.ts';
+import { editUiState } from '../../../../ui/state/edit-ui-state.ts';
 
 /** Maps the ID that a run had on the work's site to its ID on this site. */
 type StoredRunIds = ReadonlyMap<string, string>;
@@ -92,7 +93,7 @@ async function mergeLessonCopies(item: CourseItem): Promise<void> {
 
 /** Lets each lesson resume in this site's copy of its run, unless the lesson belongs to another site. */
 function redirectLessonPositions(storedIds: StoredRunIds): void {
-  useUiState.setState((state) => {
+  editUiState((state) => {
     for (const [lesson, position] of Object.entries(state.lessonRuns)) {
       const site = findUserLesson(lesson)?.origin?.site ?? currentSite();
       if (site === currentSite()) position.run = storedIds.get(position.run) ?? position.run;
@@ -115,6 +116,6 @@ export function moveWorkFromAliases(course: Course): void {
     setRunOrigin(run, { ...origin, item });
     copyLectureAnswers(origin, item);
     if (isProgressDone(assignmentProgressId(origin.item))) markPathItemDone({ id: assignmentProgressId(item) });
-    useUiState.setState((state) => void delete state.lessons[assignmentProgressId(origin.item)]);
+    editUiState((state) => void delete state.lessons[assignmentProgressId(origin.item)]);
   }
 }

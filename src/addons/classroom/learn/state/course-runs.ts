@@ -17,6 +17,7 @@ import type { CourseItem } from '../model/course.ts';
 import { correctOpenCopy, earlierWorkAction } from './correct-copy.ts';
 import { originOf, progressIdOf, useEmbeddedItems } from './course-origin.ts';
 import { findFileCopy, sourceOf, type FileCopy } from './find-file-copy.ts';
+import { editUiState } from '../../../../ui/state/edit-ui-state.ts';
 
 const currentRun = (): RunViewModel => useRunState.getState().run!;
 
@@ -82,7 +83,7 @@ export async function correctOpenRun(item: CourseItem): Promise<void> {
       isBaseKnown: origin.trace !== '',
       record: (run) => recordOrigin(run, item),
       // The assignment's panel marks it as done again if the new goals are reached.
-      onGoalsChanged: () => useUiState.setState((state) => void delete state.lessons[progressIdOf(item)]),
+      onGoalsChanged: () => editUiState((state) => void delete state.lessons[progressIdOf(item)]),
     });
     if (outcome === 'abandoned') await correctOpenRun(item);
     else if (outcome !== 'unchanged') await offerOtherCopy(item);

@@ -7,6 +7,7 @@ import { resumeLesson } from '../../lessons/state/player.ts';
 import { EMPTY_LESSON_PROGRESS } from '../../lessons/state/progress.ts';
 import { resumeOrStartExercise } from '../../practice/state/practice-store.ts';
 import { findUnfinishedItem, type PathItem } from '../model/learning-path.ts';
+import { editUiState } from '../../../../ui/state/edit-ui-state.ts';
 
 /** Opens the first unfinished item, or the path itself if every item is finished. */
 export async function continuePath(): Promise<void> {
@@ -33,7 +34,7 @@ export function showAssignment(): void {
 }
 
 export function markPathItemDone({ id }: Pick<PathItem, 'id'>): void {
-  useUiState.setState((c) => {
+  editUiState((c) => {
     c.lessons[id] ??= { ...EMPTY_LESSON_PROGRESS };
     c.lessons[id].done = true;
   });

@@ -40,6 +40,7 @@ import type { LessonState, Passage } from './lesson-state.ts';
 import { lessonProgressOf, saveProgress } from './stored-progress.ts';
 import { discardRun } from '../../../../ui/state/runs/discard-run.ts';
 import { isLecturePart } from '../../../../ui/state/lecture/stored-lectures.ts';
+import { editUiState } from '../../../../ui/state/edit-ui-state.ts';
 
 const AT_STOP = { passage: null, step: 0, hasNewAnswer: false, isJustFinished: false } as const;
 /** A stretch of this many events without a step plays at the lesson's speed. */
@@ -58,7 +59,7 @@ export const useLesson = create<LessonState>()(restoreLessonState);
 // Persist the lesson position across page reloads.
 useLesson.subscribe(({ stop, phase, place, left }) => {
   const { run } = useRunState.getState();
-  useUiState.setState((c) => {
+  editUiState((c) => {
     c.lessonAt = { stop, place, left };
     // Also store the current stop and run per lesson, so that they are kept when the user opens other runs.
     if (
@@ -201,7 +202,7 @@ export function adoptContinuedRun(original: RunViewModel): void {
 function showLesson(lesson: Lesson, isPreview = false): void {
   transition.speed ??= selectedSpeed();
   requestLessonFocus();
-  useUiState.setState((c) => {
+  editUiState((c) => {
     c.lesson = lesson.id;
     // Keep the editor drawer open next to its lesson, and any drawer that the user has opened while the preview was loading.
     if (!isPreview && c.drawer !== 'writing') c.drawer = null;

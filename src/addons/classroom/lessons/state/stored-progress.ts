@@ -3,11 +3,12 @@ import type { LessonProgress } from '../../../../ui/state/content/content-items.
 import { useUiState } from '../../../../ui/state/ui-state.ts';
 import type { Lesson } from '../model/lesson.ts';
 import { EMPTY_LESSON_PROGRESS } from './progress.ts';
+import { editUiState } from '../../../../ui/state/edit-ui-state.ts';
 
 export const lessonProgressOf = (id: string): LessonProgress => useUiState.getState().lessons[id] ?? EMPTY_LESSON_PROGRESS;
 
 export function saveProgress(lesson: Lesson, progress: LessonProgress): void {
-  useUiState.setState((c) => {
+  editUiState((c) => {
     c.lessons[lesson.id] = { ...progress, answers: { ...progress.answers } };
   });
 }

@@ -18,6 +18,7 @@ import { moveInLesson, restartLesson, useLesson } from '../state/player.ts';
 import { scoreLesson } from '../state/progress.ts';
 import { selectReviewQuestions, withReviewAnswer, type ReviewQuestionCard } from '../state/recall.ts';
 import { PredictionQuestion } from './PredictionQuestion.tsx';
+import { editUiState } from '../../../../ui/state/edit-ui-state.ts';
 import './lesson.css';
 
 interface LessonSummaryProps {
@@ -121,7 +122,7 @@ export function ReviewQuestions({ cards, onDone }: ReviewQuestionsProps) {
   }, [chosen]);
   const choose = (index: number): void => {
     setChosen(index);
-    useUiState.setState((c) => {
+    editUiState((c) => {
       c.recalled = withReviewAnswer(c.recalled, card, question.options[index]!.right);
     });
   };
