@@ -104,7 +104,7 @@ const ONE_VALUE_MODE: Mode = {
     'space-time': 'Space–time diagram',
   },
   newRun: { description: 'Three acceptors and two proposers.', scenarioId: 'two-proposers' },
-  guidePage: 'one-value',
+  guidePage: 'first-steps/paxos-for-one-value',
   get terms(): Terms {
     return oneValueTerms();
   },

@@ -55,7 +55,7 @@ function formatOptionSections(): string[] {
 
 const formatSwitchSection = (): string[] => [
   '## Rule switches',
-  'A switch disables one protocol rule, so that an [invariant](invariants.md) can fail or, with `skip-no-op`, the cluster can stall. For example: `cluster 5 break=reply-early,own-value`. In the page, each switch is a [line of a rule](../guide/guided-view.md#rules-and-broken-lines). `adopt-stale-stop` needs the line `engine 5`, because later engines do not have its rule.',
+  'A switch disables one protocol rule, so that an [invariant](invariants.md) can fail or, with `skip-no-op`, the cluster can stall. For example: `cluster 5 break=reply-early,own-value`. In the page, each switch is a [line of a rule](../guide/first-steps.md#rules-and-broken-lines). `adopt-stale-stop` needs the line `engine 5`, because later engines do not have its rule.',
   formatTable(
     ['Protocol', 'Switch', 'Effect'],
     PROTOCOL_NAMES.flatMap((protocol) =>

@@ -47,7 +47,7 @@ export interface Mode extends Capabilities {
   readonly views: Readonly<Record<'both' | 'records' | 'cluster' | 'log' | 'space-time', string>> & { readonly chart?: string };
   /** What “New run” opens: a built-in scenario, or else five nodes with a leader. */
   readonly newRun: { readonly description: string; readonly scenarioId?: string };
-  /** The page of the user guide that Help offers instead of the protocol's glossary. */
+  /** The section of the user guide that Help offers instead of the protocol's glossary. */
   readonly guidePage?: string;
 }
 
