@@ -5,7 +5,6 @@ import type { VectorImage } from '../core/view/drawing/shapes.ts';
 import { planLectureDeck, planRunDeck, type DeckOptions } from '../features/export/job/plan-deck.ts';
 import { countDeckSlides, drawDeck, showsAnswers, type Deck } from '../features/export/job/slide-deck.ts';
 import { isTraceText } from '../runtime/engines/trace-engine.ts';
-import { timelineFromScenario } from '../runtime/host/runs/open-run.ts';
 import { prepareSharedTrace, toSharedSource } from '../runtime/host/runs/shared-extent.ts';
 import type { TraceOperationInput } from '../runtime/traces/trace-operations.ts';
 import { UsageError } from './arguments.ts';
@@ -15,6 +14,7 @@ import { printStderr, writeOutput } from './output.ts';
 import { createImagesPdf } from './pdf.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { rejectAssignmentWork } from './student-copy.ts';
+import { timelineFromScenario } from '../runtime/host/runs/open-scenario.ts';
 
 /** These options choose a branch or a moment, or decorate a figure. */
 const UNSUPPORTED_OPTIONS = {

@@ -1,16 +1,23 @@
 // Build plugins that shorten the first load.
-import type { Plugin, Rolldown } from 'vite';
+import type { HtmlTagDescriptor, Plugin, Rolldown } from 'vite';
 import type * as recorder from './record-first-frame.ts';
 
-/** Puts the story's first frame into the HTML, for src/app/recorded-frame.ts. */
+const toJsonScript = (id: string, value: unknown): HtmlTagDescriptor => ({
+  tag: 'script',
+  attrs: { id, type: 'application/json' },
+  children: JSON.stringify(value).replaceAll('<', '\\u003c'),
+  injectTo: 'body',
+});
+
+/** Puts the compiled story and its first frame into the HTML, for src/app/start-page.ts and src/app/recorded-frame.ts. */
 export const recordedFramePlugin = (): Plugin => ({
   name: 'synod:recorded-frame',
   apply: 'build',
   async transformIndexHtml() {
     // Vite would bundle a literal path, and with it the engine, whenever it reads the configuration.
-    const { recordFirstFrame } = (await import(new URL('./record-first-frame.ts', import.meta.url).href)) as typeof recorder;
-    const children = JSON.stringify(await recordFirstFrame()).replaceAll('<', '\\u003c');
-    return [{ tag: 'script', attrs: { id: 'recorded-frame', type: 'application/json' }, children, injectTo: 'body' }];
+    const { recordFirstVisit } = (await import(new URL('./record-first-frame.ts', import.meta.url).href)) as typeof recorder;
+    const { compiled, frame } = await recordFirstVisit();
+    return [toJsonScript('compiled-story', compiled), toJsonScript('recorded-frame', frame)];
   },
 });
 

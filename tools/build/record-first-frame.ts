@@ -4,10 +4,17 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { GUIDED_SCENARIO } from '../../src/core/scenario/first-visit-scenarios.ts';
 import type { Frame } from '../../src/core/view/frame.ts';
 import { makeHost } from '../../src/runtime/host/host.ts';
-import type { EngineRequestMessage } from '../../src/runtime/host/protocol.ts';
+import type { CompiledStory, EngineRequestMessage } from '../../src/runtime/host/protocol.ts';
 import { openInMemoryRunLibrary } from '../../src/runtime/storage/ephemeral-library.ts';
+import { compileStory } from './compile-story.ts';
 
-export function recordFirstFrame(): Promise<Frame> {
+/** The build puts both values into the HTML. */
+export async function recordFirstVisit(): Promise<{ readonly compiled: CompiledStory; readonly frame: Frame }> {
+  const compiled = compileStory(GUIDED_SCENARIO.text);
+  return { compiled, frame: await recordFirstFrame(compiled) };
+}
+
+function recordFirstFrame(compiled: CompiledStory): Promise<Frame> {
   return new Promise((resolve, reject) => {
     const host = makeHost({
       openLibrary: openInMemoryRunLibrary,
@@ -23,7 +30,7 @@ export function recordFirstFrame(): Promise<Frame> {
       failed: reject,
     });
     const send = (request: EngineRequestMessage): void => host.receive(request);
-    send({ id: 1, type: 'start', fallback: { title: GUIDED_SCENARIO.title, scenario: GUIDED_SCENARIO.text } });
+    send({ id: 1, type: 'start', fallback: { title: GUIDED_SCENARIO.title, scenario: GUIDED_SCENARIO.text, compiled } });
     send({ id: 2, type: 'board', view: 'both', slots: [] });
   });
 }

@@ -1,5 +1,5 @@
-// Registers what any run without rule code needs. It adds the rest of the Multi-Paxos presentation, Raft, and the table solvers for
-// scenarios with `holds` lines.
+// Registers what any run without rule code needs. It adds the rest of the Multi-Paxos presentation, Raft, the table solvers for
+// scenarios with `holds` lines, and the parser of assignments.
 import './default-protocol.ts';
 import { PROTOCOL_SIMULATIONS } from '../../core/sim/protocol/protocol.ts';
 import { PROTOCOL_STEPS } from '../../core/steps/step-context.ts';
@@ -13,6 +13,8 @@ import { PAXOS_TABLE_SOLVER } from '../paxos/table/paxos-table-solver.ts';
 import { RAFT_TABLE_SOLVER } from '../raft/table/raft-table-solver.ts';
 import { ONE_VALUE_STEPS } from '../../core/steps/consensus/one-value-steps.ts';
 import { PAXOS_ONE_VALUE_STEPS } from '../paxos/steps/actions/index.ts';
+import { parseAssignment } from '../../core/scenario/assignment.ts';
+import { ASSIGNMENT_PARSER } from '../../core/scenario/find-assignment.ts';
 
 registerPresentation('multi-paxos', PAXOS_PRESENTATION);
 ONE_VALUE_STEPS.register('multi-paxos', PAXOS_ONE_VALUE_STEPS);
@@ -23,3 +25,5 @@ PROTOCOL_STEPS.register('raft', RAFT_STEPS);
 
 TABLE_SOLVERS.register('multi-paxos', PAXOS_TABLE_SOLVER);
 TABLE_SOLVERS.register('raft', RAFT_TABLE_SOLVER);
+
+ASSIGNMENT_PARSER.register(parseAssignment);

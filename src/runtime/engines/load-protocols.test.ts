@@ -2,12 +2,14 @@
 // @module-tag slow
 import { afterAll, expect, it, vi } from 'vitest';
 import { makeWorld } from '../../api/index.ts';
-import { DEFAULT_SCENARIO, GUIDED_SCENARIO } from '../../core/scenario/first-visit-scenarios.ts';
+import { GUIDED_SCENARIO } from '../../core/scenario/first-visit-scenarios.ts';
 import { DEFAULT_CONFIG } from '../../core/sim/config/config.ts';
 import { ENGINE_4_ONLY_SCENARIO } from '../../old-runs/testing.ts';
 import { sleep } from '../host/sleep.ts';
 import { FakeBrowserStorage, HostTestPage, TEST_SCENARIO } from '../host/testing.ts';
 import { PROTOCOL_NAMES } from '../../core/sim/protocol/protocol-registry.ts';
+import { loadAndSetUpScenario } from '../../core/scenario/open-scenario.ts';
+import { unwrapOrReject } from '../host/rejected-error.ts';
 
 const OLD_RUN = ['an old run', `engine 4\n${ENGINE_4_ONLY_SCENARIO}`];
 const SCENARIOS = [
@@ -29,8 +31,10 @@ const listLoadedProtocols = async () => (await import('../../core/sim/protocol/p
 
 afterAll(() => void vi.resetModules());
 
-it.each([GUIDED_SCENARIO, DEFAULT_SCENARIO])('loads no protocol to step through or resume “$title”', async ({ title, text }) => {
-  const page = await openPage(undefined, { fallback: { title, scenario: text } });
+it('loads no protocol to step through or resume the compiled story', async () => {
+  const { title, text } = GUIDED_SCENARIO;
+  const { config, storyId } = unwrapOrReject(loadAndSetUpScenario(text)).header;
+  const page = await openPage(undefined, { fallback: { title, scenario: text, compiled: { config, storyId } } });
   await page.request('board', { view: 'cluster' });
   expect(await page.request('show-step', { to: 'next' })).toEqual({ moved: true });
   expect(await listLoadedProtocols()).toEqual(['multi-paxos']);
@@ -54,14 +58,26 @@ it.each([...SCENARIOS, OLD_RUN])('loads the code for the scenario, the stored ru
   }
 });
 
+it.each([
+  ['a note', 'The goal is a leader.', undefined],
+  ['an assignment', 'Elect a leader.\n\ngoal leader', ['leader']],
+])('resumes a run with %s, and loads the parser only for goals', async (_, text, goals) => {
+  const page = await openPage(undefined, { fallback: { title: '', scenario: 'cluster 3 clients=0' } });
+  await page.request('put-bookmark', { bookmark: { branch: 1, event: 0, title: 'Start', text } });
+  page.kill();
+  const reopened = await openPage(page.device);
+  expect(reopened.run.bookmarks.map(({ assignment }) => assignment?.goals)).toEqual([goals]);
+  expect(await listLoadedProtocols()).toEqual(goals === undefined ? ['multi-paxos'] : PROTOCOL_NAMES);
+});
+
 it('executes no old run before the earlier engines are loaded', async () => {
   await startWorker();
-  const { loadAndSetUpScenario } = await import('../../core/scenario/open-scenario.ts');
+  const scenarios = await import('../../core/scenario/open-scenario.ts');
   const { loadCodeForText } = await import('./load-old-runs.ts');
   await loadCodeForText('engine 7\nrun 1ms');
-  expect(() => loadAndSetUpScenario('engine 6\nrun 1ms')).toThrow('an earlier engine is loaded before');
+  expect(() => scenarios.loadAndSetUpScenario('engine 6\nrun 1ms')).toThrow('an earlier engine is loaded before');
   await loadCodeForText('goal leader\nfrom below\nengine 6\nrun 1ms');
-  expect(loadAndSetUpScenario('engine 6\nrun 1ms').ok).toBe(true);
+  expect(scenarios.loadAndSetUpScenario('engine 6\nrun 1ms').ok).toBe(true);
 });
 
 it('loads Raft for a new cluster', async () => {

@@ -1,10 +1,12 @@
 // Loads the protocol code that a thread starts without. The engine worker starts with only Multi-Paxos, and the page can run no protocol.
+import type { Run } from '../../core/history/run.ts';
 import type { RunHeader } from '../../core/sim/types.ts';
 import { UserFacingError } from '../host/rejected-error.ts';
 import { isOldEngine } from '../../core/sim/engines.ts';
 import { loadOldRuns } from './load-old-runs.ts';
 import { DEFAULT_PROTOCOL } from '../../core/sim/protocol/protocol-registry.ts';
 import { loadSandboxIfNeeded } from '../sandbox/load-sandbox.ts';
+import { hasGoalLine } from '../../core/scenario/find-assignment.ts';
 
 export function throwLoadError(cause: unknown): never {
   throw new UserFacingError('A part of the simulator could not be loaded. Check the network connection, and reload the page.', { cause });
@@ -19,4 +21,10 @@ export async function loadProtocols(): Promise<void> {
 export async function loadCodeForRun({ config, disks }: RunHeader): Promise<void> {
   const needsProtocols = config.protocol !== DEFAULT_PROTOCOL || config.oneValue || disks !== undefined;
   await Promise.all([isOldEngine(config.engine) && loadOldRuns(), loadSandboxIfNeeded(config), needsProtocols && loadProtocols()]);
+}
+
+/** Like `loadCodeForRun`, but also loads what the run's bookmarks need. A stored run can resume before the second stage has loaded. */
+export async function loadCodeForStoredRun({ header, bookmarks }: Pick<Run, 'header' | 'bookmarks'>): Promise<void> {
+  const hasAssignment = bookmarks.some(({ text }) => hasGoalLine(text));
+  await Promise.all([loadCodeForRun(header), hasAssignment && loadProtocols()]);
 }

@@ -70,6 +70,8 @@ const requestSchema = v.variant('type', [
     fallback: v.object({
       title: shortText,
       scenario: text(REQUEST_LIMITS.scenario),
+      // The header that `scenario` produces, if it only starts a story. The engine then needs no scenario language.
+      compiled: v.optional(v.object({ config: simConfigSchema, storyId: v.picklist(STORY_IDS) })),
       // `event` is the event to display first, or null for the end of the trace.
       trace: v.optional(v.object({ name: shortText, text: text(REQUEST_LIMITS.trace), event: v.nullable(eventNumberSchema) })),
     }),

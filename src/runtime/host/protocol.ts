@@ -30,6 +30,7 @@ type RequestFields<Type extends EngineRequest['type']> = Omit<Extract<EngineRequ
 export type StepGranularity = RequestFields<'step'>['unit'];
 export type EventFilter = RequestFields<'find-events'>['filter'];
 export type FallbackRun = RequestFields<'start'>['fallback'];
+export type CompiledStory = NonNullable<FallbackRun['compiled']>;
 /** Specifies which run to open and how to coordinate with other tabs. */
 export type RunStartOptions = Omit<RequestFields<'start'>, 'fallback'>;
 export type LastViewedPosition = NonNullable<RunStartOptions['shown']>;

@@ -9,7 +9,7 @@ import { queryHandlers } from './queries/query-handlers.ts';
 import { identifyHandlers } from './runs/identify-run.ts';
 import { openHandlers } from './runs/open-handlers.ts';
 
-export { readScenarioJson } from '../../core/scenario/scenario-json.ts';
+export { timelineFromScenario } from './runs/open-scenario.ts';
 export { reloadStoredRun } from './runs/reload-run.ts';
 export { timelineFromTrace } from './runs/replay-trace.ts';
 

@@ -4,15 +4,10 @@ import type { RunWithoutDisks } from './run-content.ts';
 import type { OpenedStore, OpenStoreOptions } from './open-store.ts';
 import type { StoredRunSummary } from '../host/protocol.ts';
 import { sameJson } from '../../base/index.ts';
-import { Timeline } from '../../core/history/timeline.ts';
-import { parseAssignment } from '../../core/scenario/assignment.ts';
-import { setUpScenario } from '../../core/scenario/execute-scenario.ts';
-import { parseScenario } from '../../core/scenario/parse-scenario.ts';
+import { findAssignment } from '../../core/scenario/find-assignment.ts';
 import { loadProtocols } from '../engines/load-protocols.ts';
 import { tryOrWarn } from './failure.ts';
-import { setUpStory } from '../../core/scripts/plan-script.ts';
 import type { Run } from '../../core/history/run.ts';
-import type { InputJournalEntry, RunHeader } from '../../core/sim/inputs.ts';
 
 export type StoredRunEntry = StoredRunSummary;
 
@@ -178,7 +173,7 @@ const summaryOf = (run: RunWithoutDisks): Pick<StoredRunEntry, 'title' | 'events
 });
 
 export const findAttempt = ({ author, bookmarks, header }: Pick<Run, 'author' | 'bookmarks' | 'header'>): StoredRunEntry['attempt'] =>
-  bookmarks.some(({ text }) => parseAssignment(text) !== null) ? { student: author || (header.student ?? '') } : undefined;
+  bookmarks.some(({ text }) => findAssignment(text) !== null) ? { student: author || (header.student ?? '') } : undefined;
 
 /** Placeholder entry for a store that is missing from the run list. */
 const unknownRun = (id: string): StoredRunEntry => ({ id, title: '', begun: 0, used: 0, events: 0, at: 0, bytes: 0, touched: true });
@@ -216,28 +211,6 @@ function hasUserChanges({ author, notes, privateNotes, bookmarks, branches, jour
 /** Whether opening a built-in scenario and playing it reproduces exactly this run. */
 async function isUnmodifiedBuiltInRun(run: RunWithoutDisks): Promise<boolean> {
   if (hasUserChanges(run)) return false;
-  const [{ BUILT_IN_SCENARIOS }] = await Promise.all([import('../../core/scenario/built-in-scenarios.ts'), loadProtocols()]);
-  return BUILT_IN_SCENARIOS.some(({ title, text }) => title === run.title && sameJson(setupOfScenario(text), setupOf(run)));
-}
-
-const setupOf = ({ header, branches, journal }: Pick<RunWithoutDisks, 'header' | 'branches' | 'journal'>): unknown => [
-  header,
-  branches.map(({ id, name }) => [name, journal.get(id) ?? []]),
-];
-
-/** Each scenario's setup, memoized by scenario text because its inputs are known only after running its script. */
-const scenarioSetups = new Map<string, unknown>();
-
-function setupOfScenario(text: string): unknown {
-  if (!scenarioSetups.has(text)) {
-    const parsed = parseScenario(text);
-    const opened = parsed.ok ? setUpScenario(parsed.value) : parsed;
-    scenarioSetups.set(text, opened.ok ? setupOf(startRun(opened.value)) : null);
-  }
-  return scenarioSetups.get(text);
-}
-
-function startRun({ header, journal }: { header: RunHeader; journal: readonly InputJournalEntry[] }): Run {
-  const setup = setUpStory(header) ?? { header, journal };
-  return new Timeline(setup.header, setup.journal).run();
+  const [{ hasBuiltInSetup }] = await Promise.all([import('./built-in-setup.ts'), loadProtocols()]);
+  return hasBuiltInSetup(run);
 }

@@ -12,8 +12,9 @@ import { findChallengeWarnings } from '../../traces/open-source.ts';
 import type { HandlerContext } from '../handler-context.ts';
 import type { Notice } from '../protocol.ts';
 import { isUserFacingError, unwrapOrReject, UserFacingError } from '../rejected-error.ts';
-import { timelineFromScenario, type ScenarioOpeningOptions, type TimelineToOpen } from './open-run.ts';
+import type { TimelineToOpen } from './open-run.ts';
 import { timelineFromTrace } from './replay-trace.ts';
+import { timelineFromScenario, type ScenarioOpeningOptions } from './open-scenario.ts';
 
 interface OpenedFile extends TimelineToOpen {
   /** Explains which part of a trace could not be replayed or verified, or null. */

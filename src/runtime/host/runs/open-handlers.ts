@@ -14,7 +14,6 @@ import {
   storeAndActivateRun,
   storeRun,
   timelineFromHeader,
-  timelineFromScenario,
   updateRunListEntry,
   type TimelineToOpen,
 } from './open-run.ts';
@@ -26,6 +25,7 @@ import { timelineFromTrace } from './replay-trace.ts';
 import { findSharedExtent, listSharedSteps, prepareSharedTrace, toSharedSource, type SharedSource } from './shared-extent.ts';
 import type { EngineReplies } from '../protocol.ts';
 import { inheritNotation } from '../../../core/scenario/role-notation.ts';
+import { timelineFromScenario } from './open-scenario.ts';
 
 /** Maximum state digests per branch in a share link, because digests do not compress. */
 const MAX_LINK_DIGESTS = 8;

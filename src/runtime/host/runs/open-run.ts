@@ -2,16 +2,13 @@
 // persisted keyframe to its commit point, and verified against the stored rows.
 import { isOldEngine } from '../../../core/sim/engines.ts';
 import { loadOldRuns } from '../../engines/load-old-runs.ts';
-import { ok, printNotation, type Result } from '../../../base/index.ts';
+import { assert, ok, type Result } from '../../../base/index.ts';
 import { restoreTimeline } from '../../../core/history/restore.ts';
 import { makeRunAnnotations, type RunAnnotations } from '../../../core/history/run-annotations.ts';
 import type { Run } from '../../../core/history/run.ts';
 import { Timeline } from '../../../core/history/timeline.ts';
-import { looksLikeJsonObject } from '../../../core/scenario/engine-line.ts';
-import { executeScenario, type LinePrinter } from '../../../core/scenario/execute-scenario.ts';
-import { parseScenario } from '../../../core/scenario/parse-scenario.ts';
 import type { InputJournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
-import { loadCodeForRun } from '../../engines/load-protocols.ts';
+import { loadCodeForRun, loadCodeForStoredRun } from '../../engines/load-protocols.ts';
 import { KeyframeStore } from '../../storage/keyframe-store.ts';
 import { findAttempt, type RunLibrary } from '../../storage/library.ts';
 import type { OpenedStore, OpenStoreOptions, StoreReplayFunction } from '../../storage/open-store.ts';
@@ -19,17 +16,15 @@ import { durableDiskRows } from '../persistence/disk-mirror.ts';
 import { RunPersister } from '../persistence/recorder.ts';
 import type { HandlerContext, RequestHandler } from '../handler-context.ts';
 import { LiveRun, makeTimelineOptions, RunObserver, type TimelineWithObserver } from '../live-run.ts';
-import type { FallbackRun, LastViewedPosition, RunLoadProgress, RunStartOptions } from '../protocol.ts';
+import type { CompiledStory, FallbackRun, LastViewedPosition, RunLoadProgress, RunStartOptions } from '../protocol.ts';
 import { unwrapOrReject, UserFacingError } from '../rejected-error.ts';
 import { resumeScript } from '../actions/apply-action.ts';
 import { setUpStory } from '../../../core/scripts/plan-script.ts';
 import { loadSecondStage } from '../load-second-stage.ts';
 import { returnToPosition } from './position.ts';
-import { makeIntroduction } from './introduction.ts';
-import { withoutStory } from '../../../core/sim/story-id.ts';
 
 /** Building a timeline needs only time slices, which the CLI has too. */
-interface SliceSource {
+export interface SliceSource {
   readonly queue: Pick<HandlerContext['queue'], 'slice'>;
 }
 
@@ -37,40 +32,6 @@ interface SliceSource {
 export interface TimelineToOpen extends TimelineWithObserver {
   /** Initial playback position in virtual time. */
   readonly at: number;
-}
-
-export interface ScenarioOpeningOptions {
-  readonly ignoresStory?: boolean;
-  readonly hasIntroduction?: boolean;
-  /** Receives a warning for each input that a node refused, even if the scenario fails. */
-  readonly warn?: LinePrinter;
-}
-
-/**
- * Executes a scenario, and shows the state at which it opens. With `ignoresStory`, as for an assignment or a lesson, that is its end. Throws
- * an error naming the invalid line.
- */
-export async function timelineFromScenario(
-  context: SliceSource,
-  title: string,
-  text: string,
-  { ignoresStory = false, hasIntroduction = false, warn }: ScenarioOpeningOptions = {},
-): Promise<TimelineToOpen> {
-  const parse = looksLikeJsonObject(text) ? (await loadSecondStage()).readScenarioJson : parseScenario;
-  const scenario = unwrapOrReject(parse(text));
-  await loadCodeForRun({ config: scenario.config });
-  const { opened: s, stuck, refusals } = executeScenario({ ...scenario, title: title || scenario.title });
-  for (const refusal of refusals) warn?.(refusal);
-  if (stuck !== null) throw new UserFacingError(stuck);
-  const header = ignoresStory ? withoutStory(s.header) : s.header;
-  const introduction = hasIntroduction ? makeIntroduction(s) : undefined;
-  const about = { ...makeRunAnnotations(s.title || 'A scenario', printNotation(s.notation)), introduction };
-  const story = s.startEvent === 0 ? setUpStory(header) : null;
-  if (story !== null) return timelineFromHeader(context, about, story.header, story.journal, () => true, 0);
-  const created = await timelineFromHeader(context, about, header, s.journal, (t) => t.tipEvent >= s.startEvent, s.startAt);
-  if (ignoresStory) return created;
-  created.timeline.seek(s.opening.event);
-  return { ...created, at: Math.min(s.opening.at, created.at) };
 }
 
 export async function timelineFromHeader(
@@ -215,7 +176,7 @@ export async function openAndReplay<T extends OpenedStore>(
 ): Promise<{ readonly opened: T; readonly executed: TimelineWithObserver | null }> {
   let executed: TimelineWithObserver | null = null;
   const replay: StoreReplayFunction = async (run, branch, event, past) => {
-    await loadCodeForRun(run.header);
+    await loadCodeForStoredRun(run);
     const branches = run.branches.map((b) => (b.id === branch ? { ...b, tip: event } : b));
     const restored = await restoreFromKeyframes(context, await upgradeIfOld(context, { ...run, branches, current: branch }), past);
     if (!restored.ok) return { ok: false, why: restored.error };
@@ -231,10 +192,11 @@ export async function openAndReplay<T extends OpenedStore>(
 }
 
 // Opens the fallback run, used when no run is stored. If its trace is invalid, notifies the user and opens its scenario.
-async function openFallback(context: HandlerContext, { title, scenario, trace }: FallbackRun): Promise<TimelineToOpen> {
+async function openFallback(context: HandlerContext, { title, scenario, compiled, trace }: FallbackRun): Promise<TimelineToOpen> {
+  if (trace === undefined && compiled !== undefined) return timelineFromStory(context, title, compiled);
+  const { timelineFromScenario, timelineFromTrace } = await loadSecondStage();
   if (trace === undefined) return timelineFromScenario(context, title, scenario);
   const { name, text, event } = trace;
-  const { timelineFromTrace } = await loadSecondStage();
   const opened = await timelineFromTrace(context, name, text);
   if (!opened.ok) {
     const error = `${opened.error} “${title}” was opened instead.`;
@@ -245,6 +207,13 @@ async function openFallback(context: HandlerContext, { title, scenario, trace }:
   if (note !== null) context.sender.sendNotice({ id: 'opened', tone: 'warning', title: `${name} was only partly opened`, text: note });
   if (event !== null) timeline.seek(event);
   return { ...opened.value, at: timeline.shown.at };
+}
+
+async function timelineFromStory(context: SliceSource, title: string, story: CompiledStory): Promise<TimelineToOpen> {
+  await loadCodeForRun(story);
+  const setup = setUpStory(story);
+  assert(setup !== null, 'scripts plan the inputs of a compiled story', { storyId: story.storyId });
+  return timelineFromHeader(context, makeRunAnnotations(title, ''), setup.header, setup.journal, () => true, 0);
 }
 
 // Falls back to a full replay if the persisted keyframes are unusable.
