@@ -3,6 +3,7 @@
 import { assert, type EventNumber } from '../../base/index.ts';
 import { CLIENT_CLAIMS, type ClientClaims } from './client-claims.ts';
 import { ELECTION_CLAIMS, type ElectionClaims } from './election-claims.ts';
+import { FAILOVER_CLAIMS, type FailoverClaims } from './failover-claims.ts';
 import { FAULT_CLAIMS, type FaultClaims } from './fault-claims.ts';
 import { IDEAS, type IdeaName } from './ideas.ts';
 import { LOG_CLAIMS, type LogClaims } from './log-claims.ts';
@@ -33,6 +34,7 @@ interface CoreClaimFields
     RecoveryClaims,
     DelayClaims,
     TrialClaims,
+    FailoverClaims,
     CheckpointClaims,
     LossClaims,
     ElectionClaims,
@@ -97,6 +99,7 @@ export const CORE_CLAIMS = {
   ...RECOVERY_CLAIMS,
   ...DELAY_CLAIMS,
   ...TRIAL_CLAIMS,
+  ...FAILOVER_CLAIMS,
   ...CHECKPOINT_CLAIMS,
   ...LOSS_CLAIMS,
   ...ELECTION_CLAIMS,

@@ -68,8 +68,9 @@ const CRASH_LEADER_SCRIPT: Script = {
 
 /** The client does not know of the crash, so it sends its write to the old leader. */
 const FAILOVER_SCRIPT: Script = {
-  ...CRASH_LEADER_SCRIPT,
+  setUp: CRASH_LEADER_SCRIPT.setUp,
   stages: [crashLeader, (rehearsal) => rehearsal.sendCommand(rehearsal.node), waitForLeader, waitForReplies],
+  failureMessage: 'With these settings, no new leader answers your write in time.',
 };
 
 /** What Crash the leader does while there is none. */

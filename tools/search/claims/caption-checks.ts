@@ -5,9 +5,9 @@ import type { CaptionAssertion } from '../../../src/core/view/board/step.ts';
 import type { Proposal } from './choices.ts';
 import { ensure, isEqual, range } from './ensure.ts';
 import { hasRole, knowsChosen, quorumSizeOf, voteOf } from './nodes.ts';
-import type { Scene } from './scene.ts';
+import { ballotOf, entriesIn, typeOf, type Scene } from './scene.ts';
 
-type ScriptSubject = Pick<ScriptMark, 'node' | 'slot'>;
+type ScriptSubject = Pick<ScriptMark, 'node' | 'slot' | 'stageEnds'>;
 
 const chosenIn = (scene: Scene, slot: number): readonly Proposal[] => scene.run.choices.chosen(slot, scene.count);
 
@@ -29,6 +29,21 @@ export const CAPTION_CHECKS: Readonly<Record<CaptionAssertion, (scene: Scene, su
       applied.some(({ entry }) => entry.type === 'commands' && entry.commands.some((c) => isEqual(c.operation, operation))),
       'the sender has not applied the command',
     );
+  },
+  /** Since the script's setup, one leader has sent several entries in one ballot, and no request of an election after the first of them. */
+  'one-election'(scene, { stageEnds }) {
+    const stepEnd = scene.claims[0]!.events.at(-1)! + 1;
+    const sent = scene.run.events.slice(stageEnds[0], stepEnd).flatMap(({ messages }) => messages);
+    const proposals = sent.filter(({ message }) => typeOf(message) === 'Accept' || typeOf(message) === 'AppendEntries');
+    const slots = new Set(proposals.flatMap(({ message }) => entriesIn(message).map(({ slot }) => slot)));
+    ensure(slots.size > 1, 'fewer than two entries have been proposed');
+    const first = proposals[0]!;
+    ensure(
+      proposals.every(({ from, message }) => from === first.from && isEqual(ballotOf(message), ballotOf(first.message))),
+      'the entries have different ballots',
+    );
+    const requests = sent.filter(({ message }) => message.type === 'Prepare' || message.type === 'RequestVote');
+    ensure(!requests.some(({ from, sentIn }) => from === first.from && sentIn > first.sentIn), 'the leader has campaigned again');
   },
   'nothing-lost'(scene) {
     const leader = scene.nodes.filter((node) => hasRole(node, 'leader')).sort((a, b) => b.ballot.round - a.ballot.round)[0];

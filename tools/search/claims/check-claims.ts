@@ -4,6 +4,7 @@ import type { Claim, ClaimKind } from '../../../src/core/claims/claim.ts';
 import { CLIENT_CHECKS } from './client-checks.ts';
 import { ELECTION_CHECKS } from './election-checks.ts';
 import { ensure, Rejection } from './ensure.ts';
+import { FAILOVER_CHECK } from './failover-check.ts';
 import { FAULT_CHECKS } from './fault-checks.ts';
 import { IDEA_CHECKS } from './idea-checks.ts';
 import { MEMBERSHIP_CHECKS } from './membership-checks.ts';
@@ -37,6 +38,7 @@ const CHECKS: Checks<ClaimKind> = {
   ...RECOVERY_CHECKS,
   ...DELAY_CHECKS,
   ...TRIAL_CHECK,
+  ...FAILOVER_CHECK,
   ...CHECKPOINT_CHECKS,
   ...LOSS_CHECKS,
   ...ELECTION_CHECKS,

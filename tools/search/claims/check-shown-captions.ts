@@ -105,7 +105,7 @@ function findLaterFault<K extends ClaimKind>(claim: Claim<K> & Claim, step: Step
 
 export function listCaptionFaults(step: Step, scene: Scene): string[] {
   const { asserts, claims } = step;
-  const subject = findScriptAt(scene.run.journal, step.event) ?? { node: 0, slot: 0 };
+  const subject = findScriptAt(scene.run.journal, step.event) ?? { node: 0, slot: 0, stageEnds: [0] };
   const faults = claims
     .filter(({ isImplied }) => isImplied !== true)
     .flatMap((claim) => (scene.count === step.event ? claim : withoutPastReasons(claim)))

@@ -4,6 +4,7 @@ import type { Vocabulary } from '../../claims/parts.ts';
 import type { Claim, ClaimKind } from '../../claims/claim.ts';
 import type { ScriptMark, ScriptName } from '../../sim/script-mark.ts';
 import type { CaptionAssertion } from '../../view/board/step.ts';
+import type { FailoverCost } from './failover-cost.ts';
 import type { WriteComparison } from './slow-write.ts';
 
 export interface CaptionContext extends Pick<ScriptMark, 'node' | 'slot'> {
@@ -13,8 +14,10 @@ export interface CaptionContext extends Pick<ScriptMark, 'node' | 'slot'> {
   readonly endsStory?: boolean;
   /** The claims of the script's earlier steps, shown or not. */
   readonly earlier: readonly Claim[];
-  /** Times the script's first command with slow disks. It is absent if another input has followed the command. */
+  /** Times the script's latest command with slow disks. It is absent if another input has followed the command. */
   readonly compareWrite?: (() => WriteComparison | null) | undefined;
+  /** Divides the latency of that command, if it has its reply and a failover has delayed it. */
+  readonly measureFailover?: () => FailoverCost | null;
 }
 
 export interface CaptionText {
@@ -24,6 +27,8 @@ export interface CaptionText {
   readonly text?: string;
   /** Required if the caption says more about the run than the step's claims do. */
   readonly asserts?: CaptionAssertion;
+  /** A further claim for the step, with the figures that the caption states. */
+  readonly claim?: Claim;
   /** Set if the step only prepares a script. Its substeps would come before the caption that says so. */
   readonly omitsSubsteps?: true;
 }

@@ -24,10 +24,24 @@ export function chapterOf(script: ScriptName): ChapterId {
   return script;
 }
 
-/** Returns the titles in the order of `CHAPTER_IDS`. */
-export function listChapterTitles(config: WorldConfig): string[] {
-  const repair = protocolStepsOf(config).choosesPrefix ? 'An overwritten entry' : 'A gap and a no-op';
-  return ['Election', 'A write', 'The leader crashes', repair, `A ${termsOf(config).checkpoint.singular}`];
+export function chapterTitleOf(script: ScriptName, config: WorldConfig): string {
+  switch (script) {
+    case 'election':
+      return 'Election';
+    case 'send':
+      return 'A write';
+    case 'three-writes':
+      return 'Three writes';
+    case 'crash-leader':
+    case 'failover':
+      return 'The leader crashes';
+    case 'gap':
+      return protocolStepsOf(config).choosesPrefix ? 'An overwritten entry' : 'A gap and a no-op';
+    case 'checkpoint':
+      return `A ${termsOf(config).checkpoint.singular}`;
+    case 'partition':
+      return 'A partition';
+  }
 }
 
 /** Whether the chapter crashes a leader that a cluster of this size cannot replace. */

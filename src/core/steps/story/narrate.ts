@@ -7,7 +7,8 @@ import type { InputJournalEntry, SimulationInput, WorldConfig } from '../../sim/
 import type { Step } from '../../view/board/step.ts';
 import { isSameCommand, protocolStepsOf } from '../step-context.ts';
 import type { Caption, CaptionContext } from './caption.ts';
-import { CHAPTER_IDS, chapterOf, listChapterTitles } from './chapters.ts';
+import { chapterTitleOf } from './chapters.ts';
+import { measureFailoverCost, type FailoverCost } from './failover-cost.ts';
 import { SETUP_CAPTIONS } from './shared-captions.ts';
 import type { StepSource } from '../step-index.ts';
 import { compareWithSlowDisks, type WriteComparison } from './slow-write.ts';
@@ -34,6 +35,10 @@ function leavesStorySettings(inputs: readonly InputJournalEntry[]): boolean {
 const isInterference = ({ event, script }: InputJournalEntry): boolean =>
   script?.role === 'touch' && (event > script.start || script.name === 'election');
 
+/** Further commands only confirm the conclusion that one election serves many writes. */
+const isHarmless = (input: SimulationInput, { kind }: Step, { name }: ScriptMark): boolean =>
+  isSettingInput(input) || (input.kind === 'command' && kind === 'summary' && name === 'three-writes');
+
 /** After the user has interfered, “You send” alone would pass a script's command off as another action of the user's. */
 function attributeCommand(step: Step, inputs: readonly InputJournalEntry[]): Step {
   const headline = step.claims[0]!;
@@ -43,10 +48,12 @@ function attributeCommand(step: Step, inputs: readonly InputJournalEntry[]): Ste
   return { ...step, sentences: [sentence, ...step.sentences] };
 }
 
-type ScriptContext = Pick<CaptionContext, 'compareWrite' | 'endsStory'>;
+type ScriptContext = Pick<CaptionContext, 'compareWrite' | 'measureFailover' | 'endsStory'>;
 
 /** Every action narrates the story again. Branches that share an input also share the state before it. */
 const writeComparisons = new WeakMap<InputJournalEntry, WriteComparison | null>();
+/** By the last input before the reply. */
+const failoverCosts = new WeakMap<InputJournalEntry, FailoverCost>();
 
 class Narrator {
   private readonly source: StepSource;
@@ -82,7 +89,7 @@ class Narrator {
     const mark = findScriptAt(this.journal, step.event);
     if (mark === undefined) return step;
     if (mark.isChapter) {
-      const title = this.hasLeftChapter(step, mark) ? undefined : listChapterTitles(this.config)[CHAPTER_IDS.indexOf(chapterOf(mark.name))];
+      const title = this.hasLeftChapter(step, mark) ? undefined : chapterTitleOf(mark.name, this.config);
       return this.narrateScriptStep({ ...step, episode: title ?? step.episode }, mark);
     }
     // Out of order, only the two long scripts need to be shortened.
@@ -106,7 +113,7 @@ class Narrator {
     if (touches.at(-1)?.event === step.event - 1 && step.kind !== 'summary') return step;
     // The captions rest on what the script has verified, which is not what happens after the user's own action.
     const isDisturbed =
-      touches.some(({ input }) => !isSettingInput(input)) ||
+      touches.some(({ input }) => !isHarmless(input, step, mark)) ||
       step.event > this.rulesEnd ||
       leavesStorySettings(journal.slice(0, countAppliedInputs(journal, step.event)));
     // A command that is in the log twice would look as if it had run twice.
@@ -116,7 +123,7 @@ class Narrator {
     const captions = mark.name === 'partition' ? [] : (protocolStepsOf(this.config).captions?.[mark.name] ?? []);
     const endsStory = step.kind === 'summary' && listUnfinishedChapters(journal, step.event).length === 0;
     const captioned = this.addCaption(step, isSetup ? SETUP_CAPTIONS : captions, mark, {
-      ...this.describeCommand(inputs, mark),
+      ...this.describeCommand(inputs, mark, step.event),
       endsStory,
     });
     return captioned ?? (isEssential(step) || explainsDuplicate || this.followsOpenCommand(step, mark) ? step : null);
@@ -135,8 +142,8 @@ class Narrator {
       .some((command) => !replies.some((reply) => isSameCommand(reply, command)));
   }
 
-  private describeCommand(inputs: readonly InputJournalEntry[], { stageEnds }: ScriptMark): ScriptContext {
-    const entry = inputs.find(({ event, script }) => event >= stageEnds[0]! && script?.role === 'main');
+  private describeCommand(inputs: readonly InputJournalEntry[], { stageEnds }: ScriptMark, end: EventNumber): ScriptContext {
+    const entry = inputs.findLast(({ event, script }) => event >= stageEnds[0]! && script?.role === 'main');
     if (entry?.input.kind !== 'command') return {};
     const compareWrite = (): WriteComparison | null => {
       if (writeComparisons.has(entry)) return writeComparisons.get(entry)!;
@@ -147,7 +154,13 @@ class Narrator {
       writeComparisons.set(entry, comparison);
       return comparison;
     };
-    return { compareWrite: entry === inputs.at(-1) ? compareWrite : undefined };
+    const lastInput = inputs.at(-1)!;
+    const measureFailover = (): FailoverCost | null => {
+      const cost = failoverCosts.get(lastInput) ?? measureFailoverCost(this.source, entry.event, end);
+      if (cost !== null) failoverCosts.set(lastInput, cost);
+      return cost;
+    };
+    return { compareWrite: entry === lastInput ? compareWrite : undefined, measureFailover };
   }
 
   private addCaption(
@@ -169,8 +182,10 @@ class Narrator {
       const written = used.has(caption) ? null : caption(context);
       if (written === null) continue;
       used.add(caption);
-      const { headline = step.headline, text, asserts = 'rules', omitsSubsteps } = written;
-      return text === undefined ? step : { ...step, headline, sentences: [text], asserts, ...(omitsSubsteps && { substeps: [] }) };
+      const { headline = step.headline, text, asserts = 'rules', claim, omitsSubsteps } = written;
+      if (text === undefined) return step;
+      const claims = claim === undefined ? step.claims : [...step.claims, claim];
+      return { ...step, claims, headline, sentences: [text], asserts, ...(omitsSubsteps && { substeps: [] }) };
     }
     return null;
   }

@@ -81,6 +81,7 @@ export type CaptionAssertion =
   | 'rules'
   | 'all-follow'
   | 'command-applied'
+  | 'one-election'
   | 'nothing-lost'
   | 'only-leader-has-entry'
   | 'no-op-unblocked'

@@ -2,6 +2,7 @@
 import { formatBallot } from '../../../consensus/index.ts';
 import { explainPrepare, IDEAS } from '../../../core/claims/ideas.ts';
 import { defineCaption, DEFAULT_STEP_CAPTION, type Caption, type StoryCaptions } from '../../../core/steps/story/caption.ts';
+import { captionLaterWrites, FAILOVER_WRITE_CAPTIONS } from '../../../core/steps/story/cost-captions.ts';
 import {
   CLIENT_REPLY_CAPTION,
   CHECKPOINT_CAPTIONS,
@@ -59,6 +60,19 @@ const WRITE: readonly Caption[] = [
   CLIENT_REPLY_CAPTION,
   FOLLOWER_LEARNS_CAPTION,
 ];
+
+const LATER_WRITES = captionLaterWrites({
+  describeSecondWrite: (leader, write, { terms }) => ({
+    headline: `${leader} proposes a second write, ${write}, without another Prepare.`,
+    text: `Prepare and Promise are called Phase 1. ${leader} completed it in its election, once for all later ${terms.slot.plural}.`,
+  }),
+  request: 'Accept',
+  reply: 'Accepted',
+  conclusion: {
+    headline: 'One Phase 1 serves many writes. This is Multi-Paxos.',
+    text: 'Each write needs only one round trip between the nodes. Basic Paxos would need two, because it repeats Phase 1 for every write.',
+  },
+});
 
 const FAILOVER: readonly Caption[] = [
   LEADER_CRASH_CAPTION,
@@ -119,8 +133,8 @@ export const PAXOS_CAPTIONS: StoryCaptions = {
   election: [...ELECTION, ELECTION_END_CAPTION],
   send: [...WRITE, WRITE_END_CAPTION],
   'crash-leader': [...FAILOVER, FAILOVER_END_CAPTION],
-  'three-writes': [...WRITE, WRITE_END_CAPTION],
-  failover: [...FAILOVER, FAILOVER_END_CAPTION],
+  'three-writes': [...WRITE, ...LATER_WRITES],
+  failover: [...FAILOVER, ...FAILOVER_WRITE_CAPTIONS, FAILOVER_END_CAPTION],
   gap: GAP,
   checkpoint: CHECKPOINT_CAPTIONS,
   intro: [

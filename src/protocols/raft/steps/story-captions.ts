@@ -3,6 +3,7 @@ import { nameEntry } from '../../../core/claims/entry-names.ts';
 import { IDEAS } from '../../../core/claims/ideas.ts';
 import { agree, inSlots, nameEntries, slotsOf } from '../../../core/claims/parts.ts';
 import { defineCaption, DEFAULT_STEP_CAPTION, hasClaim, type Caption, type StoryCaptions } from '../../../core/steps/story/caption.ts';
+import { captionLaterWrites, FAILOVER_WRITE_CAPTIONS } from '../../../core/steps/story/cost-captions.ts';
 import {
   CLIENT_REPLY_CAPTION,
   CHECKPOINT_CAPTIONS,
@@ -61,6 +62,19 @@ const WRITE: readonly Caption[] = [
   FOLLOWER_LEARNS_CAPTION,
 ];
 
+const LATER_WRITES = captionLaterWrites({
+  describeSecondWrite: (leader, write) => ({
+    headline: `${leader} appends a second write, ${write}, without another election.`,
+    text: `The votes that ${leader} has won count for its whole term, so it sends no new RequestVote.`,
+  }),
+  request: 'AppendEntries',
+  reply: 'AppendReply',
+  conclusion: {
+    headline: 'One election serves many writes, as in Multi-Paxos.',
+    text: 'Each write needs only one round trip between the nodes. With an election for every write, it would need two.',
+  },
+});
+
 const FAILOVER: readonly Caption[] = [
   LEADER_CRASH_CAPTION,
   TIMEOUT_CAPTION,
@@ -108,8 +122,8 @@ export const RAFT_CAPTIONS: StoryCaptions = {
   election: [...ELECTION, ELECTION_END_CAPTION],
   send: [...WRITE, WRITE_END_CAPTION],
   'crash-leader': [...FAILOVER, FAILOVER_END_CAPTION],
-  'three-writes': [...WRITE, WRITE_END_CAPTION],
-  failover: [...FAILOVER, FAILOVER_END_CAPTION],
+  'three-writes': [...WRITE, ...LATER_WRITES],
+  failover: [...FAILOVER, ...FAILOVER_WRITE_CAPTIONS, FAILOVER_END_CAPTION],
   gap: OVERWRITE,
   checkpoint: CHECKPOINT_CAPTIONS,
   intro: [

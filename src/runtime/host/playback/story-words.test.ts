@@ -18,6 +18,7 @@ const LOG_TERMS: Glossary = {
   'heartbeats?': 'Heartbeat, a message',
   client: 'You are the client',
   'appl(y|ies|ied)': 'has applied the command: ',
+  failover: 'called a failover',
   'no-op': 'that does nothing',
   'replay(s|ing)?': 'called a replay',
 };
@@ -33,6 +34,7 @@ const PAXOS_TERMS: Glossary = {
   'vote[sd]?': 'by storing it',
   Accepted: 'the reply, Accepted',
   chosen: 'chosen, which means',
+  'Phase 1': 'called Phase 1',
   gap: 'is a gap that blocks',
   checkpoint: 'A checkpoint is',
 };
@@ -108,5 +110,5 @@ eachByTier(it, { slow: 'all' }, [
     expect.soft(explanation).not.toMatch(/commit index|write cache/);
   }
   if (glossary !== ONE_VALUE_TERMS)
-    expect(screens.map(({ headline, explanation }) => headline + explanation).join()).not.toMatch(/Phase|quorum/);
+    expect(screens.map(({ headline, explanation }) => headline + explanation).join()).not.toMatch(/Phase 2|quorum/);
 });
