@@ -111,9 +111,9 @@ export const CLUSTER_COMMANDS = {
   },
   powerFailure: {
     label: 'Power failure',
-    tooltip: 'Every node crashes, then restarts from its disk.',
+    tooltip: 'Every node crashes, then restarts from its disk. A running fsync leaves a torn record.',
     needs: 'crashes',
-    run: () => (isDoublePress('power-failure') ? undefined : sendSimInput({ kind: 'power-failure' })),
+    run: () => (isDoublePress('power-failure') ? undefined : sendSimInput({ kind: 'power-failure', tears: true })),
   },
   crash: {
     label: 'Crash',

@@ -99,6 +99,8 @@ export interface DiskClaims {
   restart: { node: NodeId; ballot: Ballot; checkpoint: Slot; lastSlot: Slot; isDamaged: boolean; isWitness: boolean; wasProposer?: true };
   /** The event restarts all nodes. These are up and have a checkpoint. `slots` are the slots of those checkpoints, each once. */
   'checkpoints-loaded': { nodes: readonly NodeId[]; slots: readonly Slot[] };
+  /** The event restarts all nodes, and exactly these remove a torn record. */
+  'torn-records-cut': { nodes: readonly NodeId[] };
   /** The node had the entry on its disk, and lost it in this way. It has not written it again. */
   'entry-erased': SlotEntry & { node: NodeId; cause: ErasureCause };
   /**
@@ -266,6 +268,9 @@ export const DISK_CLAIMS = {
   ),
   'checkpoints-loaded': lasting('detail', 'built-in', ({ nodes, slots }, t) => ({
     text: `${nodesAndVerb(nodes, `has loaded its ${t.checkpoint.singular}`, `have loaded their ${t.checkpoint.plural}`)} of ${nameSlots(slots, t)}.`,
+  })),
+  'torn-records-cut': lasting('detail', 'neutral', ({ nodes }) => ({
+    text: `${nodesAndVerb(nodes, 'has', 'have each')} cut off a torn record.`,
   })),
   'entry-erased': lasting('reason', 'neutral', ({ node, slot, entry, cause }, t) => ({
     text: `${nodeName(node)} had written ${nameEntry(entry)} ${inSlots([slot], t)}, but ${ERASURES[cause]}.`,

@@ -132,7 +132,7 @@ function describeRestoredEntries(claim: RecoveryClaims['entries-restored'], t: V
 function describeCommonAction({ action, isSafe }: RecoveryClaims['nodes-recover'], t: Vocabulary): [string, ...string[]] {
   switch (action) {
     case 'tail-cut':
-      return ['each cut off a torn record from an earlier crash', ...listIf(isSafe, HARMLESS_CUT_REASON)];
+      return ['each cut off a torn record', 'A crash interrupted those writes, so their checksums are wrong.', ...listIf(isSafe, HARMLESS_CUT_REASON)];
     case 'damage-found':
       return ['each find a damaged record, and cannot trust their disks'];
     case 'disk-found-empty':

@@ -52,7 +52,7 @@ const INPUT_TEXTS: { readonly [Kind in InputKind]: InputTexts<InputOf<Kind>> } =
     action: ({ name }) => `Break a rule with the bug “${name}”`,
     effect: ({ name }) => `From here on, the nodes skip one line of their rules (the switch “${name}”).`,
   },
-  crash: { action: ({ node }) => `Crash ${nodeName(node)}`, effect: null },
+  crash: { action: ({ node, tears }) => `Crash ${nodeName(node)}${tears ? ' during a write' : ''}`, effect: null },
   restart: { action: ({ node }) => `Restart ${nodeName(node)}`, effect: null },
   pause: {
     action: ({ node }) => `Pause ${nodeName(node)}`,

@@ -50,7 +50,7 @@ const linkLine = (kind: 'cut' | 'mend'): InputLine<InputOf<typeof kind>> => ({
   print: ({ from, to }) => `${spellNode(from)} -> ${spellNode(to)}`,
 });
 
-/** A line without arguments, such as `heal` or `power failure`. */
+/** A line without arguments, such as `heal` or `go on`. */
 const fixedLine = (kind: KindWithFields<unknown>, word: string, second?: string): InputLine<unknown> => ({
   word,
   read(words): SimulationInput {
@@ -83,7 +83,7 @@ const INPUT_LINES: { readonly [Kind in LineKind]: InputLine<InputOf<Kind>> } = {
   crash: {
     word: 'crash',
     read: takeCrash,
-    print: ({ node, keeps }) => `${spellNode(node)}${keeps === undefined ? '' : ` keeping ${keeps}`}`,
+    print: ({ node, keeps, tears }) => `${spellNode(node)}${keeps === undefined ? '' : ` keeping ${keeps}`}${printTearing(tears)}`,
   },
   restart: nodeLine('restart'),
   pause: nodeLine('pause'),
@@ -98,7 +98,7 @@ const INPUT_LINES: { readonly [Kind in LineKind]: InputLine<InputOf<Kind>> } = {
   heal: fixedLine('heal', 'heal'),
   'drop-every': { word: 'drop', read: takeDropEvery, print: (loss) => `every ${printStandingLoss(loss)}` },
   'stop-dropping': { word: 'stop', read: takeStopDropping, print: (loss) => `dropping ${printStandingLoss(loss)}` },
-  'power-failure': fixedLine('power-failure', 'power', 'failure'),
+  'power-failure': { word: 'power', read: takePowerFailure, print: ({ tears }) => `failure${printTearing(tears)}` },
   'go-on': fixedLine('go-on', 'go', 'on'),
   'add-node': fixedLine('add-node', 'add-node'),
   reconfigure: { word: 'reconfigure', read: takeReconfigure, print: ({ members, policy }) => `${printNodes(members)} by ${policy}` },
@@ -188,10 +188,19 @@ function takeReconfigure(words: TokenReader): SimulationInput {
 
 function takeCrash(words: TokenReader): SimulationInput {
   const node = words.node();
-  if (!words.takeIf('keeping')) return { kind: 'crash', node };
+  if (!words.takeIf('keeping')) return { kind: 'crash', node, ...takeTearing(words) };
   const keeps = words.count('the number of unsynced records that survive the crash', 0, MAX_SURVIVING_RECORDS);
-  return { kind: 'crash', node, keeps };
+  return { kind: 'crash', node, keeps, ...takeTearing(words) };
 }
+
+function takePowerFailure(words: TokenReader): SimulationInput {
+  words.require('failure', 'failure, after “power”');
+  return { kind: 'power-failure', ...takeTearing(words) };
+}
+
+const takeTearing = (words: TokenReader): { readonly tears?: true } => (words.takeIf('tearing') ? { tears: true } : {});
+
+const printTearing = (tears: true | undefined): string => (tears ? ' tearing' : '');
 
 function takePartition(words: TokenReader): SimulationInput {
   const groups: NodeId[][] = [[]];

@@ -4,7 +4,7 @@ import { assertNever, nodeName, USER_CLIENT_ID, type Address, type Micros, type 
 import type { Operation, ReadMode } from '../../consensus/index.ts';
 import { sendNewRequest } from './cluster/clients.ts';
 import type { WorldConfig, Flight, InFlightMessageAction, SimulationInput, AnyProtocol, AnyWorld } from './types.ts';
-import { isBlockedBySync, makeDisk } from './cluster/disk.ts';
+import { isBlockedBySync, makeDisk, type CrashOutcome } from './cluster/disk.ts';
 import { EVENT_TIE_BREAK_ORDER } from './event-queue.ts';
 import {
   crashNode,
@@ -21,6 +21,7 @@ import { nodeStateReaderOf } from './protocol/reader.ts';
 import { formatStandingLoss, isSameLoss, type StandingLoss } from './cluster/standing-loss.ts';
 import { validateInput } from './validate-input.ts';
 import { hasOldBehavior } from '../../consensus/old-behavior.ts';
+import type { InputOf } from './inputs.ts';
 import { configChangeOf, type InputWith } from './input-kinds.ts';
 
 /** Applies the input and returns the address of the node or client that the event is attributed to. */
@@ -67,7 +68,7 @@ export function applyWorldInput(world: AnyWorld, input: SimulationInput): Addres
     case 'command':
       return sendUserCommand(world, input.operation, input.to, input.mode ?? 'log');
     case 'power-failure':
-      return powerFailure(world);
+      return powerFailure(world, input.tears === true);
     case 'go-on':
       return 0;
     default:
@@ -110,7 +111,7 @@ type SingleNodeInput = Exclude<Extract<SimulationInput, { node: NodeId }>, { kin
 function applyNodeInput(world: AnyWorld, input: SingleNodeInput, n: SimNode<AnyProtocol>): Address {
   switch (input.kind) {
     case 'crash':
-      crashNode(world, n, input.keeps ?? null);
+      crashNode(world, n, crashOutcomeOf(input));
       break;
     case 'restart':
       restart(world, n);
@@ -162,6 +163,9 @@ function applyNodeInput(world: AnyWorld, input: SingleNodeInput, n: SimNode<AnyP
   return n.id;
 }
 
+const crashOutcomeOf = ({ keeps, tears }: InputOf<'crash'>): CrashOutcome =>
+  keeps === undefined && tears === undefined ? 'random' : { keeps: keeps ?? 0, tears: tears === true };
+
 function fireElectionTimer(world: AnyWorld, n: SimNode<AnyProtocol>): void {
   const reader = nodeStateReaderOf(world);
   const timer = reader.electionTimer?.(n.node);
@@ -188,10 +192,10 @@ function damage(world: AnyWorld, n: SimNode<AnyProtocol>, lsn: number): void {
 }
 
 // Discards all volatile state: memory, write caches and in-flight messages. Clients are unaffected and keep waiting.
-function powerFailure(world: AnyWorld): Address {
+function powerFailure(world: AnyWorld, tears: boolean): Address {
   world.recorder.trackNoteActors();
   for (const f of world.flights()) world.agenda.takeFlight(f.id);
-  for (const n of world.nodes) if (n.status !== 'crashed') crashNode(world, n, 0);
+  for (const n of world.nodes) if (n.status !== 'crashed') crashNode(world, n, { keeps: 0, tears: tears && n.disk.sync !== null });
   for (const n of world.nodes) {
     const { lost } = n.disk;
     restart(world, n);

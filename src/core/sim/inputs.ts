@@ -16,8 +16,8 @@ export type SimulationInput =
   | { readonly kind: 'set-node-sync'; readonly node: NodeId; readonly micros: Micros | null }
   /** Turns a rule switch on for the rest of the run. */
   | { readonly kind: 'break-rule'; readonly name: AnyRuleSwitch }
-  /** `keeps` is the number of unsynced records that survive the crash; random if absent. */
-  | { readonly kind: 'crash'; readonly node: NodeId; readonly keeps?: number }
+  /** `keeps` unsynced records survive the crash, and it `tears` the next one. Without both fields, the outcome is random. */
+  | { readonly kind: 'crash'; readonly node: NodeId; readonly keeps?: number; readonly tears?: true }
   | { readonly kind: 'restart'; readonly node: NodeId }
   /** Pauses the node. Its messages and timers are deferred until it resumes. */
   | { readonly kind: 'pause'; readonly node: NodeId }
@@ -75,8 +75,11 @@ export type SimulationInput =
   | { readonly kind: 'reconfigure'; readonly members: readonly NodeId[]; readonly policy: MembershipPolicy }
   /** An operator asks the leader to cancel the membership change in progress (rule M7). */
   | { readonly kind: 'cancel-reconfigure' }
-  /** All nodes lose their memory and unsynced writes, all in-flight messages are lost, and the nodes restart from their disks. */
-  | { readonly kind: 'power-failure' }
+  /**
+   * All nodes lose their memory and unsynced writes, all in-flight messages are lost, and the nodes restart from their disks. With `tears`,
+   * each running fsync leaves its first record torn.
+   */
+  | { readonly kind: 'power-failure'; readonly tears?: true }
   /** The user continues the run after an invariant violation. The cluster state does not change. */
   | { readonly kind: 'go-on' };
 

@@ -50,7 +50,7 @@ function validateForKind(world: AnyWorld, input: SimulationInput): string | null
     case 'break-rule':
       return validateNewSwitch(world.config, input.name);
     case 'crash':
-      return world.node(input.node).status === 'crashed' ? `${nodeName(input.node)} is down already.` : null;
+      return validateCrash(world, input);
     case 'restart':
     case 'lose-disk':
     case 'damage':
@@ -100,6 +100,13 @@ function validateForKind(world: AnyWorld, input: SimulationInput): string | null
     default:
       return assertNever(input);
   }
+}
+
+function validateCrash(world: AnyWorld, { node, keeps = 0, tears }: InputOf<'crash'>): string | null {
+  const { status, disk } = world.node(node);
+  if (status === 'crashed') return `${nodeName(node)} is down already.`;
+  const lacksRecord = tears === true && disk.rows.length - disk.durable <= keeps;
+  return lacksRecord ? `${nodeName(node)} has no ${keeps > 0 ? 'further ' : ''}unsynced record to tear.` : null;
 }
 
 function validateProposerInput(world: AnyWorld, input: InputOf<'propose' | 'send'>): string | null {

@@ -23,6 +23,7 @@ import {
   repliesBeforeSync,
   type NodeView,
 } from './nodes.ts';
+import { cutsTornRecord } from './recovery-checks.ts';
 import type { RunEvent } from './run-record.ts';
 import { ballotOf, entriesIn, includesEntry, votesWrittenIn, type Checks, type Scene } from './scene.ts';
 import type { Ballot } from '../../../src/consensus/ballot.ts';
@@ -228,6 +229,12 @@ export const DISK_CHECKS: Checks<keyof DiskClaims> = {
     const rows = diskRowsOf(after).filter(({ lsn }) => after.sim.disk.unwritten.includes(lsn) && !before.sim.disk.unwritten.includes(lsn));
     ensure(rows.length > 0 && isSummaryOf(claim.records, rows), 'the sync does not skip these records');
     ensureKept(claim.records, rows, after);
+  },
+  'torn-records-cut'(claim, scene) {
+    const now = scene.eventOf(claim);
+    ensure(now.event.input?.kind === 'power-failure', 'the event is no power failure');
+    const nodes = now.world.nodes.flatMap(({ id }) => (cutsTornRecord(id, now) ? id : []));
+    ensureSameSet(claim.nodes, nodes, 'nodes');
   },
   'checkpoints-loaded'(claim, scene) {
     const now = scene.eventOf(claim);

@@ -26,7 +26,7 @@ function listHazards(seed: number, s: RandomStream, protocol: ProtocolName): Haz
   const victims = seed % 4 === 0 ? pickRandom(s, [[1, 2], [2]]) : NODES;
   const each = (kind: 'crash' | 'restart' | 'lose-disk' | 'battery-failure' | 'fail-sync'): SimulationInput[] =>
     victims.map((node) => ({ kind, node }));
-  const powerCut: SimulationInput[] = [{ kind: 'power-failure' }];
+  const powerCut: SimulationInput[] = [{ kind: 'power-failure', ...(seed % 2 === 0 && { tears: true }) }];
   const outage = pickRandom(s, [powerCut, [...each('crash'), ...each('restart')]]);
   const isPaxos = protocol === 'multi-paxos';
   return [

@@ -154,7 +154,7 @@ function randomUserActions(s: RandomStream, world: AnyWorld): SimulationInput[] 
     { kind: 'add-node' },
     pickRandom<SimulationInput>(s, [
       { kind: 'set', field: 'byHand', value: true },
-      { kind: 'power-failure' },
+      { kind: 'power-failure', tears: true },
       { kind: 'cancel-reconfigure' },
       { kind: 'fill-disk', node },
       { kind: 'fail-sync', node },

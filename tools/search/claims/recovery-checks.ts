@@ -38,12 +38,15 @@ class Recovery {
     const isOwn = actor === id && (input?.kind === 'restart' || input?.kind === 'free-disk') && !isAlive(before[id - 1]!);
     ensure(isOwn || input?.kind === 'power-failure', 'the node does not start in this event');
     const lost = new Set(worldNotes.flatMap((note) => (note.kind === 'crashed' && note.node === id ? note.lost : [])));
-    const found = (diskRowsOf(scene.previous.node(id)) as Row[]).filter(({ lsn }) => !lost.has(lsn));
+    const rowsBefore = diskRowsOf(scene.previous.node(id)) as Row[];
+    const found = rowsBefore.filter(({ lsn }) => !lost.has(lsn));
+    const crash = worldNotes.find((note) => note.kind === 'crashed' && note.node === id);
+    const tornNow = crash?.kind === 'crashed' && crash.torn ? crash.lost[0] : undefined;
     // A crash in this event can reveal that a row was never written.
     const flaws = new Map(diskRowsOf(scene.node(id)).map(({ lsn, flaw }) => [lsn, flaw]));
     this.scene = scene;
     this.node = scene.node(id);
-    this.torn = found.filter(({ flaw }) => flaw === 'torn');
+    this.torn = rowsBefore.filter(({ lsn, flaw }) => lsn === tornNow || (flaw === 'torn' && !lost.has(lsn)));
     this.rows = found.flatMap((row) => (row.flaw === 'torn' ? [] : flaws.get(row.lsn) === 'damaged' ? { ...row, flaw: 'damaged' } : row));
     this.applied = notes.filter((note, i): note is ApplyNote => note.kind === 'apply' && (noteActors?.[i] ?? actor) === id);
   }
@@ -106,6 +109,8 @@ class Recovery {
 /** No reply can have acknowledged a torn record of the node. */
 export const isCutHarmless = (node: NodeId, scene: Scene): boolean =>
   scene.isSafe && !scene.past.some(({ input }) => input?.kind === 'battery-failure' && input.node === node);
+
+export const cutsTornRecord = (node: NodeId, scene: Scene): boolean => new Recovery(scene, node).does('tail-cut');
 
 function recoveryOf(claim: Claim<RecoveryAction>, scene: Scene): Recovery {
   const recovery = new Recovery(scene.eventOf(claim), claim.node);

@@ -61,7 +61,7 @@ function makeFaultScript(seed: number, protocol: string): string {
   const pause = (): string => `run ${randomBetween(stream, 5, 60)}ms`;
   const rounds = Array.from({ length: 4 }, (_, round) => {
     const node = `n${randomBetween(stream, 1, nodes)}`;
-    const end = round % 2 === 0 ? [`restart ${node}`] : ['power failure', `timeout n${randomBetween(stream, 1, nodes)}`];
+    const end = round % 2 === 0 ? [`restart ${node}`] : [round === 1 ? 'power failure' : 'power failure tearing', `timeout n${randomBetween(stream, 1, nodes)}`];
     return [pause(), pause(), `crash ${node}`, pause(), ...end];
   });
   const options = `seed=${seed} protocol=${protocol} clients=3 think=1ms sync=10ms checkpoint=${pickRandom(stream, [3, 6, 20])}`;

@@ -18,6 +18,7 @@ import {
   sampleSyncLatency,
   truncateCheckpointedRows,
   writeDiskRow,
+  type CrashOutcome,
 } from './disk.ts';
 import type { EventTrigger, AnySimNode, AnyWorld, AnyProtocol, NodeEffect, NodeInput, OutgoingMessage } from '../types.ts';
 import { localTime, localToGlobalDuration } from './clock.ts';
@@ -51,7 +52,7 @@ function stepNode(world: AnyWorld, n: AnySimNode, input: NodeInput<AnyProtocol>)
   } catch (error) {
     const isExpected = hasOldBehavior(world.config, 'lose-checkpoint-keep-truncation') && hasFailedBattery(world);
     if (!(error instanceof AssertionFailure && isExpected)) throw error;
-    if (input.kind !== 'start') crashNode(world, n, 0);
+    if (input.kind !== 'start') crashNode(world, n, { keeps: 0, tears: false });
     n.node = world.rules.recover(n.id, nodeSettingsOf(world), diskRecords(n.disk), INCONSISTENT_LOG);
     n.status = 'damaged';
     return world.rules.step(n.node, { kind: 'start', isNew: false }, now);
@@ -90,10 +91,9 @@ export function finishTruncation(world: AnyWorld, n: AnySimNode): void {
   if (!hasOldBehavior(world.config, 'skip-recovery-truncation')) executeEffect(world, n, { kind: 'truncate', index });
 }
 
-/** `survivingRows` is the number of unsynced rows that the disk keeps, or null for a random number. */
-export function crashNode(world: AnyWorld, n: AnySimNode, survivingRows: number | null): void {
+export function crashNode(world: AnyWorld, n: AnySimNode, outcome: CrashOutcome): void {
   const unsyncedRows = n.disk.rows.length - n.disk.durable;
-  const { lost, torn } = crashDisk(n.disk, world.config, world.faultStream, survivingRows);
+  const { lost, torn } = crashDisk(n.disk, world.config, world.faultStream, outcome);
   n.status = 'crashed';
   n.timers.clear();
   n.deferred = [];
@@ -192,7 +192,7 @@ function failSync(world: AnyWorld, n: AnySimNode): void {
   disk.failsNextSync = false;
   world.note({ kind: 'sync-failed', node: n.id, lsns, isRetried });
   if (isRetried) disk.unwritten = [...disk.unwritten, ...lsns];
-  else crashNode(world, n, 0);
+  else crashNode(world, n, { keeps: 0, tears: false });
 }
 
 /** Delays the sync in progress, or the next sync, by `micros`. */

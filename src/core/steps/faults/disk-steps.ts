@@ -93,8 +93,10 @@ export function explainPowerFailure(c: StepContext): Claims {
   const nodes = world.nodes.filter(({ id, status }) => status === 'up' && checkpointSlotOf(world, id) > 0).map(({ id }) => id);
   const slots = [...new Set(nodes.map((id) => checkpointSlotOf(world, id)))].sort((a, b) => a - b);
   const hasOpenSlots = world.nodes.some((n) => n.node.commitIndex < n.node.log.last());
+  const torn = c.record.worldNotes.flatMap((note) => (note.kind === 'cut-tail' ? note.node : []));
   return [
     ...claimLostRecords(c),
+    ...(torn.length === 0 ? [] : [claim(c, 'torn-records-cut', { nodes: torn })]),
     ...claimBatteryOutcomes(c),
     ...claimTruncatedRecords(c),
     ...claimInterruptedCheckpoints(c),

@@ -9,6 +9,7 @@ import {
   FunnelX,
   Gauge,
   HardDriveDownload,
+  HardDriveUpload,
   Play,
   SaveOff,
   Scissors,
@@ -79,6 +80,7 @@ export function getNodeActions(node: NodeViewModel, frame: Frame): ActionGroups 
     common: [
       ...(hasProposers && node.oneValue?.role !== 'learner' ? [propose(node)] : []),
       status === 'crashed' ? clusterActionForCommand('restart', id, 'primary') : clusterActionForCommand('crash', id, 'danger'),
+      ...(status !== 'crashed' && node.disk.written > node.disk.synced ? [crashDuringWrite(node)] : []),
       ...(status === 'damaged' && node.disk.full === true ? [fillOrFreeDisk(node)] : []),
       ...(status === 'paused' ? [{ ...sleep, ...RESUME_TEXTS }] : []),
       ...(hasLog ? getCommandActions(node) : []),
@@ -93,6 +95,15 @@ export function getNodeActions(node: NodeViewModel, frame: Frame): ActionGroups 
     ],
   };
 }
+
+const crashDuringWrite = ({ id }: NodeViewModel): MenuAction => ({
+  label: 'Crash during this write',
+  icon: HardDriveUpload,
+  look: 'danger',
+  sentence: 'Its first unsynced record is left torn, and any later ones are lost.',
+  needs: 'crashes',
+  run: () => sendSimInput({ kind: 'crash', node: id, tears: true }),
+});
 
 const getCommandActions = ({ id: to }: NodeViewModel): MenuAction[] => [
   {

@@ -59,7 +59,7 @@ function listSuggestions(frame: Frame): Suggestion[] {
     ({ id, status }) => status === 'up' && (config.nodeSyncMicros[id - 1] ?? config.syncMicros) < SLOW_SYNC_MICROS,
   );
   if (fast !== undefined) suggestions.push({ label: 'Slow one disk', needs: 'commands', run: () => writeWithSlowDisk(fast.id) });
-  suggestions.push({ label: 'Cut the power', needs: 'crashes', run: () => sendSimInput({ kind: 'power-failure' }) });
+  suggestions.push({ label: 'Cut the power', needs: 'crashes', run: () => sendSimInput({ kind: 'power-failure', tears: true }) });
   return suggestions;
 }
 
