@@ -16,6 +16,7 @@ import {
   agree,
   draw,
   inSlots,
+  MAX_NAMED_ENTRIES,
   nameBallot,
   nameEntries,
   nameSlots,
@@ -28,7 +29,7 @@ import {
   type SlotVote,
   type Vocabulary,
 } from './parts.ts';
-import { nameEntry } from './entry-names.ts';
+import { nameEntry, nameStoredEntry } from './entry-names.ts';
 import { lasting, temporary, type ClaimRows } from './claim-row.ts';
 
 /**
@@ -124,6 +125,16 @@ export const nameCheckpoint = (slot: Slot, t: Vocabulary): string => `the ${t.ch
 export const listMissingEntries = ({ entries, keptEntries = [] }: RecordSummary): SlotEntry[] =>
   entries.filter(({ slot, entry }) => !keptEntries.some((kept) => kept.slot === slot && sameEntry(kept.entry, entry)));
 
+/** Names entries so that a reader can find their records. If the list would be cut short or repeat a name, counts them instead. */
+function nameStoredEntries(entries: readonly SlotEntry[]): string {
+  const names = entries.flatMap(({ entry }) => (entry.type === 'noop' ? [] : nameStoredEntry(entry)));
+  const isClear = names.length <= MAX_NAMED_ENTRIES && new Set(names).size === names.length;
+  return isClear ? nameEntries(entries, nameStoredEntry) : pluralize(entries.length, 'entry', 'entries');
+}
+
+const nameEntriesInSlots = (entries: readonly SlotEntry[], t: Vocabulary): string =>
+  `${nameStoredEntries(entries)} ${inSlots([...new Set(slotsOf(entries))], t)}`;
+
 /** Names the missing records without their entries, because the disk still has those. */
 function nameNewerRecords(kept: readonly KeptEntry[], t: Vocabulary): string {
   const { lostBallot } = kept[0]!;
@@ -141,7 +152,7 @@ function nameRecords(records: RecordSummary, t: Vocabulary): string {
       ? []
       : [`${keepsPromise ? 'a repeated' : 'the'} ${isTerm(promised) ? 'term and vote record' : 'promise'} for ${nameBallot(promised, t)}`]),
     ...(checkpoint === 0 ? [] : [nameCheckpoint(checkpoint, t)]),
-    ...(entries.length === 0 ? [] : [`${nameEntries(entries)} ${inSlots([...new Set(slotsOf(entries))], t)}`]),
+    ...(entries.length === 0 ? [] : [nameEntriesInSlots(entries, t)]),
     ...(keptEntries === undefined ? [] : [nameNewerRecords(keptEntries, t)]),
   ];
   return parts.join(', and ');
@@ -150,7 +161,10 @@ function nameRecords(records: RecordSummary, t: Vocabulary): string {
 /** Returns a clause such as `, but keeps z=3 from ballot 2.n2 on disk`, or '' if the disk has nothing of what the records had. */
 export function describeKeptRecords({ keptEntries = [], keepsPromise }: RecordSummary, verb: string, t: Vocabulary): string {
   const byOrigin = groupBy(keptEntries, ({ ballot }) => (ballot === null ? '' : ` from ${nameBallot(ballot, t)}`));
-  const parts = [...(keepsPromise ? ['the original'] : []), ...[...byOrigin].map(([origin, entries]) => nameEntries(entries) + origin)];
+  const parts = [
+    ...(keepsPromise ? ['the original'] : []),
+    ...[...byOrigin].map(([origin, entries]) => nameStoredEntries(entries) + origin),
+  ];
   return parts.length === 0 ? '' : `, but ${verb} ${parts.join(', and ')} on disk`;
 }
 
@@ -215,7 +229,7 @@ export const DISK_CLAIMS = {
   })),
   'still-chosen': lasting('detail', 'neutral', ({ entries, nodes }, t) => ({
     text: sentenceCase(
-      `${nameEntries(entries)} ${agree(entries, 'stays', 'stay')} ${t.choose.participle}: ${nodesAndVerb(nodes, 'has', 'have')} ${agree(entries, 'it', 'them')} on disk.`,
+      `${t.oneValue ? nameStoredEntries(entries) : nameEntriesInSlots(entries, t)} ${agree(entries, 'stays', 'stay')} ${t.choose.participle}: ${nodesAndVerb(nodes, 'has', 'have')} ${agree(entries, 'it', 'them')} on disk.`,
     ),
   })),
   'battery-outcome': lasting('detail', 'neutral', ({ nodes, losesSynced }) => ({

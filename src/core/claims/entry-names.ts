@@ -27,6 +27,12 @@ export function nameEntry(entry: Entry, determiner: 'a' | 'that' = 'a'): string 
   return commands.length === 1 ? nameOperation(commands[0]!.operation, determiner) : `${determiner} batch of ${commands.length} commands`;
 }
 
+/** Names a compare-and-set as its record in Records does. */
+export function nameStoredEntry(entry: Entry): string {
+  const only = entry.type === 'commands' && entry.commands.length === 1 ? entry.commands[0]!.operation : null;
+  return only?.op === 'cas' ? formatShortOperation(only) : nameEntry(entry);
+}
+
 /** Names a compare-and-set like the write that it attempts. */
 export function nameEntryBriefly(entry: Entry): string {
   const only = entry.type === 'commands' && entry.commands.length === 1 ? entry.commands[0]!.operation : null;

@@ -219,17 +219,17 @@ export const inSlots = (slots: readonly Slot[], t: Vocabulary): string => `${t.s
 
 export const slotsOf = (entries: readonly { readonly slot: Slot }[]): Slot[] => entries.map((e) => e.slot);
 
-const MAX_NAMED_ENTRIES = 4;
+export const MAX_NAMED_ENTRIES = 4;
 
-/** Adjacent no-ops are counted. A write's condition is left out, because it matters only when the write is executed. */
-export function nameEntries(slots: readonly SlotEntry[]): string {
+/** Adjacent no-ops are counted. By default, a write's condition is left out, because it matters only when the write is executed. */
+export function nameEntries(slots: readonly SlotEntry[], name: (entry: Entry) => string = nameEntryBriefly): string {
   const entries = slots.map(({ entry }) => entry);
   const isNoop = (i: number): boolean => entries[i]?.type === 'noop';
   if (entries.length > 1 && entries.every((_, i) => isNoop(i))) return 'no-ops';
   const starts = [...entries.keys()].filter((i) => !(isNoop(i) && isNoop(i - 1)));
   const names = starts.map((start, i) => {
     const count = (starts[i + 1] ?? entries.length) - start;
-    return count > 1 ? `${count} no-ops` : nameEntryBriefly(entries[start]!);
+    return count > 1 ? `${count} no-ops` : name(entries[start]!);
   });
   if (names.length <= MAX_NAMED_ENTRIES) return formatWordList(names);
   const rest = entries.length - starts[MAX_NAMED_ENTRIES - 1]!;

@@ -1,11 +1,12 @@
 // Claims for the substeps of a recovery. The engine recovers a node within one event, so each claim describes a part of that event.
-import { formatWordList, nodeName, phrase, pluralize, type Lsn, type NodeId, type Slot } from '../../base/index.ts';
+import { formatWordList, groupBy, nodeName, phrase, pluralize, type Lsn, type NodeId, type Slot } from '../../base/index.ts';
 import { formatStateItem, type Ballot, type Entry } from '../../consensus/index.ts';
 import { formatInSlot, nameRange } from '../../base/notation/terms.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import { nameEntry } from './entry-names.ts';
-import { captionEachNode, describeValues, nameBallot, type Vocabulary, type Wording } from './parts.ts';
+import { captionEachNode, describeValues, inSlots, joinClauses, nameBallot, type Vocabulary, type Wording } from './parts.ts';
 import type { ReplayCursor } from './replay-progress.ts';
+import type { VoidCause } from './void-cause.ts';
 import { lasting, type ClaimRows } from './claim-row.ts';
 
 /** Pairs of a key and its value. */
@@ -48,6 +49,8 @@ export interface RecoveryActionClaims {
    * node has them as its votes that none of its records marks as chosen, or in Raft as its log. `isSafe` is set in a safe run.
    */
   'entries-restored': Recovering & EntryRange & { entry?: Entry; isWitness: boolean; isSafe: boolean };
+  /** After the restart, the disk has this many void records, in these slots. The node has restored none. `entry` is that of the only one. */
+  'entries-skipped': Recovering & { count: number; slots: readonly Slot[]; entry?: Entry };
 }
 
 export type RecoveryAction = keyof RecoveryActionClaims;
@@ -71,6 +74,10 @@ export interface RecoveryClaims extends RecoveryActionClaims {
   'nodes-recover': { action: RecoveryAction; nodes: readonly NodeId[]; isSafe: boolean };
   /** The node applies the slots from `first` to `last` in the event. Its records mark each as learned, or as within a commit index. */
   'marked-chosen': { node: NodeId; first: Slot; last: Slot };
+  /** In a power failure, exactly these nodes apply entries, each up to slot `last`. Its own records mark them as in `marked-chosen`. */
+  'each-marked-chosen': { ends: readonly { readonly node: NodeId; readonly last: Slot }[] };
+  /** The nodes start in the event, and these are the causes of the void records on their disks. */
+  'void-causes': { nodes: readonly NodeId[]; causes: readonly VoidCause[] };
   /** The node's progress after the action of the substep. The cursor is on records of that action, and `isTailCut` after the cut. */
   'replay-progress': { node: NodeId; cursor: ReplayCursor | null; isTailCut: boolean; memory: ReplayedMemory };
 }
@@ -86,6 +93,7 @@ const LABELS: Readonly<Record<RecoveryAction, (t: Vocabulary) => string>> = {
   'promise-misread': () => 'Wrong promise',
   'entries-replayed': () => 'Replay',
   'entries-restored': (t) => `Restore ${t.records.votes}`,
+  'entries-skipped': () => 'Void records',
 };
 
 const REPLAY_CAPTION = 'replays its log';
@@ -132,7 +140,11 @@ function describeRestoredEntries(claim: RecoveryClaims['entries-restored'], t: V
 function describeCommonAction({ action, isSafe }: RecoveryClaims['nodes-recover'], t: Vocabulary): [string, ...string[]] {
   switch (action) {
     case 'tail-cut':
-      return ['each cut off a torn record', 'A crash interrupted those writes, so their checksums are wrong.', ...listIf(isSafe, HARMLESS_CUT_REASON)];
+      return [
+        'each cut off a torn record',
+        'A crash interrupted those writes, so their checksums are wrong.',
+        ...listIf(isSafe, HARMLESS_CUT_REASON),
+      ];
     case 'damage-found':
       return ['each find a damaged record, and cannot trust their disks'];
     case 'disk-found-empty':
@@ -146,14 +158,46 @@ function describeCommonAction({ action, isSafe }: RecoveryClaims['nodes-recover'
     case 'promise-misread':
       return ['read all their records, but do not restore the promises on their disks'];
     case 'entries-replayed':
-      return [
-        'replay their logs',
-        `Each applies the entries that it ${isSafe ? 'knows to be' : 'treats as'} chosen, in ${t.slot.singular} order.`,
-      ];
+      // In a safe run, `each-marked-chosen` gives the reason.
+      return isSafe
+        ? ['apply the chosen entries again']
+        : ['replay their logs', `Each applies the entries that it treats as chosen, in ${t.slot.singular} order.`];
     case 'entries-restored':
       if (isRaft(t)) return ['restore their logs, but apply no entry', RAFT_UNAPPLIED_REASON];
       if (t.oneValue) return [`restore their ${phrase('votes')}`];
-      return [`restore ${phrase('votes')} that they do not apply`, 'None of their records says that those entries are chosen.'];
+      return [
+        `restore ${phrase('votes')} that they do not apply`,
+        isSafe
+          ? 'A node applies an entry only if its own records say that the entry is chosen.'
+          : 'Their own records do not say that those entries are chosen.',
+      ];
+    case 'entries-skipped':
+      return ['skip void records'];
+  }
+}
+
+const COMMIT_INDEX_REASON = 'A record also says how far the node knew the log to be chosen.';
+const MAX_NAMED_ENDS = 3;
+
+function describeMarkedEnds({ ends }: RecoveryClaims['each-marked-chosen'], t: Vocabulary): string {
+  const groups = [...groupBy(ends, ({ last }) => last)].sort(([a], [b]) => b - a);
+  if (groups.length > MAX_NAMED_ENDS)
+    return `Depending on the node, the chosen entries end between ${nameRange(t.slot, groups.at(-1)![0])} and ${nameRange(t.slot, groups[0]![0])}.`;
+  const clauses = groups.map(([last, group]) => `up to ${nameRange(t.slot, last)} on ${formatNodeNames(group.map(({ node }) => node))}`);
+  return `The records show it as chosen ${joinClauses(clauses)}.`;
+}
+
+function explainVoidCause(cause: VoidCause, t: Vocabulary): string {
+  switch (cause) {
+    case 'replaced':
+      if (isRaft(t)) return 'A later entry at the same index replaces an earlier one.';
+      return `A later ${t.records.vote}${t.oneValue ? '' : ` in the same ${t.slot.singular}`} replaces an earlier one.`;
+    case 'deleted':
+      return 'An entry that replaces another also deletes the entries after it.';
+    case 'beyond-end':
+      return `A ${t.checkpoint.singular} also says where the log ended, so a deleted entry beyond that point does not come back.`;
+    case 'covered':
+      return `A ${t.checkpoint.singular} replaces the entries that it covers.`;
   }
 }
 
@@ -236,7 +280,7 @@ export const RECOVERY_CLAIMS = {
   }),
   'marked-chosen': lasting('reason', 'built-in', ({ first, last }, t) => ({
     text: [
-      ...listIf(t.onlySlot === undefined, 'A record also says how far the node knew the log to be chosen.'),
+      ...listIf(t.onlySlot === undefined, COMMIT_INDEX_REASON),
       first === last
         ? `Its records show that the entry ${formatInSlot(first, t)} is chosen.`
         : `Its records show that ${nameRange(t.slot, first, last)} are chosen, so it replays them in order.`,
@@ -246,6 +290,15 @@ export const RECOVERY_CLAIMS = {
     ...wordAction('entries-restored', claim, t, ...describeRestoredEntries(claim, t)),
     slots: endsOf(claim),
   })),
+  'each-marked-chosen': lasting('reason', 'built-in', (claim, t) => ({
+    text: t.onlySlot === undefined ? [COMMIT_INDEX_REASON, describeMarkedEnds(claim, t)] : 'Their records show that the value is chosen.',
+  })),
+  'entries-skipped': lasting('event', 'built-in', (claim, t) => {
+    const { count, slots, entry } = claim;
+    const records = entry ? `the void record of ${nameEntry(entry)}` : `${count} void records`;
+    return wordAction('entries-skipped', claim, t, `skips ${records}${t.oneValue ? '' : ` ${inSlots(slots, t)}`}`);
+  }),
+  'void-causes': lasting('reason', 'built-in', ({ causes }, t) => ({ text: causes.map((cause) => explainVoidCause(cause, t)) })),
   'nodes-recover': lasting('event', 'built-in', (claim, t) => {
     const { action, nodes } = claim;
     const [predicate, ...reasons] = describeCommonAction(claim, t);

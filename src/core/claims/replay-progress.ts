@@ -3,7 +3,7 @@ import type { Lsn, NodeId, Slot } from '../../base/index.ts';
 import type { Ballot } from '../../consensus/index.ts';
 
 export interface ReplayCursor {
-  readonly action: 'cut' | 'damage' | 'checkpoint' | 'promise' | 'read' | 'apply';
+  readonly action: 'cut' | 'damage' | 'checkpoint' | 'promise' | 'read' | 'apply' | 'skip';
   /** The records that the action uses. A step that folds a long log has several. */
   readonly lsns: readonly Lsn[];
 }

@@ -106,6 +106,7 @@ const RULE_USES: RuleUses & Required<Pick<RuleUses, HeadlineKind>> = {
   'promise-misread': readDisk,
   'entries-replayed': ({ node }) => at(node, 'apply'),
   'entries-restored': readDisk,
+  'entries-skipped': readDisk,
   'power-restored': () => fault(),
   'nodes-recover': ({ action }) => general(action === 'entries-replayed' ? 'apply' : 'restart', 'The rule at each node'),
   'vote-forgotten': ({ node }) => at(node, 'restart', { follow: '' }),

@@ -27,6 +27,9 @@ import { printOperationResult } from '../sim/messages/client.ts';
 import type { DiskRow } from '../sim/types.ts';
 import { formatDiskRecord } from '../trace/schema.ts';
 import { termsOf } from '../sim/protocol/protocol-catalog.ts';
+import { frameBuilderOf } from '../view/protocol-view.ts';
+import { chosenUpToIn, findVoidRecords } from '../view/record-status.ts';
+import { describeVoidCause } from '../view/records/void-text.ts';
 import { printTimeInMillis } from './format-event-line.ts';
 
 export const SHOW_DIRECTIVE_TARGETS = ['nodes', 'log', 'disks', 'flights', 'clients', 'state', 'clocks', 'events', 'checks'] as const;
@@ -47,7 +50,7 @@ export function formatWorldState(
     case 'log':
       return showLog(world, nodes, checks);
     case 'disks':
-      return nodes.flatMap(showDisk);
+      return nodes.flatMap((n) => showDisk(world, n));
     case 'flights':
       return orNone(world.flights().filter(isShown).map(showFlight));
     case 'clients':
@@ -151,11 +154,18 @@ const rowsOf = ({ disk: { rows } }: AnySimNode, first = 0): DiskRow<AnyProtocol>
 const isSynced = (reader: NodeStateReader<AnyProtocol>, n: AnySimNode, slot: number): boolean =>
   rowsOf(n, n.disk.durable).every(({ record }) => reader.voteIn(record)?.slot !== slot);
 
-function showDisk(n: AnySimNode): string[] {
-  const lines = rowsOf(n).map(
-    ({ lsn, record, flaw }, i) =>
+function showDisk(world: AnyWorld, n: AnySimNode): string[] {
+  const terms = termsOf(world.config);
+  const voidCauses = new Map(findVoidRecords(world, n.disk).map(({ lsn, cause }) => [lsn, cause]));
+  const lines = rowsOf(n).map(({ lsn, record, flaw }, i) => {
+    const chosenUpTo = chosenUpToIn(frameBuilderOf(world).recordContents(record));
+    const voidCause = voidCauses.get(lsn);
+    return [
       `${nodeName(n.id)} #${lsn} ${formatDiskRecord(record)} (${flaw ?? (i < n.disk.durable ? 'synced' : 'unsynced')})`,
-  );
+      ...(chosenUpTo === 0 ? [] : [`${terms.choose.participle} up to ${chosenUpTo}`]),
+      ...(voidCause === undefined ? [] : [`void: ${describeVoidCause(voidCause, terms)}`]),
+    ].join(', ');
+  });
   return lines.length === 0 ? [`${nodeName(n.id)} empty`] : lines;
 }
 

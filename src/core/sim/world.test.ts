@@ -220,6 +220,29 @@ describe('disks', () => {
     expect(worldNotes.filter((n) => n.kind === 'crashed').map((n) => n.node)).toEqual([1, 2]);
   });
 
+  it('a power failure tears the first record of each running fsync, if it is asked to', () => {
+    for (const input of [{ kind: 'power-failure' }, { kind: 'power-failure', tears: true }] as const) {
+      const w = world({ nodes: 3, clients: 4 });
+      until(w, () => w.nodes.filter(({ disk }) => disk.sync !== null).length === 2);
+      const syncing = w.nodes.flatMap(({ id, disk }) => (disk.sync === null ? [] : { node: id, lsns: [disk.rows.get(disk.durable)!.lsn] }));
+      const durable = w.nodes.map(({ disk }) => disk.durable);
+      expect(applyInput(w, input).worldNotes.filter(({ kind }) => kind === 'cut-tail')).toMatchObject('tears' in input ? syncing : []);
+      expect(w.nodes.map(({ disk }) => disk.rows.length)).toEqual(durable);
+    }
+  });
+
+  it('a crash that tears needs an unsynced record, and always tears it', () => {
+    const w = world({ nodes: 3, clients: 4 });
+    const crash = { kind: 'crash', node: 2, tears: true } as const;
+    expect(applyInput(w, crash).worldNotes).toEqual([{ kind: 'refused', why: 'n2 has no unsynced record to tear.' }]);
+    const { disk } = w.node(2);
+    until(w, () => disk.rows.length > disk.durable);
+    const { lsn } = disk.rows.get(disk.durable)!;
+    expect(applyInput(w, { ...crash, keeps: disk.rows.length - disk.durable }).worldNotes).toMatchObject([{ kind: 'refused' }]);
+    applyInput(w, crash);
+    expect(disk.rows.get(disk.rows.length - 1)).toMatchObject({ lsn, flaw: 'torn' });
+  });
+
   it('a power failure restarts every node from its synced rows', () => {
     const w = world({ clients: 4 });
     run(w, 3000);

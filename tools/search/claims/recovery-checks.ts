@@ -3,9 +3,10 @@ import type { Lsn, NodeId, Slot } from '../../../src/base/units.ts';
 import type { Claim } from '../../../src/core/claims/claim.ts';
 import type { RecoveryAction, RecoveryClaims, ReplayedMemory } from '../../../src/core/claims/recovery-claims.ts';
 import type { ReplayCursor } from '../../../src/core/claims/replay-progress.ts';
+import type { VoidCause } from '../../../src/core/claims/void-cause.ts';
 import type { DiskRow } from '../../../src/core/sim/inputs.ts';
 import type { Ballot } from '../../../src/consensus/ballot.ts';
-import type { CommonNodeDecision } from '../../../src/consensus/index.ts';
+import type { CommonNodeDecision, Entry } from '../../../src/consensus/index.ts';
 import { StateMachine, type StateMachineDump } from '../../../src/consensus/state-machine.ts';
 import type { DiskRecord } from '../../../src/protocols/paxos/algorithm/records.ts';
 import type { RaftRecord } from '../../../src/protocols/raft/algorithm/records.ts';
@@ -16,6 +17,13 @@ import type { Checks, Scene } from './scene.ts';
 
 type Row = Omit<DiskRow, 'record'> & { readonly record: DiskRecord | RaftRecord };
 type ApplyNote = Extract<CommonNodeDecision, { kind: 'apply' }>;
+
+interface SkippedRow {
+  readonly row: Row;
+  readonly slot: Slot;
+  readonly entry: Entry;
+  readonly cause: VoidCause;
+}
 
 const checkpointIn = ({ record: r }: Row): { readonly index: Slot; readonly state: StateMachineDump } | null =>
   r.type === 'checkpoint' ? r.checkpoint : r.type === 'snapshot' ? r.snapshot : null;
@@ -72,6 +80,34 @@ class Recovery {
     );
   }
 
+  /** The entries on the disk that the restarted node has not restored from their records, each with its cause. */
+  get skipped(): SkippedRow[] {
+    const { node, scene } = this;
+    if (scene.config.rules !== undefined) return [];
+    // The records that the restart truncates have a claim of their own.
+    const remaining = new Set(diskRowsOf(node).map(({ lsn }) => lsn));
+    const rows = this.rows.filter(({ lsn }) => remaining.has(lsn));
+    return rows.flatMap((row, i): SkippedRow | [] => {
+      const vote = voteInRecord(row.record);
+      const stored = row.record.type === 'learned' ? row.record : vote;
+      if (stored === null) return [];
+      const { slot, entry } = stored;
+      const later = rows.slice(i + 1).map(({ record }) => record);
+      const causes: [VoidCause, boolean][] = [
+        ['replaced', vote !== null && later.some((r) => voteInRecord(r)?.slot === slot)],
+        ['deleted', later.some((r) => r.type === 'append' && r.index < slot)],
+        ['beyond-end', later.some((r) => r.type === 'snapshot' && r.last < slot)],
+        ['covered', slot <= node.state.log.floor],
+      ];
+      const cause = causes.find(([, applies]) => applies)?.[0];
+      // The engine's own recovery must agree.
+      const restored = vote === null ? undefined : voteOf(node, slot);
+      if (cause === undefined) ensure(vote === null || isEqual(restored?.entry, entry), `the node has not restored record ${row.lsn}`);
+      else if (cause !== 'replaced') ensure(restored === undefined, `the node has restored record ${row.lsn}`);
+      return cause === undefined ? [] : { row, slot, entry, cause };
+    });
+  }
+
   isMarkedChosen(slot: Slot): boolean {
     return this.rows.some(({ record: r }) => (r.type === 'learned' && r.slot === slot) || ('commitIndex' in r && r.commitIndex >= slot));
   }
@@ -102,6 +138,8 @@ class Recovery {
         return this.applied.length > 0;
       case 'entries-restored':
         return this.restoredSlots.length > 0;
+      case 'entries-skipped':
+        return this.skipped.length > 0;
     }
   }
 }
@@ -133,6 +171,7 @@ const ACTION_ORDER: readonly (readonly [RecoveryAction, ReplayCursor['action'] |
   ['promise-misread', 'promise'],
   ['entries-replayed', 'apply'],
   ['entries-restored', 'read'],
+  ['entries-skipped', 'skip'],
 ];
 
 const rankOf = (kind: string): number => ACTION_ORDER.findIndex(([action]) => action === kind);
@@ -157,6 +196,8 @@ function listCursorRows(recovery: Recovery, action: ReplayCursor['action'], slot
       return slots.flatMap((slot) => rows.findLast(({ record: r }) => r.type === 'learned' && r.slot === slot) ?? lastVote(slot));
     case 'read':
       return recovery.restoredSlots.flatMap(lastVote);
+    case 'skip':
+      return recovery.skipped.map(({ row }) => row);
   }
 }
 
@@ -252,6 +293,30 @@ export const RECOVERY_CHECKS: Checks<keyof RecoveryClaims> = {
     const { restoredSlots, node } = recoveryOf(claim, scene);
     ensureRange(claim, restoredSlots);
     ensureEqual(claim.entry, claim.count === 1 ? voteOf(node, claim.first)!.entry : undefined, 'entry');
+  },
+  'each-marked-chosen'(claim, scene) {
+    const now = scene.eventOf(claim);
+    ensure(now.event.input?.kind === 'power-failure', 'the event is no power failure');
+    const recoveries = now.world.nodes.map(({ id }) => new Recovery(now, id)).filter(({ applied }) => applied.length > 0);
+    const ends = recoveries.map(({ node, applied }) => ({ node: node.id, last: applied.at(-1)!.slot }));
+    ensureEqual(claim.ends, ends, 'ends');
+    for (const recovery of recoveries)
+      for (const { slot } of recovery.applied) ensure(recovery.isMarkedChosen(slot), `no record marks slot ${slot}`);
+  },
+  'entries-skipped'(claim, scene) {
+    const { skipped } = recoveryOf(claim, scene);
+    ensureEqual(claim.count, skipped.length, 'count');
+    ensureSameSet(claim.slots, [...new Set(skipped.map(({ slot }) => slot))], 'slots');
+    ensureEqual(claim.entry, skipped.length === 1 ? skipped[0]!.entry : undefined, 'entry');
+  },
+  'void-causes'(claim, scene) {
+    ensureList(claim.nodes, 'nodes');
+    const skipped = claim.nodes.map((id) => new Recovery(scene.eventOf(claim), id).skipped);
+    ensure(
+      skipped.every((rows) => rows.length > 0),
+      'a node skips no record',
+    );
+    ensureEqual(claim.causes.toSorted(), [...new Set(skipped.flat().map(({ cause }) => cause))].sort(), 'causes');
   },
   'nodes-recover'(claim, scene) {
     const now = scene.eventOf(claim);

@@ -1,4 +1,5 @@
 // @module-tag slow
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { makeRandomStream, pickRandom, randomBetween } from '../../../src/base/prng.ts';
 import { USES_DEFAULT_SEEDS } from '../../../src/base/seed-testing.ts';
@@ -61,7 +62,10 @@ function makeFaultScript(seed: number, protocol: string): string {
   const pause = (): string => `run ${randomBetween(stream, 5, 60)}ms`;
   const rounds = Array.from({ length: 4 }, (_, round) => {
     const node = `n${randomBetween(stream, 1, nodes)}`;
-    const end = round % 2 === 0 ? [`restart ${node}`] : [round === 1 ? 'power failure' : 'power failure tearing', `timeout n${randomBetween(stream, 1, nodes)}`];
+    const end =
+      round % 2 === 0
+        ? [`restart ${node}`]
+        : [round === 1 ? 'power failure' : 'power failure tearing', `timeout n${randomBetween(stream, 1, nodes)}`];
     return [pause(), pause(), `crash ${node}`, pause(), ...end];
   });
   const options = `seed=${seed} protocol=${protocol} clients=3 think=1ms sync=10ms checkpoint=${pickRandom(stream, [3, 6, 20])}`;
@@ -74,7 +78,7 @@ describe.each(PROTOCOL_NAMES)('the recoveries of %s', (protocol) => {
       const steps = seeds.flatMap((seed) => checkRecoveries(makeFaultScript(seed, protocol)).recoveries.flat());
       const actions = new Set(steps.flatMap(({ replay = [] }) => replay.flatMap(({ cursor }) => cursor?.action ?? [])));
       if (!USES_DEFAULT_SEEDS) return;
-      expect([...actions].sort()).toEqual([...(protocol === 'raft' ? [] : ['apply']), 'checkpoint', 'cut', 'promise', 'read']);
+      expect([...actions].sort()).toEqual([...(protocol === 'raft' ? [] : ['apply']), 'checkpoint', 'cut', 'promise', 'read', 'skip']);
       expect(steps.map(({ kind }) => kind)).toContain('power-restored');
     });
 });
@@ -84,6 +88,9 @@ it.each([3, 4, 5, 6])('the recoveries of engine %i end in the real state', async
   const { recoveries } = checkRecoveries(`engine ${engine}\n${makeFaultScript(1, 'multi-paxos')}`);
   expect(recoveries.flat().map(({ kind }) => kind)).toContain('entries-replayed');
 });
+
+const readScenario = (name: string): string =>
+  readFileSync(new URL(`../../../src/core/steps/testdata/${name}.txt`, import.meta.url), 'utf8');
 
 const EXAMPLE = findBuiltInScenario('log-replay')!.text;
 
@@ -145,6 +152,26 @@ describe('the substeps of a recovery', () => {
         "The power has failed, and every node has restarted from its disk. All memory, write caches and messages in flight are lost. n3 loses y=9 in slot 6, which was only in the write cache. y=9 stays chosen: n1 and n2 have it on disk.",
       ]
     `);
+  });
+
+  it('cut off the record that a power failure has torn, and say why only one node applies an entry', () => {
+    expect(tell(readScenario('torn-by-power-failure'))).toMatchInlineSnapshot();
+  });
+
+  it('skip a deleted entry that has outlived the record that deleted it', () => {
+    expect(tell(readScenario('raft-void-record'))).toMatchInlineSnapshot();
+  });
+
+  it('skip the votes that a new leader has replaced', () => {
+    const takeover = ['command x=3 to n1', 'run until synced 3 on n3', 'crash n1 keeping 0', 'timeout n2', 'run 300ms'];
+    expect(tell(afterTwoWrites(), ...takeover, 'power failure').at(-2)).toMatchInlineSnapshot();
+  });
+
+  it('name lost entries as their records do, or count them if a name repeats', () => {
+    const lose = (...commands: string[]): string =>
+      tell(afterTwoWrites(), ...commands.map((command) => `command ${command} to n1`), 'run 15ms', 'power failure').at(-1)!;
+    expect(lose('y=1', 'x=3 if v2')).toContain('y=1 and x=3 if v2 in slots 3–4');
+    expect(lose('y=1', 'x=3', 'x=3')).toContain('3 entries in slots 3–5');
   });
 
   it('restore the term and the vote of a Raft server, which applies nothing', () => {

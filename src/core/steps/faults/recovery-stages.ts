@@ -3,8 +3,10 @@
 import type { Lsn, NodeId, Slot } from '../../../base/index.ts';
 import { compareBallots, sameBallot, NO_BALLOT, type CommonNodeDecision } from '../../../consensus/index.ts';
 import type { RecoveryAction, RecoveryActionClaims, ReplayedMemory, StateValues } from '../../claims/recovery-claims.ts';
+import type { VoidCause } from '../../claims/void-cause.ts';
 import { nodeStateReaderOf, type AnySimNode, type DiskRow, type NodeEvent } from '../../sim/index.ts';
 import { frameBuilderOf, type RecordContents } from '../../view/protocol-view.ts';
+import { findVoidRecords } from '../../view/record-status.ts';
 import { isApplyNote, isWitnessNode, type StepContext } from '../step-context.ts';
 import { hasAlwaysBeenSafe, isTornRecordHarmless } from './sync-doubts.ts';
 
@@ -21,6 +23,8 @@ export type RecoveryStage = {
     readonly lsns: readonly Lsn[];
     /** The node's memory after the action. */
     readonly memory: ReplayedMemory;
+    /** Why the records of `entries-skipped` are void. */
+    readonly voidCauses?: readonly VoidCause[];
   };
 }[RecoveryAction];
 
@@ -85,7 +89,20 @@ class RecoveryStageBuilder {
     this.restoreEntries();
     // A witness passes its chosen slots without a note.
     const { appliedIndex } = this.sim.node;
-    return this.stages.map((stage) => (stage === this.stages.at(-1) ? { ...stage, memory: { ...stage.memory, appliedIndex } } : stage));
+    const stages = this.stages.map((stage) =>
+      stage === this.stages.at(-1) ? { ...stage, memory: { ...stage.memory, appliedIndex } } : stage,
+    );
+    // Stored stops count the substeps, so this stage follows those of earlier releases.
+    return [...stages, ...this.skipVoidRecords(stages.at(-1)?.memory ?? EMPTY_MEMORY)];
+  }
+
+  private skipVoidRecords(memory: ReplayedMemory): RecoveryStage[] {
+    const records = findVoidRecords(this.c.world, this.sim.disk);
+    if (records.length === 0) return [];
+    const slots = [...new Set(records.map(({ slot }) => slot))].sort((a, b) => a - b);
+    const fields = { node: this.sim.id, count: records.length, slots, ...(records.length === 1 && { entry: records[0]!.entry }) };
+    const lsns = records.slice(-MAX_CURSOR_RECORDS).map(({ lsn }) => lsn);
+    return [{ action: 'entries-skipped', fields, lsns, memory, voidCauses: [...new Set(records.map(({ cause }) => cause))] }];
   }
 
   private checkRecords(): void {

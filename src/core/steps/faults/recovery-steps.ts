@@ -18,6 +18,7 @@ const CURSOR_ACTIONS: Readonly<Record<RecoveryAction, ReplayCursor['action'] | n
   'promise-misread': 'promise',
   'entries-replayed': 'apply',
   'entries-restored': 'read',
+  'entries-skipped': 'skip',
 };
 
 /** `done` of the node's stages are complete. If `isActive`, the last of them is the subject of the substep. */
@@ -32,21 +33,33 @@ function claimProgress(c: StepContext, node: NodeId, stages: readonly RecoverySt
   });
 }
 
+/** Says why entries are applied. The stages are those of one node, or one of each node. */
+function claimMarkedChosen(c: StepContext, stages: readonly RecoveryStage[]): Claims {
+  const replays = stages.flatMap((stage) => (stage.action === 'entries-replayed' ? stage.fields : []));
+  // Under other rules, a node can apply entries that no record marks as chosen.
+  if (replays.length === 0 || !hasAlwaysBeenSafe(c)) return [];
+  const { node, first } = replays[0]!;
+  return replays.every((replay) => replay.node === node)
+    ? [claim(c, 'marked-chosen', { node, first, last: replays.at(-1)!.last })]
+    : [claim(c, 'each-marked-chosen', { ends: replays.map((replay) => ({ node: replay.node, last: replay.last })) })];
+}
+
+function claimVoidCauses(c: StepContext, stages: readonly RecoveryStage[]): Claims {
+  const causes = [...new Set(stages.flatMap(({ voidCauses = [] }) => voidCauses))];
+  return causes.length === 0 ? [] : [claim(c, 'void-causes', { nodes: stages.map(({ fields }) => fields.node), causes })];
+}
+
 const withRecovery = (c: StepContext, claims: Claims, substeps: readonly Claims[]): Claims =>
   withSubsteps(claims, substeps, { isPlayed: c.world.header.subject === 'recovery' });
 
 /** Adds the stages of the recovery as substeps to `claims`, which explain the restart of the node. */
 export function withRestartSubsteps(c: StepContext, node: NodeId, claims: Claims): Claims {
   const stages = listRecoveryStages(c, node, nodeStateReaderOf(c.world).common(c.record).notes, false);
-  const replays = stages.filter((stage) => stage.action === 'entries-replayed');
-  // Under other rules, a node can apply entries that no record marks as chosen.
-  const reason =
-    replays.length > 0 && hasAlwaysBeenSafe(c)
-      ? [claim(c, 'marked-chosen', { node, first: replays[0]!.fields.first, last: replays.at(-1)!.fields.last })]
-      : [];
+  const firstReplay = stages.find((stage) => stage.action === 'entries-replayed');
   const substeps = stages.map((stage, i) => [
     claim(c, stage.action, { ...stage.fields, ...(i === 0 && { isFirst: true }) }),
-    ...(stage === replays[0] ? reason : []),
+    ...(stage === firstReplay ? claimMarkedChosen(c, stages) : []),
+    ...claimVoidCauses(c, [stage]),
     claimProgress(c, node, stages, i + 1, true),
   ]);
   return withRecovery(c, claims, substeps);
@@ -77,7 +90,7 @@ export function withPowerFailureSubsteps(c: StepContext, claims: Claims): Claims
       const done = stages.filter((stage) => actions.indexOf(stage.action) <= order).length;
       return claimProgress(c, node, stages, done, named.includes(stages[done - 1]!));
     });
-    return [[claimCommonAction(c, named), ...progress]];
+    return [[claimCommonAction(c, named), ...claimMarkedChosen(c, named), ...claimVoidCauses(c, named), ...progress]];
   });
   const opening = [claim(c, 'power-restored', {}), ...recoveries.map(({ node, stages }) => claimProgress(c, node, stages, 0, false))];
   return withRecovery(c, claims, substeps.length === 0 ? [] : [opening, ...substeps]);

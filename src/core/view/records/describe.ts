@@ -7,6 +7,7 @@ import { formatCheckpointValues, spellOutCell } from '../labels.ts';
 import { wordMemory } from './memory.ts';
 import { isOnDisk, type DiskRecords, type LogRecord, type RecordState } from './model.ts';
 import { listShownDisks, nameRecordKind } from './record-text.ts';
+import { describeVoidCause } from './void-text.ts';
 
 const STATE_PHRASES: Readonly<Record<RecordState, string>> = {
   synced: 'synced',
@@ -23,8 +24,20 @@ const STATE_PHRASES: Readonly<Record<RecordState, string>> = {
 type RecordScene = Pick<BoardScene, 'frame' | 'hidesBallots'>;
 
 /** Returns a name such as `Vote in slot 5: x=7, ballot 1.n1, synced`. */
-export const describeRecord = (scene: RecordScene, record: LogRecord): string =>
-  `${capitalize(describeContents(scene, record))}, ${STATE_PHRASES[record.state]}`;
+export function describeRecord(scene: RecordScene, record: LogRecord): string {
+  const terms = termsOf(scene.frame.config);
+  const { state, chosenUpTo, voidCause } = record;
+  const chosen =
+    terms.onlySlot === undefined
+      ? `the log is ${terms.choose.participle} up to ${terms.slot.singular} ${chosenUpTo}`
+      : `the value is ${terms.choose.participle}`;
+  return [
+    capitalize(describeContents(scene, record)),
+    ...(chosenUpTo === undefined ? [] : [`says that ${chosen}`]),
+    ...(voidCause === undefined ? [] : [`void because ${describeVoidCause(voidCause, terms)}`]),
+    STATE_PHRASES[state],
+  ].join(', ');
+}
 
 function describeContents({ frame, hidesBallots = false }: RecordScene, record: LogRecord): string {
   const terms = termsOf(frame.config);

@@ -11,6 +11,7 @@ import { pathShape, roundCoordinate, textShape, type ImageShape } from '../drawi
 import { ANCHOR_SHARES, BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/text-width.ts';
 import type { PlacedRecord, PlacedRecords, RecordRow } from './layout.ts';
 import type { RecordState } from './model.ts';
+import { describeVoidCause } from './void-text.ts';
 
 interface Caption extends Label {
   readonly x: number;
@@ -24,6 +25,7 @@ const CURSOR_WORDINGS: Readonly<Record<ReplayCursor['action'], readonly string[]
   promise: ['restored'],
   read: ['restored, not applied', 'restored'],
   apply: ['applied again', 'applied'],
+  skip: ['void: skipped', 'skipped'],
 };
 
 /** Ordered by importance. A caption is shortened or left out if a more important one takes its room. */
@@ -53,6 +55,15 @@ function listStateLabels({ frame, colors: c }: BoardScene, backlog: number | nul
 }
 
 const leftOf = ({ box }: PlacedRecord): number => box.x - box.w / 2;
+
+/** Explains the first void record of each cause. */
+function listVoidCaptions({ frame, colors: c }: BoardScene, records: readonly PlacedRecord[]): Caption[] {
+  return records.flatMap((placed): Caption[] => {
+    const { voidCause } = placed.record;
+    if (voidCause === undefined || placed !== records.find(({ record }) => record.voidCause === voidCause)) return [];
+    return [{ wordings: [describeVoidCause(voidCause, termsOf(frame.config))], color: c.ink2, x: leftOf(placed), anchor: 'start' }];
+  });
+}
 
 function listCaptions(scene: BoardScene, layout: PlacedRecords, { node: id, records, syncLineX }: RecordRow): Caption[] {
   const { frame, colors: c } = scene;
@@ -85,6 +96,7 @@ function listCaptions(scene: BoardScene, layout: PlacedRecords, { node: id, reco
         ]
       : []),
     ...states,
+    ...listVoidCaptions(scene, records),
     ...(syncLineX !== null && hasSyncedRecord ? [{ wordings: synced, color: c.ink2, x: syncLineX, anchor: 'end' as const }] : []),
     ...(condition === null ? [] : [{ ...condition, x: layout.left, anchor: 'start' as const }]),
   ];

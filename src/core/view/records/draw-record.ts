@@ -1,5 +1,5 @@
 // Draws one record, starting at the origin. Its outline shows its state without color: dashed before fsync, jagged if torn, cracked if
-// damaged, and struck through once it has left the disk.
+// damaged, and struck through if it is void or has left the disk.
 import { drawEntryBox, drawRing, tintOf, type CellBox } from '../board/draw-cell.ts';
 import { ballotColor, type ThemeColors } from '../drawing/colors.ts';
 import { lineShape, pathShape, rectShape, roundCoordinate, textShape, type ImageShape, type ShapeStyle } from '../drawing/shapes.ts';
@@ -24,12 +24,16 @@ const MAX_VALUE_WIDTHS = { narrow: 6.4, wide: 9.5 } as const;
 const PADDING = 0.7;
 const WORD_SPACE = 0.3;
 
-type Part = 'title' | 'value' | 'detail';
+type Part = 'title' | 'value' | 'detail' | 'mark';
 
 const LINES: Readonly<Record<RecordForm['lines'], readonly (readonly Part[])[]>> = {
-  1: [['title', 'value', 'detail']],
-  2: [['title'], ['value', 'detail']],
-  3: [['title'], ['value'], ['detail']],
+  1: [['title', 'value', 'detail', 'mark']],
+  2: [
+    ['title', 'mark'],
+    ['value', 'detail'],
+  ],
+  3: [['title'], ['value'], ['detail', 'mark']],
+  4: [['title'], ['value'], ['detail'], ['mark']],
 };
 
 const measurePart = (text: Readonly<Record<Part, string>>, part: Part, { fontSize, minFontSize }: RecordStyle): number =>
@@ -41,11 +45,11 @@ function measureLine(text: Readonly<Record<Part, string>>, parts: readonly Part[
 }
 
 /** Chooses the value's wording, and returns it with the width of the record. */
-export function fitRecordText({ title, values, detail }: RecordText, style: RecordStyle): FittedRecordText {
+export function fitRecordText({ title, values, detail, mark }: RecordText, style: RecordStyle): FittedRecordText {
   const { fontSize, minFontSize, lines, isNarrow } = style;
   const [bold, room] = [fontSize * BOLD_WIDTH_FACTOR, minFontSize * MAX_VALUE_WIDTHS[isNarrow ? 'narrow' : 'wide']];
   const value = values.find((wording) => estimateTextWidth(wording, bold) <= room) ?? truncateToWidth(values.at(-1) ?? '', bold, room);
-  const text = { title, value, detail };
+  const text = { title, value, detail, mark };
   return { ...text, width: Math.max(...LINES[lines].map((parts) => measureLine(text, parts, style))) + minFontSize * PADDING };
 }
 
@@ -64,19 +68,25 @@ export function drawRecord(
   const { fontSize, minFontSize, recordHeight: h } = style;
   const box = { w: text.width, h, fontSize, minFontSize, colors: c };
   const isFault = !['synced', 'unsynced', 'kept', 'truncated'].includes(record.state);
-  const isFaded = record.state === 'truncated' || (emphasis.isFaded === true && !isFault);
-  const color = isFault ? c.bad : ballotColor(c, ballotOfRecord(record));
+  const isVoid = record.voidCause !== undefined;
+  const isFaded = isVoid || record.state === 'truncated' || (emphasis.isFaded === true && !isFault);
+  const color = isFault ? c.bad : isVoid ? c.ink3 : ballotColor(c, ballotOfRecord(record));
   const inks: Record<Part, string> = isFaded
-    ? { title: c.ink3, value: c.ink3, detail: c.ink3 }
-    : { title: isFault ? color : c.ink2, value: isFault || 'promise' in record ? color : c.ink, detail: color };
+    ? { title: c.ink3, value: c.ink3, detail: c.ink3, mark: c.ink3 }
+    : {
+        title: isFault ? color : c.ink2,
+        value: isFault || 'promise' in record ? color : c.ink,
+        detail: color,
+        mark: isFault ? color : c.ok,
+      };
   return [
     ...(emphasis.hasRing === true ? [drawRing(box, color)] : []),
     ...drawOutline(record, box, color, isFaded),
-    ...drawText(text, style, inks, !isFaded && isOnDisk(record), !isOnDisk(record)),
+    ...drawText(text, style, inks, !isFaded && isOnDisk(record), isVoid || !isOnDisk(record)),
   ];
 }
 
-function drawOutline({ kind, state }: LogRecord, box: CellBox, color: string, isFaded: boolean): ImageShape[] {
+function drawOutline({ kind, state, voidCause }: LogRecord, box: CellBox, color: string, isFaded: boolean): ImageShape[] {
   const { w, h, minFontSize, colors: c } = box;
   const width = minFontSize * 0.11;
   const outline = (style: ShapeStyle): ImageShape => rectShape(0, 0, w, h, Math.min(box.fontSize * 0.45, h * 0.28), { width, ...style });
@@ -96,6 +106,7 @@ function drawOutline({ kind, state }: LogRecord, box: CellBox, color: string, is
       return [outline({ stroke: isFaded ? c.lineStrong : color, ...dots })];
     case 'synced':
     case 'kept':
+      if (voidCause !== undefined) return [outline({ fill: c.surface, stroke: c.lineStrong, width: width * 0.7 })];
       if (kind === 'promise' || kind === 'ballot')
         return [outline({ fill: c.surface, stroke: isFaded ? tintOf(c, color, 'ring') : color })];
       return [

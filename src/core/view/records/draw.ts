@@ -125,12 +125,14 @@ function drawRow(scene: BoardScene, layout: PlacedRecords, row: RecordRow): Imag
   ];
 }
 
+const MAX_MEMORY_LINES = 3;
+
 function drawMemory(scene: BoardScene, layout: PlacedRecords, { node: id }: RecordRow): ImageShape[] {
   const { frame, colors: c } = scene;
   const { x, width, memoryLeft, recordHeight: h, fontSize, minFontSize, lines } = layout;
   const node = frame.nodes[id - 1]!;
   const box = cellBoxOf(layout, c, x + width - memoryLeft - 1, h);
-  const labels: readonly Label[] = wordMemory(scene, node).slice(0, lines);
+  const labels: readonly Label[] = wordMemory(scene, node).slice(0, Math.min(lines, MAX_MEMORY_LINES));
   const pitch = Math.min((h / labels.length) * 0.92, fontSize * 1.25);
   const isLost = isNodeDown(node) && replayOf(scene, id) === undefined;
   const style = isLost

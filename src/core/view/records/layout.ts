@@ -1,5 +1,6 @@
 // Decides which records each row shows, and where they are. When room is short, a record first loses its caption, then its lines.
 import type { Lsn, NodeId } from '../../../base/index.ts';
+import { modeOf, protocolInfoOf } from '../../sim/protocol/protocol-catalog.ts';
 import type { BoardArea, BoardScene } from '../board/board-scene.ts';
 import { measureNodeName } from '../board/log-layout.ts';
 import type { CenteredBox, Point } from '../drawing/shapes.ts';
@@ -59,6 +60,7 @@ export interface PlacedRecords extends RecordsGrid {
 
 /** Heights as multiples of the smallest text. The first form whose `minRow` fits is used. */
 const ROW_FORMS = [
+  { minRow: 7.8, lines: 4, caption: 1.5, maxRecord: 6.2 },
   { minRow: 6.2, lines: 3, caption: 1.5, maxRecord: 5.2 },
   { minRow: 4.5, lines: 2, caption: 1.35, maxRecord: 3.4 },
   { minRow: 2.7, lines: 2, caption: 0, maxRecord: 3.4 },
@@ -71,6 +73,9 @@ const MIN_WIDE_WIDTH = 48;
 /** The room after the line at the last fsync. New records appear there without moving the row. A whole log may use it. */
 const TAIL_WIDTHS = { narrow: 4.6, wide: 8.2 } as const;
 
+/** Only the records of a Multi-Paxos log regularly say how far it is chosen. */
+export const needsMarkLine = ({ config }: BoardScene['frame']): boolean => protocolInfoOf(config).supportsLogGaps && modeOf(config).hasLog;
+
 function layOutGrid({ frame }: BoardScene, area: BoardArea, x: number, y: number): RecordsGrid {
   const { width, fontSize: preferred, minFontSize: limit = 0, controls } = area;
   const count = frame.nodes.length;
@@ -82,7 +87,9 @@ function layOutGrid({ frame }: BoardScene, area: BoardArea, x: number, y: number
   );
   const headerHeight = Math.max(controls?.switchHeight ?? 0, minFontSize * (height >= minFontSize * (count * 4.5 + 3) ? 2.4 : 1.7));
   const rowHeight = Math.min(minFontSize * MAX_ROW_HEIGHT, (height - headerHeight) / count);
-  const { lines, caption, maxRecord } = ROW_FORMS.find(({ minRow }) => rowHeight >= minRow * minFontSize) ?? ROW_FORMS[3];
+  const maxLines = needsMarkLine(frame) ? 4 : 3;
+  const form = ROW_FORMS.find(({ minRow, lines }) => lines <= maxLines && rowHeight >= minRow * minFontSize);
+  const { lines, caption, maxRecord } = form ?? ROW_FORMS[4];
   const captionHeight = caption * minFontSize;
   const recordHeight = Math.min(maxRecord * minFontSize, (rowHeight - captionHeight) * 0.86);
   const isNarrow = width < minFontSize * MIN_WIDE_WIDTH;
@@ -130,6 +137,8 @@ class RowPlanner {
   private readonly texts: (FittedRecordText | undefined)[] = [];
   /** The index of the first record after the line at the last fsync. */
   private readonly tailStart: number;
+  /** The index of the newest synced record that says how far the log is chosen. */
+  private readonly lastMarked: number;
   private readonly total: number;
   private readonly counterWidth: number;
 
@@ -139,6 +148,9 @@ class RowPlanner {
     this.disk = disk;
     this.subject = findRecordsSubject(scene, disk);
     this.tailStart = disk.records.findLastIndex(({ lsn, state }) => lsn <= disk.lastSynced || state === 'truncated') + 1;
+    this.lastMarked = disk.records.findLastIndex(
+      ({ state, chosenUpTo }) => chosenUpTo !== undefined && (state === 'synced' || state === 'kept'),
+    );
     this.total = disk.earlier + disk.records.filter(isOnDisk).length + disk.later;
     const digits = '0'.repeat(Math.max(2, String(this.total).length));
     this.counterWidth = estimateTextWidth(`‹ ${digits}`, grid.minFontSize) + grid.minFontSize * 0.6;
@@ -258,6 +270,7 @@ class RowPlanner {
   }
 
   private textOf(index: number): FittedRecordText {
-    return (this.texts[index] ??= fitRecordText(wordRecord(this.scene, this.disk.records[index]!, this.grid), this.grid));
+    const { scene, disk, grid, lastMarked } = this;
+    return (this.texts[index] ??= fitRecordText(wordRecord(scene, disk.records[index]!, grid, index === lastMarked), grid));
   }
 }

@@ -3,12 +3,12 @@ import { capitalize, formatInSlot } from '../../../base/index.ts';
 import { modeOf, protocolInfoOf, termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import type { BoardArea, BoardScene } from '../board/board-scene.ts';
 import type { LegendEntry } from '../board/cluster-legend.ts';
-import { makeGroupShape, type ImageShape } from '../drawing/shapes.ts';
+import { makeGroupShape, textShape, type ImageShape } from '../drawing/shapes.ts';
 import { EMPTY_CELL, toBallotViewModel } from '../labels.ts';
 import { drawSyncBar, drawSyncLine } from './draw.ts';
 import { drawCursorMark } from './draw-captions.ts';
 import { drawRecord, fitRecordText, type RecordEmphasis } from './draw-record.ts';
-import type { LogRecordContents, RecordState } from './model.ts';
+import type { LogRecord, LogRecordContents, RecordState } from './model.ts';
 import { wordRecord } from './record-text.ts';
 
 export function listRecordLegendEntries(scene: BoardScene, { width, height, fontSize }: BoardArea): LegendEntry[] {
@@ -20,7 +20,11 @@ export function listRecordLegendEntries(scene: BoardScene, { width, height, font
   const size = fontSize * 0.72;
   const inset = size * 0.3;
   const style = { lines: 2, isNarrow: true, fontSize: size, minFontSize: size, recordHeight: height - 2 * inset } as const;
-  const draw = (contents: LogRecordContents, state: RecordState = 'synced', emphasis?: RecordEmphasis): ImageShape[] => {
+  const draw = (
+    contents: LogRecordContents & Pick<LogRecord, 'voidCause'>,
+    state: RecordState = 'synced',
+    emphasis?: RecordEmphasis,
+  ): ImageShape[] => {
     const record = { ...contents, lsn: 1, state };
     const text = { ...fitRecordText(wordRecord(scene, record, style), style), width: width - 2 * inset };
     return [makeGroupShape(inset, inset, drawRecord(record, text, style, colors, emphasis))];
@@ -33,7 +37,9 @@ export function listRecordLegendEntries(scene: BoardScene, { width, height, font
     draw({ ...vote, kind: 'learned', cell: { ...cell, ballot: null } }),
     `A ${terms.choose.participle} value that the node learned from another node`,
   ];
+  const mark = textShape(width / 2, height / 2 + size * 0.36, `${terms.choose.participle} ≤ 2`, size, colors.ok, { anchor: 'middle' });
   const logEntries: LegendEntry[] = [
+    [[mark], `The record also says that the log is ${terms.choose.participle} up to ${terms.slot.singular} 2`],
     [draw({ kind: 'checkpoint', checkpoint }), `${capitalize(terms.checkpoint.withArticle)}: the state after ${terms.slot.withArticle}`],
     [draw(vote, 'truncated'), `Truncated in this step, because ${terms.checkpoint.withArticle} covers it`],
   ];
@@ -48,6 +54,7 @@ export function listRecordLegendEntries(scene: BoardScene, { width, height, font
       `Tinted: a synced ${terms.records.vote}${hasLog ? ` ${formatInSlot(vote.slot, terms)}` : ''}, in the color of its ${terms.ballot.singular}`,
     ],
     protocolInfoOf(frame.config).supportsLogGaps ? learned : replacement,
+    [draw({ ...vote, voidCause: 'replaced' }), 'Void: still on the disk, but superseded by another record. Recovery skips it.'],
     ...(hasLog ? logEntries : []),
     [[drawSyncLine(width / 2, 0, height, size, colors)], 'The last fsync. The records to its left survive a crash.'],
     [draw(vote, 'unsynced'), 'Dashed: written, but a crash can lose it, tear it or keep it'],

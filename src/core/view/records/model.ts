@@ -1,5 +1,6 @@
 // The view data of Records: a part of each node's write-ahead log, in the order written.
 import type { Lsn, NodeId, Slot } from '../../../base/index.ts';
+import type { VoidCause } from '../../claims/void-cause.ts';
 import type { StoredPromise } from '../disk-contents.ts';
 import type { CheckpointContents, LogCellViewModel } from '../frame.ts';
 
@@ -30,7 +31,14 @@ export type LogRecordContents =
     }
   | { readonly kind: 'checkpoint'; readonly checkpoint: CheckpointContents };
 
-export type LogRecord = LogRecordContents & { readonly lsn: Lsn; readonly state: RecordState };
+export type LogRecord = LogRecordContents & {
+  readonly lsn: Lsn;
+  readonly state: RecordState;
+  /** The record also says that the log is chosen up to this slot. */
+  readonly chosenUpTo?: Slot;
+  /** Set if a recovery skips the record's entry. */
+  readonly voidCause?: VoidCause;
+};
 
 export interface DiskRecords {
   readonly node: NodeId;

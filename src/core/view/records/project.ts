@@ -2,6 +2,7 @@
 import type { Lsn, Slot } from '../../../base/index.ts';
 import { formatBallot } from '../../../consensus/index.ts';
 import type { ReplayProgress } from '../../claims/replay-progress.ts';
+import type { VoidCause } from '../../claims/void-cause.ts';
 import type { Moment } from '../../history/moment.ts';
 import { makeDisk } from '../../sim/cluster/disk.ts';
 import { diskRowsBetween, type AnyEventRecord, type AnySimNode, type AnyWorld, type DiskRow } from '../../sim/index.ts';
@@ -9,6 +10,7 @@ import type { Step } from '../board/step.ts';
 import { makeLogCell, toBallotViewModel } from '../labels.ts';
 import { recentlyLostRows, toCheckpointContents } from '../project-disk.ts';
 import { frameBuilderOf } from '../protocol-view.ts';
+import { chosenUpToIn, findVoidRecords } from '../record-status.ts';
 import {
   MAX_SHOWN_RECORDS,
   type DiskRecords,
@@ -111,6 +113,9 @@ function findRow(disk: Disk, lsn: Lsn): DiskRow | undefined {
   return row?.lsn === lsn ? row : undefined;
 }
 
+/** A checkpoint also covers the entries that are written during its fsync, so the search for it begins this far before the window. */
+const MAX_RECORDS_BEFORE_TRUNCATION = 256;
+
 /** Keeps `MAX_SHOWN_RECORDS` rows on each side of `center`, which defaults to the end of the log. */
 function projectWindow(world: AnyWorld, n: AnySimNode, { disk, removed, firstKept }: ShownDisk, center = Infinity): DiskRecords {
   const { length } = disk.rows;
@@ -118,7 +123,10 @@ function projectWindow(world: AnyWorld, n: AnySimNode, { disk, removed, firstKep
   const [from, to] = [Math.max(0, middle - MAX_SHOWN_RECORDS), Math.min(length, middle + MAX_SHOWN_RECORDS + 1)];
   const stateOf = ({ lsn, flaw }: DiskRow, index: number): RecordState =>
     flaw ?? (index >= disk.durable ? 'unsynced' : lsn >= firstKept ? 'kept' : disk.unwritten.includes(lsn) ? 'unwritten' : 'synced');
-  const stored = diskRowsBetween(disk, from, to).map((row, i) => toLogRecord(world, n, row, stateOf(row, from + i)));
+  const voidCauses = new Map(findVoidRecords(world, disk, from - MAX_RECORDS_BEFORE_TRUNCATION).map(({ lsn, cause }) => [lsn, cause]));
+  const stored = diskRowsBetween(disk, from, to).map((row, i) =>
+    toLogRecord(world, n, row, stateOf(row, from + i), voidCauses.get(row.lsn)),
+  );
   const [low, high] = [from === 0 ? 0 : stored[0]!.lsn, to === length ? Infinity : stored.at(-1)!.lsn];
   const nearby = removed.filter(({ row }) => row.lsn >= low && row.lsn <= high);
   // The first lost records and the last truncated ones adjoin those that remain.
@@ -138,11 +146,16 @@ function projectWindow(world: AnyWorld, n: AnySimNode, { disk, removed, firstKep
   };
 }
 
-const toLogRecord = (world: AnyWorld, n: AnySimNode, row: DiskRow, state: RecordState): LogRecord => ({
-  lsn: row.lsn,
-  state,
-  ...readContents(world, n, row, state),
-});
+function toLogRecord(world: AnyWorld, n: AnySimNode, row: DiskRow, state: RecordState, voidCause?: VoidCause): LogRecord {
+  const chosenUpTo = chosenUpToIn(frameBuilderOf(world).recordContents(row.record));
+  return {
+    lsn: row.lsn,
+    state,
+    ...readContents(world, n, row, state),
+    ...(chosenUpTo > 0 && { chosenUpTo }),
+    ...(voidCause !== undefined && { voidCause }),
+  };
+}
 
 function readContents(world: AnyWorld, n: AnySimNode, { lsn, record }: DiskRow, state: RecordState): LogRecordContents {
   const builder = frameBuilderOf(world);

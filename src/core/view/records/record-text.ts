@@ -14,10 +14,13 @@ export interface RecordText {
   readonly values: readonly string[];
   /** The ballot, or what is wrong with the record. */
   readonly detail: string;
+  /** How far the record says that the log is chosen, such as `chosen ≤ 4`. */
+  readonly mark: string;
 }
 
 export interface RecordForm {
-  readonly lines: 1 | 2 | 3;
+  /** The fourth line is for the mark. */
+  readonly lines: 1 | 2 | 3 | 4;
   /** Set if the row has room for only a few records with full titles. */
   readonly isNarrow: boolean;
 }
@@ -31,9 +34,32 @@ const STATE_WORDS: Readonly<Partial<Record<RecordState, string>>> = {
   truncated: 'deleted',
 };
 
-export function wordRecord({ frame, hidesBallots = false }: BoardScene, record: LogRecord, form: RecordForm): RecordText {
-  const text = wordContents(record, termsOf(frame.config), form, hidesBallots);
-  return { ...text, detail: STATE_WORDS[record.state] ?? text.detail };
+/** `isLastMarked` if the record is the newest synced one that says how far the log is chosen. */
+export function wordRecord(
+  { frame, hidesBallots = false }: BoardScene,
+  record: LogRecord,
+  form: RecordForm,
+  isLastMarked = false,
+): RecordText {
+  const terms = termsOf(frame.config);
+  const text = wordContents(record, terms, form, hidesBallots);
+  return {
+    ...text,
+    detail: STATE_WORDS[record.state] ?? (record.voidCause === undefined ? text.detail : 'void'),
+    mark: showsMark(record, form, isLastMarked) ? wordMark(record, terms) : '',
+  };
+}
+
+/** Without a line of its own, a mark widens its record. Only the one that decides a recovery is then shown, if it adds something. */
+function showsMark(record: LogRecord, { lines, isNarrow }: RecordForm, isLastMarked: boolean): boolean {
+  if (lines === 4) return true;
+  if (!isLastMarked || (lines === 1 && isNarrow)) return false;
+  return lines === 3 || record.kind !== 'checkpoint' || record.checkpoint.index !== record.chosenUpTo;
+}
+
+function wordMark({ chosenUpTo }: LogRecord, { choose, onlySlot }: Terms): string {
+  if (chosenUpTo === undefined) return '';
+  return onlySlot === undefined ? `${choose.participle} ≤ ${chosenUpTo}` : `value ${choose.participle}`;
 }
 
 export function nameRecordKind({ kind }: LogRecord, terms: Terms): string {
@@ -41,7 +67,7 @@ export function nameRecordKind({ kind }: LogRecord, terms: Terms): string {
   return kind === 'checkpoint' || kind === 'ballot' ? terms[kind].singular : kind;
 }
 
-function wordContents(record: LogRecord, terms: Terms, { lines, isNarrow }: RecordForm, hidesBallots: boolean): RecordText {
+function wordContents(record: LogRecord, terms: Terms, { lines, isNarrow }: RecordForm, hidesBallots: boolean): Omit<RecordText, 'mark'> {
   const name = nameRecordKind(record, terms);
   const isShortest = lines === 1 && isNarrow;
   const titleWith = (slot: number): string =>
@@ -52,7 +78,7 @@ function wordContents(record: LogRecord, terms: Terms, { lines, isNarrow }: Reco
     case 'promise':
     case 'ballot': {
       const { ballot, votedFor = 0 } = record.promise;
-      const vote = votedFor === 0 ? '' : lines === 3 && !isNarrow ? `voted ${nodeName(votedFor)}` : `for ${nodeName(votedFor)}`;
+      const vote = votedFor === 0 ? '' : lines >= 3 && !isNarrow ? `voted ${nodeName(votedFor)}` : `for ${nodeName(votedFor)}`;
       return { title: isShortest && !hidesBallots ? '' : name, values: hidesBallots ? [] : [ballot.text], detail: vote };
     }
     case 'checkpoint': {
@@ -79,7 +105,7 @@ export const ballotOfRecord = (record: LogRecord): BallotViewModel | null =>
 
 /** Returns each node's records, without those that would answer an open question. */
 export const listShownDisks = (scene: BoardScene): readonly DiskRecords[] =>
-  (scene.frame.board?.records ?? []).map((disk) => withoutDecision(scene, withoutProposals(scene, disk)));
+  (scene.frame.board?.records ?? []).map((disk) => withoutMarks(scene, withoutDecision(scene, withoutProposals(scene, disk))));
 
 /** The unsynced entries of a new leader are its proposals. The counts must not give their number away either. */
 function withoutProposals(scene: BoardScene, disk: DiskRecords): DiskRecords {
@@ -90,6 +116,12 @@ function withoutProposals(scene: BoardScene, disk: DiskRecords): DiskRecords {
   const earlier = Math.min(disk.earlier, node.disk.synced);
   return { ...disk, records, earlier, later: Math.max(0, Math.min(disk.later, node.disk.synced - earlier - records.length)) };
 }
+
+/** A mark tells which slots are chosen, and which of them a recovery applies. */
+const withoutMarks = (scene: BoardScene, disk: DiskRecords): DiskRecords =>
+  hides(scene, 'chosen') || hides(scene, 'state')
+    ? { ...disk, records: disk.records.map(({ chosenUpTo: _hidden, ...record }) => record) }
+    : disk;
 
 /** With one value, a node's state is the value that it has learned. */
 const withoutDecision = (scene: BoardScene, disk: DiskRecords): DiskRecords =>

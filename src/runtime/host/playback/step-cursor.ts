@@ -98,10 +98,17 @@ export class StepCursor {
     return first?.index === 0 ? positionOf(first) : { event, index: 0 };
   }
 
-  /** Shows the event of an action from its first substep, so that Next leads through the others. Under load, the board stays zoomed out. */
+  /**
+   * Shows the event of an action from its first substep, so that Next leads through the others. Under load, the board stays zoomed out,
+   * except for a recovery in a paused run.
+   */
   enterShownEvent(isPlaying: boolean): void {
-    const { event, load } = this.timeline.shown;
+    const { event, load, record } = this.timeline.shown;
     this.entered = load.isHeavy ? null : { event, detail: isPlaying ? 'played' : 'stepped' };
+    const input = record?.happening.kind === 'input' ? record.happening.input : null;
+    if (!load.isHeavy || isPlaying || (input?.kind !== 'power-failure' && input?.kind !== 'restart')) return;
+    const first = this.firstPositionOf(event, 'stepped');
+    if (first.substep !== undefined) this.select(first);
   }
 
   /** Call after a seek, which shows a whole step. */

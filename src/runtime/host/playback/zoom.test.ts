@@ -43,6 +43,18 @@ describe('under load', () => {
     expect(boardOf(page).zoom).toBe('out');
   });
 
+  it('a power failure in a paused run is shown from the first step of its recovery', async () => {
+    const page = await openLoaded(`${steadyLoad('sync=8ms')}\nrun 1s`, 1);
+    await page.request('board', { view: 'records' });
+    await page.request('input', { input: { kind: 'power-failure', tears: true } });
+    expect(boardOf(page)).toMatchObject({ zoom: 'in', step: { kind: 'power-restored', substep: 1 } });
+    const { event } = page.frame.frame;
+    await pressNextUntil(page, ({ substep }) => substep === 3);
+    expect(boardOf(page)).toMatchObject({ zoom: 'in', step: { event } });
+    await pressNextUntil(page, ({ substep }) => substep === undefined);
+    expect(boardOf(page).step).toMatchObject({ kind: 'input', event });
+  });
+
   it('a write of the user zooms in and slows the clock, until the user zooms out', async () => {
     const page = await openLoaded(`${steadyLoad()}\nrun 2s`, 2);
     await page.request('run-script', { script: 'send' });
