@@ -22,9 +22,13 @@ const OVERWRITE = readScenario('raft-void-record').replace(/crash n1[^]*/, '');
 
 describe.each(['raft', 'multi-paxos'])('in %s', (protocol) => {
   it('the votes that are not void are those that a recovery restores, in every state', () => {
-    const run = openSteppedScenario(OVERWRITE.replace('protocol=raft', `protocol=${protocol}`).replace('applied 4', 'applied 2'));
+    // In Multi-Paxos, only a later proposal replaces one of n1's votes.
+    const inPaxos = OVERWRITE.replace('protocol=raft', '').replace('run until applied 4', 'command d=1 to n2\nrun until applied 3');
+    const run = openSteppedScenario(protocol === 'raft' ? OVERWRITE : inPaxos);
     const causes = new Set<string>();
-    for (const moment = run.source.momentAt(0); moment.event < run.start; moment.step(run.source.journal)) {
+    const moment = run.source.momentAt(0);
+    while (moment.event < run.start) {
+      moment.step(run.source.journal);
       const { world } = moment;
       const reader = nodeStateReaderOf(world);
       for (const { id, disk } of world.nodes) {
@@ -47,13 +51,21 @@ describe.each(['raft', 'multi-paxos'])('in %s', (protocol) => {
 
 it('a deleted entry stays void after the truncation of the record that deleted it', () => {
   const run = openSteppedScenario(OVERWRITE);
-  expect(formatWorldState('disks', finalWorldOf(run), [1])).toMatchInlineSnapshot();
+  expect(formatWorldState('disks', finalWorldOf(run), [1])).toMatchInlineSnapshot(`
+    [
+      "n1 #1 identity n1 (synced)",
+      "n1 #7 append 5 t1 b=3 (synced), void: the snapshot ends the log before it",
+      "n1 #11 snapshot 4 (356 bytes) t2 (synced), committed up to 4",
+    ]
+  `);
   expect(textsOf(finalSceneOf(run))).toEqual(expect.arrayContaining(['void', 'the snapshot ends the log before it', 'committed ≤ 4']));
   expect(describeRecords(finalSceneOf(run))[0]).toContain('b=3, term 1, void because the snapshot ends the log before it');
 });
 
 describe('how far the log is chosen', () => {
-  const run = openSteppedScenario('cluster 3 exact\ntimeout n1\nrun 60ms\ncommand x=1\nrun 99ms\ncommand x=2\nrun 99ms\ncommand x=3\nrun 99ms');
+  const run = openSteppedScenario(
+    'cluster 3 exact\ntimeout n1\nrun 60ms\ncommand x=1\nrun 99ms\ncommand x=2\nrun 99ms\ncommand x=3\nrun 99ms',
+  );
   const marksOf = (scene: BoardScene, height?: number): string[] => textsOf(scene, height).filter((text) => text.includes('≤'));
 
   it('is on every record, or only on the last one of a low row', () => {

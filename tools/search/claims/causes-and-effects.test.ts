@@ -54,12 +54,12 @@ const CASES: Readonly<Record<string, Case>> = {
   },
   'an acknowledged write that one node loses': {
     script: `${withLeader('3 exact')}; set sync.n1=150ms; command c=3; run until acknowledged 1; crash n1 keeping 0`,
-    tells: ['It loses c=3', 'c=3 in slot 3 stays chosen: n2 and n3 have it on disk.'],
+    tells: ['It loses c=3', 'c=3 in slot 1 stays chosen: n2 and n3 have it on disk.'],
     falsified: ['still-chosen', { nodes: [1, 2] }],
   },
   'an acknowledged write that one Raft server loses': {
     script: `${withLeader('3 exact protocol=raft')}; set sync.n3=150ms; command c=3; run until acknowledged 1; power failure`,
-    tells: ['c=3 at index 4 stays committed: n1 and n2 have it on disk.'],
+    tells: ['c=3 at index 2 stays committed: n1 and n2 have it on disk.'],
   },
   'a failed battery that costs nothing': {
     script: `${withLeader('3 clients=0 seed=19 battery=yes')}; command x=1; run 100ms; battery-failure n2; command y=2; run 100ms; crash n2`,

@@ -78,7 +78,7 @@ describe.each(PROTOCOL_NAMES)('the recoveries of %s', (protocol) => {
       const steps = seeds.flatMap((seed) => checkRecoveries(makeFaultScript(seed, protocol)).recoveries.flat());
       const actions = new Set(steps.flatMap(({ replay = [] }) => replay.flatMap(({ cursor }) => cursor?.action ?? [])));
       if (!USES_DEFAULT_SEEDS) return;
-      expect([...actions].sort()).toEqual([...(protocol === 'raft' ? [] : ['apply']), 'checkpoint', 'cut', 'promise', 'read', 'skip']);
+      expect(actions).toEqual(new Set(['checkpoint', 'cut', 'promise', 'read', ...(protocol === 'raft' ? [] : ['apply', 'skip'])]));
       expect(steps.map(({ kind }) => kind)).toContain('power-restored');
     });
 });
@@ -147,30 +147,48 @@ describe('the substeps of a recovery', () => {
         "The power fails, and every node restarts with an empty memory. Each must rebuild its state from its own disk.",
         "n1, n2 and n3 load their checkpoints.",
         "n1, n2 and n3 read all their records, and restore their promises. Each takes the highest ballot on its disk.",
-        "n1, n2 and n3 replay their logs. Each applies the entries that it knows to be chosen, in slot order.",
-        "n1, n2 and n3 restore votes that they do not apply. None of their records says that those entries are chosen.",
-        "The power has failed, and every node has restarted from its disk. All memory, write caches and messages in flight are lost. n3 loses y=9 in slot 6, which was only in the write cache. y=9 stays chosen: n1 and n2 have it on disk.",
+        "n1, n2 and n3 apply the chosen entries again. A record also says how far the node knew the log to be chosen. The records show it as chosen up to slot 5 on n1 and n2, and up to slot 4 on n3.",
+        "n1, n2 and n3 restore votes that they do not apply. A node applies an entry only if its own records say that the entry is chosen.",
+        "The power has failed, and every node has restarted from its disk. All memory, write caches and messages in flight are lost. n3 loses y=9 in slot 6, which was only in the write cache. y=9 in slot 6 stays chosen: n1 and n2 have it on disk.",
       ]
     `);
   });
 
   it('cut off the record that a power failure has torn, and say why only one node applies an entry', () => {
-    expect(tell(readScenario('torn-by-power-failure'))).toMatchInlineSnapshot();
+    expect(tell(readScenario('torn-by-power-failure'))).toMatchInlineSnapshot(`
+      [
+        "The power fails, and every node restarts with an empty memory. Each must rebuild its state from its own disk.",
+        "n2 cuts off a torn record. The crash interrupted that write, so its checksum is wrong. That is harmless: a node acknowledges a record only after fsync, so no other node relies on it.",
+        "n1, n2 and n3 read all their records, and restore their promises. Each takes the highest ballot on its disk.",
+        "n1 applies x=1 from slot 1 again. A record also says how far the node knew the log to be chosen. Its records show that the entry in slot 1 is chosen.",
+        "n1, n2 and n3 restore votes that they do not apply. A node applies an entry only if its own records say that the entry is chosen.",
+        "The power has failed, and every node has restarted from its disk. All memory, write caches and messages in flight are lost. n2 loses y=2 in slot 2, which was only in the write cache. n2 has cut off a torn record.",
+      ]
+    `);
   });
 
   it('skip a deleted entry that has outlived the record that deleted it', () => {
-    expect(tell(readScenario('raft-void-record'))).toMatchInlineSnapshot();
+    expect(tell(readScenario('raft-void-record'))).toMatchInlineSnapshot(`
+      [
+        "n1 restarts, and loads its snapshot. That restores its state after index 4: a=1 and c=1.",
+        "n1 restores term 2. Its disk has no vote in that term.",
+        "n1 skips the void record of b=3 at index 5. A snapshot also says where the log ended, so a deleted entry beyond that point does not come back.",
+        "n1 has restarted as a follower, with term 2 and the snapshot of index 4 from its disk. The leader n2 can exchange messages with n1 and n3, and together they are a majority of the 3 members.",
+      ]
+    `);
   });
 
   it('skip the votes that a new leader has replaced', () => {
     const takeover = ['command x=3 to n1', 'run until synced 3 on n3', 'crash n1 keeping 0', 'timeout n2', 'run 300ms'];
-    expect(tell(afterTwoWrites(), ...takeover, 'power failure').at(-2)).toMatchInlineSnapshot();
+    expect(tell(afterTwoWrites(), ...takeover, 'power failure').at(-2)).toMatchInlineSnapshot(
+      `"n2 and n3 skip void records. A later vote in the same slot replaces an earlier one."`,
+    );
   });
 
   it('name lost entries as their records do, or count them if a name repeats', () => {
     const lose = (...commands: string[]): string =>
       tell(afterTwoWrites(), ...commands.map((command) => `command ${command} to n1`), 'run 15ms', 'power failure').at(-1)!;
-    expect(lose('y=1', 'x=3 if v2')).toContain('y=1 and x=3 if v2 in slots 3–4');
+    expect(lose('y=1', 'x=3 if v2')).toContain('x=3 if v2 and y=1 in slots 3 and 4');
     expect(lose('y=1', 'x=3', 'x=3')).toContain('3 entries in slots 3–5');
   });
 

@@ -61,7 +61,14 @@ function listVoidCaptions({ frame, colors: c }: BoardScene, records: readonly Pl
   return records.flatMap((placed): Caption[] => {
     const { voidCause } = placed.record;
     if (voidCause === undefined || placed !== records.find(({ record }) => record.voidCause === voidCause)) return [];
-    return [{ wordings: [describeVoidCause(voidCause, termsOf(frame.config))], color: c.ink2, x: leftOf(placed), anchor: 'start' }];
+    return [
+      {
+        wordings: [describeVoidCause(voidCause, termsOf(frame.config)), voidCause === 'beyond-end' ? 'deleted' : voidCause],
+        color: c.ink2,
+        x: leftOf(placed),
+        anchor: 'start',
+      },
+    ];
   });
 }
 
@@ -78,6 +85,9 @@ function listCaptions(scene: BoardScene, layout: PlacedRecords, { node: id, reco
   });
   const synced = node.status === 'crashed' ? ['synced: survives the crash', 'synced: survives', 'synced'] : ['synced'];
   const hasSyncedRecord = records.some(({ record }) => record.state === 'synced');
+  const syncCaptions: Caption[] =
+    syncLineX !== null && hasSyncedRecord ? [{ wordings: synced, color: c.ink2, x: syncLineX, anchor: 'end' }] : [];
+  const voidCaptions = listVoidCaptions(scene, records);
   // The records themselves show what is lost, damaged or not written.
   const showsCondition =
     node.disk.lost === 0 && node.disk.unwritten === undefined && records.every(({ record }) => record.state !== 'damaged');
@@ -96,8 +106,8 @@ function listCaptions(scene: BoardScene, layout: PlacedRecords, { node: id, reco
         ]
       : []),
     ...states,
-    ...listVoidCaptions(scene, records),
-    ...(syncLineX !== null && hasSyncedRecord ? [{ wordings: synced, color: c.ink2, x: syncLineX, anchor: 'end' as const }] : []),
+    // After a crash, what survives matters more than why a record is void.
+    ...(node.status === 'crashed' ? [...syncCaptions, ...voidCaptions] : [...voidCaptions, ...syncCaptions]),
     ...(condition === null ? [] : [{ ...condition, x: layout.left, anchor: 'start' as const }]),
   ];
 }
