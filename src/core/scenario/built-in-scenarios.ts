@@ -21,7 +21,7 @@ const ORDER = [
     'calm',
   ],
   ['one-phase', 'late-proposer', 'livelock', 'two-proposers'],
-  ['leader-dies', 'by-hand', 'paused', 'short-timeout', 'lazy', 'basic'],
+  ['leader-dies', 'by-hand', 'paused', 'churn', 'short-timeout', 'lazy', 'basic-writes', 'basic'],
   [
     'lost-accept',
     'minority',
@@ -69,8 +69,10 @@ const UNLISTED_IDS: ReadonlySet<string> = new Set([
   'leader-dies',
   'minority',
   'minority-leader',
-  // An earlier example, which links and assignments can name.
+  // Earlier examples, which links and assignments can name.
   'checkpoint-recovery',
+  'short-timeout',
+  'basic',
 ]);
 
 const OTHER_FILES = loadTextFiles(import.meta.url, './built-in/*.txt', () =>

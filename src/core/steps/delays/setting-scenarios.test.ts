@@ -29,7 +29,6 @@ eachByTier(it, { quick: 1, slow: 'all' }, [
   ['idle-checkpoint', /not become idle within the maximum wait.*has been idle long enough/],
   ['own-checkpoints', /in the background.*each node truncates independently/],
   ['thrifty-leader', /only to n2 and n3.*did not include n4.*sends Accept for slot 3 to n2, n4 and n5/],
-  ['short-timeout', /(shorter than the heartbeat interval.*becomes the leader.*){2}/],
   ['follower-read', /n3 holds your.*n3 answers your.*n1 waits for n3.*has expired/],
 ] as const)('%s states its point', (id, point) => {
   expect(joinSteps(stepsAfterOpening(textOf(id)).slice(0, MAX_STEPS))).toMatch(point);
@@ -65,9 +64,9 @@ eachByTier(it, { slow: 'all' }, [
   expect(joinSteps(trySuggestion(id, from, lines))).toMatch(effect);
 });
 
-it('the suggestions of short-timeout reduce the elections', { tags: ['slow'] }, () => {
+it('the suggestions of churn reduce the elections', { tags: ['slow'] }, () => {
   const countElections = (lines: string): number =>
-    trySuggestion('short-timeout', 'end', `${lines}; run 2s`).filter(({ kind }) => kind === 'elected').length;
+    trySuggestion('churn', 'end', `${lines}; run 2s`).filter(({ kind }) => kind === 'elected').length;
   expect(countElections('set timeout=200ms')).toBeLessThanOrEqual(1);
   const withPreVote = countElections('set pre-vote=yes');
   expect(withPreVote).toBeGreaterThan(5);
