@@ -53,7 +53,8 @@ function addProposal(list: readonly Leadership[], node: NodeId, ballot: Ballot, 
 /** Whether the node still acts as the leader of this ballot, even if a higher ballot has replaced it. */
 export function isStillLeading({ node: id, ballot }: Leadership, world: AnyWorld): boolean {
   const { status, node } = world.nodes[id - 1]!;
-  return status !== 'crashed' && node.role === 'leader' && sameBallot(nodeStateReaderOf(world).ballot(node), ballot);
+  const isDown = status === 'crashed' || status === 'damaged';
+  return !isDown && node.role === 'leader' && sameBallot(nodeStateReaderOf(world).ballot(node), ballot);
 }
 
 /** Joins the leaders that have ended without a proposal, so that churn does not push the others out of the list. */

@@ -13,6 +13,7 @@ import {
   type VectorImage,
 } from '../view/drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth, wrapToWidth } from '../view/drawing/text-width.ts';
+import { drawFigureBrackets, type FigureBrackets } from './bracket-figure.ts';
 import { drawFigureNote, FIGURE_WIDTH, MIN_FIGURE_TEXT_SIZE, PRINT_COLORS, type FigurePart } from './figure-style.ts';
 
 export interface GridCell {
@@ -32,6 +33,8 @@ export interface GridRow {
   readonly cells: readonly (GridCell | null)[];
   /** Draws a line above the row. */
   readonly separated?: boolean;
+  /** Drawn below the row. */
+  readonly brackets?: FigureBrackets;
 }
 
 export interface LogGrid {
@@ -125,6 +128,7 @@ export function drawLogGridFigure(grid: LogGrid): FigurePart {
   const right = bands.flat().reduce((most, { x, width }) => Math.max(most, x + width), 0);
   const shapes: ImageShape[] = [];
   let y = 0;
+  let bracketsRight = 0;
   for (const columns of bands) {
     for (const [k, heading] of labelHeadings.entries())
       if (heading !== '') shapes.push(textShape(labelXs[k]!, y + 10, heading, SMALL_SIZE, ink3));
@@ -138,10 +142,19 @@ export function drawLogGridFigure(grid: LogGrid): FigurePart {
       }
       shapes.push(makeGroupShape(0, y, [...drawLabels(row, layout), ...drawCells(row, columns, layout)]));
       y += cellHeight + GAP;
+      if (row.brackets === undefined) continue;
+      const slotColumns = columns.map(({ offset, x, width }) => ({ slot: firstSlot + offset, x, width }));
+      const brackets = drawFigureBrackets(row.brackets, slotColumns, columns === bands.at(-1));
+      if (brackets.shapes.length > 0) shapes.push(makeGroupShape(0, y, brackets.shapes));
+      y += brackets.height;
+      bracketsRight = Math.max(bracketsRight, brackets.width);
     }
     y += GAP;
   }
-  const width = Math.min(FIGURE_WIDTH, Math.ceil(Math.max(right + 1, Math.min(200, estimateTextWidth(legend, SMALL_SIZE) + 3))));
+  const width = Math.min(
+    FIGURE_WIDTH,
+    Math.ceil(Math.max(right + 1, bracketsRight, Math.min(200, estimateTextWidth(legend, SMALL_SIZE) + 3))),
+  );
   const note = drawFigureNote(legend, y - 1, width);
   return { width, height: y + note.height, shapes: [...shapes, ...note.shapes], description: describeGrid(grid) };
 }
@@ -183,14 +196,15 @@ function drawCells({ cells }: GridRow, columns: readonly Column[], { size, cellH
 }
 
 function describeGrid({ labelHeadings, slotName, firstSlot, rows, legend }: LogGrid): string {
-  const sentences = rows.map(({ labels: [name = '', ...labels], note = '', cells }) => {
+  const sentences = rows.map(({ labels: [name = '', ...labels], note = '', cells, brackets }) => {
     const state = labels.map((label, k) => (label === '' ? '' : `${labelHeadings[k + 1]!.toLowerCase()} ${label}`));
     const entries = cells.flatMap((cell, k) => {
       if (cell === null) return [];
       const details = [cell.detail, cell.marked ? 'shaded' : '', cell.dashed === true ? 'dashed' : ''].filter(Boolean).join(', ');
       return [`${slotName} ${firstSlot + k}: ${cell.text}${details === '' ? '' : ` (${details})`}`];
     });
-    return `${name}: ${[note, ...state, ...(entries.length === 0 ? ['no entries'] : entries)].filter(Boolean).join('; ')}.`;
+    const contents = [note, ...state, ...(entries.length === 0 ? ['no entries'] : entries)].filter(Boolean);
+    return [`${name}: ${contents.join('; ')}.`, ...(brackets?.sentences ?? [])].join(' ');
   });
   return [legend, ...sentences].join(' ');
 }

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { eachByTier } from '../../base/tier-testing.ts';
 import { makeRunCursor } from '../../runtime/traces/run-walker.ts';
 import { BOARD_VIEWS, type BoardView } from '../history/run-annotations.ts';
-import { DEFAULT_SCENARIO } from '../scenario/built-in-scenarios.ts';
+import { DEFAULT_SCENARIO, findBuiltInScenario } from '../scenario/built-in-scenarios.ts';
 import type { ClaimKind } from '../claims/claim.ts';
 import type { Frame } from '../view/frame.ts';
 import { findPrintFaults, textsOf } from './figure-testing.ts';
@@ -75,4 +75,13 @@ describe('the question version', () => {
     expect(draw(frame, 'space-time', 'none')).toMatch(/Prepare/);
     expect(draw(frame, 'space-time', 'none')).not.toMatch(/Accept 2\.|chosen|no-op/);
   });
+});
+
+it('has the brackets below the global view, except in the question version', () => {
+  const frame = frameOf(findBuiltInScenario('churn')!.text, 'log');
+  const [complete, question] = (['all', 'none'] as const).map((answers) => drawRunFigure(frame, { view: 'log', answers }));
+  expect(textsOf(complete!)).toEqual(expect.arrayContaining(['Phase 1', 'Prepare 1.n1']));
+  expect(complete!.description).toContain('Phase 1 of n1, ballot 1.n1: slots 1–3.');
+  expect(findPrintFaults(complete!)).toEqual([]);
+  expect([...textsOf(question!), question!.description].join(' ')).not.toMatch(/Phase 1|Prepare/);
 });

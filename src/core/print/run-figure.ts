@@ -26,6 +26,7 @@ import {
   type FigurePart,
   type SlotRange,
 } from './figure-style.ts';
+import { listFigureBrackets } from './bracket-figure.ts';
 import { drawLogGridFigure, type GridCell, type GridRow } from './grid-figure.ts';
 import { drawRecordsFigure } from './records-figure.ts';
 import { drawSpaceTimePages } from './space-time-figure.ts';
@@ -242,7 +243,8 @@ function drawLogFigure(scene: BoardScene, { answers, slots: range }: RunFigureOp
   const rows = frame.nodes.map(toRow);
   if (!hides(scene, 'chosen')) {
     const cells = slots.map((slot) => toCell(log.truth[slot - log.first]));
-    rows.push({ labels: [capitalize(t.choose.participle)], note: 'global view', cells, separated: true });
+    const brackets = listFigureBrackets(scene, { first, last: slots.at(-1)! });
+    rows.push({ labels: [capitalize(t.choose.participle)], note: 'global view', cells, separated: true, brackets });
   }
   if (takeover !== undefined && takeover.proposals.length > 0) {
     const proposed = slots.map((slot) => toCell(takeover.proposals.find((proposal) => proposal.slot === slot)?.cell));

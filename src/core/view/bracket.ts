@@ -39,8 +39,14 @@ export function wordBracket(bracket: BracketViewModel, { config, log }: Frame, h
   }
 }
 
-/** Returns a sentence for screen readers, such as `Phase 1 of n1, ballot 1.n1: slots 1–3.` */
-export function describeBracket(bracket: BracketViewModel, { config }: Frame): string {
+/** Returns a sentence for each bracket that reaches into the slots from `first` to `last`, or that is open right after them. */
+export const describeBrackets = (frame: Frame, first: Slot, last: Slot): string[] =>
+  (frame.brackets ?? [])
+    .filter((bracket) => bracket.first <= last + (bracket.kind === 'open' ? 1 : 0) && lastSlotOfBracket(bracket) >= first)
+    .map((bracket) => describeBracket(bracket, frame));
+
+/** Returns a sentence such as `Phase 1 of n1, ballot 1.n1: slots 1–3.` */
+function describeBracket(bracket: BracketViewModel, { config }: Frame): string {
   const t = termsOf(config);
   const subject = `${t.phase1} of ${nodeName(bracket.leader)}, ${t.nameBallot(bracket.ballot.text)}`;
   switch (bracket.kind) {

@@ -1,6 +1,6 @@
 // The brackets below the global view: one for each completed Phase 1, or for each term of Raft that has a leader.
 import { isStillLeading, joinUnused, type Leadership } from '../metrics/leaderships.ts';
-import { modeOf } from '../sim/protocol/protocol-catalog.ts';
+import { protocolUsesSetting } from '../sim/protocol/protocol-catalog.ts';
 import { findCurrentLeader } from '../sim/protocol/reader.ts';
 import type { AnyWorld } from '../sim/types.ts';
 import type { BracketViewModel } from './bracket.ts';
@@ -10,7 +10,7 @@ import { toBallotViewModel } from './labels.ts';
 export function projectBrackets(world: AnyWorld, leaderships: readonly Leadership[]): BracketViewModel[] {
   const list = joinUnused(leaderships, world);
   // A leader of Basic Paxos steps down after its command, so its Phase 1 serves no later slot.
-  const isBasic = world.config.election === 'basic' && !modeOf(world.config).unusedSettings.includes('election');
+  const isBasic = world.config.election === 'basic' && protocolUsesSetting(world.config, 'election');
   const leader = isBasic ? null : findCurrentLeader(world);
   const open = list.findLast((each) => each.node === leader?.id && isStillLeading(each, world));
   const toBracket = (each: Leadership): BracketViewModel => {

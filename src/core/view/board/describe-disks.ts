@@ -1,7 +1,7 @@
 // Describes the board's log in sentences, for screen readers and as the alt text of images.
 import { capitalize, formatDuration, nameRange, nodeName, sameJson, type NodeId, type Slot, type Terms } from '../../../base/index.ts';
 import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
-import { describeBracket, lastSlotOfBracket } from '../bracket.ts';
+import { describeBrackets } from '../bracket.ts';
 import type { DiskCell, DiskContents, StoredPromise } from '../disk-contents.ts';
 import type { CheckpointContents, Frame, LogCellViewModel, NodeViewModel } from '../frame.ts';
 import { formatCheckpointValues, isKnownChosen, nameCellContent } from '../labels.ts';
@@ -132,9 +132,7 @@ export function describeBoardLog(
       ? []
       : joinNoOps(takeover.proposals).map((proposal) => describeCells(`${nodeName(takeover.leader)} proposes`, [proposal], t))),
     ...(hides(scene, 'chosen') ? [] : describeRow('Global view', (slot) => chosenCellAt(scene, log, slot))),
-    ...(scene.frame.brackets ?? [])
-      .filter((bracket) => bracket.first <= log.first + log.count && lastSlotOfBracket(bracket) >= log.first)
-      .map((bracket) => describeBracket(bracket, scene.frame)),
+    ...describeBrackets(scene.frame, log.first, log.first + log.count - 1),
     ...findSlotMarks(scene, slots, log).map(({ text }) => text),
   ];
 }

@@ -11,7 +11,7 @@ import { cellBoxOf } from './draw-log-rows.ts';
 import type { LogLayout } from './log-layout.ts';
 import { toColumnNumber } from './no-op-range.ts';
 
-export interface BracketStyle {
+interface BracketStyle {
   readonly width: number;
   readonly height: number;
   readonly textSize: number;

@@ -2,9 +2,11 @@
 import { capitalize } from '../../../base/index.ts';
 import { protocolHelpOf, protocolInfoOf, termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import type { DiskCell } from '../disk-contents.ts';
+import { ballotColor } from '../drawing/colors.ts';
 import { makeGroupShape, type ImageShape } from '../drawing/shapes.ts';
 import { EMPTY_CELL, LOG_GAP_CELL, toBallotViewModel } from '../labels.ts';
 import type { BoardArea, BoardScene } from './board-scene.ts';
+import { drawBracket } from './draw-brackets.ts';
 import { drawCell, drawCheckpointBand, drawCheckpointBlock, drawGlobalCell, drawPromise } from './draw-cell.ts';
 import { drawProgress } from './draw-disk-status.ts';
 import { drawColumnMark } from './draw-log.ts';
@@ -22,6 +24,7 @@ export function listLogLegendEntries({ frame, colors }: BoardScene, { width, hei
   const half = { ...box, w: width / 2 - 1 };
   const vote: DiskCell = { ...EMPTY_CELL, state: 'voted', ballot: ballot!, text: 'x=4' };
   const checkpoint = { index: 2, values: ['x=4', 'y=2'], keyCount: 2, isUnsynced: false };
+  const bracket = { width, height, textSize: height * 0.6, color: ballotColor(colors, ballot!), wordings: [], start: 'hook' } as const;
   const promise = hasTerms
     ? 'The server’s term, and its vote in that term'
     : `The highest ${terms.ballot.singular} that the node has promised`;
@@ -57,6 +60,14 @@ export function listLogLegendEntries({ frame, colors }: BoardScene, { width, hei
         makeGroupShape(width - half.w, 0, drawGlobalCell(half, { ...vote, state: 'chosen' }, { isFaded: true })),
       ],
       hasTerms ? 'Faded: not part of the step' : 'Faded: not part of the step, or not reported to the new leader',
+    ],
+    [
+      drawBracket({ ...bracket, end: 'arrow', isDashed: false }),
+      `The ${terms.slot.plural} that one leader fills after one ${terms.election.singular}. The arrow marks the current leader.`,
+    ],
+    [
+      drawBracket({ ...bracket, end: 'hook', isDashed: true }),
+      `Unused: the ${terms.election.singular} succeeded, but its leader added no entry`,
     ],
     [[makeGroupShape(width / 2, 0, drawColumnMark(box, 'members'))], 'A membership change takes effect here'],
     [drawColumnMark(box, 'conflict'), `A violation, or different values that nodes take as ${chosen}`],

@@ -5,12 +5,9 @@ import type { BoardScene } from './board-scene.ts';
 import type { Step } from './step.ts';
 import { CONCLUSIONS, type Conclusion } from '../../history/question-conclusions.ts';
 
-/** The brackets belong to the global view, tell which leader is current, and start at a new leader's first proposal. */
-const SHOWN_BY_BRACKETS: readonly Conclusion[] = ['chosen', 'quorums', 'decisions'];
-
 /**
- * Removes the given conclusions, and with any of them the named limit of the load. Roles, logs and disks always stay,
- * because questions start from them.
+ * Removes the given conclusions, and with any of them the named limit of the load and the brackets, which tell who leads, what it has
+ * proposed, and whether its next write needs a Prepare. Roles, logs and disks always stay, because questions start from them.
  */
 export function withoutAnswers(scene: BoardScene, hidden: readonly Conclusion[] = CONCLUSIONS): BoardScene {
   const { frame } = scene;
@@ -23,7 +20,7 @@ export function withoutAnswers(scene: BoardScene, hidden: readonly Conclusion[] 
     frame: {
       ...frame,
       leader: hidesQuorums ? null : frame.leader,
-      ...(hidden.some((conclusion) => SHOWN_BY_BRACKETS.includes(conclusion)) && { brackets: undefined }),
+      ...(hidden.length > 0 && { brackets: undefined }),
       nodes: frame.nodes.map((node) => nodeWithoutAnswers(node, hidden)),
       ...(hidesQuorums && sides && { sides: sides.map((side) => ({ ...side, quorums: null })) }),
       ...(board?.load && hidden.length > 0 && { board: { ...board, load: { ...board.load, diagnosis: NO_DIAGNOSIS } } }),

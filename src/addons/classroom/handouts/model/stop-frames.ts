@@ -43,7 +43,10 @@ export class StopFrameBuilder {
     const slots = highlightedSlots(stop);
     const firstSlot = slots.length === 0 ? null : Math.max(1, Math.min(...slots) - FIGURE_SLOTS);
     const log = { firstSlot, slots: FRAME_SLOTS };
-    const frame = buildViewFrame(world, log, checks, '', { violation });
+    // The brackets need a replay, and a question that hides anything hides them too.
+    const hasBrackets = stop.question !== null && hiddenAtLessonStop(stop).length === 0;
+    const leaderships = hasBrackets ? this.source.momentAt(this.runner.events).leaderships : [];
+    const frame = buildViewFrame(world, log, checks, '', { violation, leaderships });
     if (stop.question === null || stop.worksheet?.mode === 'no figure') return frame;
     const view = highlightedView(stop);
     if (isLectureStep(stop)) return { ...frame, board: this.buildBoard({ view: view ?? 'both', position: stop.boardStep }, true) };
