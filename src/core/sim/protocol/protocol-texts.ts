@@ -57,8 +57,6 @@ export interface ProtocolHelp {
   readonly earlyReplies: string;
   /** Sentence fragment that explains the cost of frequent leader elections. */
   readonly churnCost: string;
-  /** For each protocol rule that can be disabled, the real systems that had the resulting bug. */
-  readonly realWorldBugs: Readonly<Partial<Record<string, string>>>;
 }
 
 /** Protocol-independent message roles. For example, Prepare and RequestVote are both an `electionRequest`. */

@@ -84,5 +84,4 @@ export const RAFT_HELP: ProtocolHelp = {
   lostDisk: 'may have cast votes or stored entries that its disk no longer holds',
   earlyReplies: 'votes and acknowledgments are sent before the data is on disk',
   churnCost: 'elections cost as much as commands, or more',
-  realWorldBugs: {},
 };

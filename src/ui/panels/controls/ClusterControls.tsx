@@ -38,6 +38,7 @@ import { Dialog } from '../../kit/Dialog.tsx';
 import { ErrorMessage } from '../../kit/Status.tsx';
 import { isBrokenOnPurpose } from '../../../core/sim/config/unsafe-config.ts';
 import { useMode } from '../../state/engine/run-mode.ts';
+import { realWorldBugsOf } from '../../../protocols/real-world-bugs.ts';
 
 /** Switches that disable safety rules, to show their purpose. They apply only to a new simulation, which is labeled as broken. */
 function RuleSwitches() {
@@ -51,7 +52,7 @@ function RuleSwitches() {
   const { protocol, switches: selected } = drafted;
   const added = selected.find((name) => !running.includes(name));
   const { family } = termsOf({ protocol });
-  const { realWorldBugs } = protocolHelpOf(drafted);
+  const realWorldBugs = realWorldBugsOf(drafted);
   return (
     <Section title="Break a rule" note={REQUIRES_NEW_RUN_HINT}>
       <p className="controls-warning">

@@ -3,7 +3,7 @@ import { Hammer, Search, Square } from 'lucide-react';
 import { useState, type SyntheticEvent } from 'react';
 import { capitalize, formatInteger } from '../../../../base/index.ts';
 import { describeRuleSwitch, ruleSwitchesOf } from '../../../../core/sim/index.ts';
-import { protocolHelpOf, modeOf, oneValueMode, termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
+import { modeOf, oneValueMode, termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import { Button } from '../../../../ui/kit/Button.tsx';
 import { Segmented, Select } from '../../../../ui/kit/ChoiceControls.tsx';
 import { TextField, validateIntegerInput } from '../../../../ui/kit/Field.tsx';
@@ -36,6 +36,7 @@ import { ViolationCard, NoViolationCard } from './ViolationCard.tsx';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import './search.css';
 import { PROTOCOL_NAMES, type AnyRuleSwitch } from '../../../../core/sim/protocol/protocol-registry.ts';
+import { realWorldBugsOf } from '../../../../protocols/real-world-bugs.ts';
 
 export function SearchDrawer() {
   const search = useRandomSearch();
@@ -230,7 +231,7 @@ function RuleSwitchDescription({ request: { switchName, ...mode } }: { readonly 
         With every rule on, no violation is expected. Any violation is a bug in Synod, and the saved scenario reproduces it.
       </p>
     );
-  const realWorldBug = protocolHelpOf(mode).realWorldBugs[switchName];
+  const realWorldBug = realWorldBugsOf(mode)[switchName];
   return (
     <div className="kit-stack-tight search-rule">
       <p>
