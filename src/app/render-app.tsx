@@ -1,5 +1,5 @@
-// Renders the app and installs the theme, shortcuts and console API. Shared by all entry points, which supply the fonts and the engine.
-import '../ui/tokens.css';
+// Renders the app and installs the theme, shortcuts and console API. Shared by all entry points, which supply the design tokens,
+// the fonts and the engine.
 import '../ui/base.css';
 import '../ui/kit/layout.css';
 import { StrictMode, type ReactNode } from 'react';

@@ -1,5 +1,6 @@
 // Starts the standalone page, which embeds the engine and a trace or a lecture, and stores no run. The worker replays and verifies the trace,
 // then seeks to the requested event.
+import '../ui/tokens.css';
 import './standalone-fonts.css';
 import { createRoot } from 'react-dom/client';
 import { truncateText, parseFragment } from '../base/index.ts';
