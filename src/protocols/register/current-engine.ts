@@ -1,5 +1,5 @@
 // Registers what any run without rule code needs. It adds the rest of the Multi-Paxos presentation, Raft, the table solvers for
-// scenarios with `holds` lines, and the parser of assignments.
+// scenarios with `holds` lines, the parser of assignments, and the diagnosis of the clients' load.
 import './default-protocol.ts';
 import { PROTOCOL_SIMULATIONS } from '../../core/sim/protocol/protocol.ts';
 import { PROTOCOL_STEPS } from '../../core/steps/step-context.ts';
@@ -15,6 +15,10 @@ import { ONE_VALUE_STEPS } from '../../core/steps/consensus/one-value-steps.ts';
 import { PAXOS_ONE_VALUE_STEPS } from '../paxos/steps/actions/index.ts';
 import { parseAssignment } from '../../core/scenario/assignment.ts';
 import { ASSIGNMENT_PARSER } from '../../core/scenario/find-assignment.ts';
+import { LOAD_WORDINGS } from '../../core/claims/load-claims.ts';
+import { wordReport, wordUnchangedLoad } from '../../core/claims/load-wordings.ts';
+import { judgeLoad } from '../../core/metrics/load/judge-load.ts';
+import { LOAD_JUDGE } from '../../core/metrics/load/load-judgment.ts';
 
 registerPresentation('multi-paxos', PAXOS_PRESENTATION);
 ONE_VALUE_STEPS.register('multi-paxos', PAXOS_ONE_VALUE_STEPS);
@@ -27,3 +31,5 @@ TABLE_SOLVERS.register('multi-paxos', PAXOS_TABLE_SOLVER);
 TABLE_SOLVERS.register('raft', RAFT_TABLE_SOLVER);
 
 ASSIGNMENT_PARSER.register(parseAssignment);
+LOAD_JUDGE.register(judgeLoad);
+LOAD_WORDINGS.register({ wordReport, wordUnchangedLoad });

@@ -70,6 +70,21 @@ it.each([
   expect(await listLoadedProtocols()).toEqual(goals === undefined ? ['multi-paxos'] : PROTOCOL_NAMES);
 });
 
+it.each([
+  ['its configuration', 'cluster 3 clients=8\nrun 2s'],
+  ['an input', 'cluster 3 clients=0\nrun until leader\nset clients=8\nrun 2s'],
+])('resumes a run that has clients from %s, with the same report of its load', async (_, scenario) => {
+  const readCaption = async (page: HostTestPage) => {
+    await page.request('board', { view: 'both' });
+    return page.frame.frame.board?.recentStep;
+  };
+  const page = await openPage(undefined, { fallback: { title: '', scenario } });
+  const caption = await readCaption(page);
+  page.kill();
+  expect(caption?.kind).toBe('load');
+  expect(await readCaption(await openPage(page.device))).toEqual(caption);
+});
+
 it('executes no old run before the earlier engines are loaded', async () => {
   await startWorker();
   const scenarios = await import('../../core/scenario/open-scenario.ts');

@@ -6,6 +6,7 @@ import { canElect, explainOutage, hasLostLeader, isStalled, outlastsElection } f
 import { findMedianLatency } from './latencies.ts';
 import { hasElection, LOAD_BIN_MICROS, sumForNode, sumOverBins, type LoadBin } from './load-bin.ts';
 import { listLoadFaults } from './load-faults.ts';
+import type { LoadJudgment } from './load-judgment.ts';
 import type { LoadReport, LoadState } from './load-report.ts';
 import { completesOffered, findSteadyState, isOverload, MIN_QUEUE, MIN_TREND_BINS, TREND_BINS } from './steady-state.ts';
 import { isSaturated, measureUsage, type Usage } from './utilization.ts';
@@ -19,38 +20,6 @@ const MIN_ELECTION_BINS = 3;
 /** The wait for a run's first leader is no outage, unless it lasts longer than this. */
 const STARTUP_BINS = 3;
 const MIN_BACKLOG = 32;
-
-export interface LoadJudgment {
-  readonly report: LoadReport | null;
-  /** Set from an input until the next report. */
-  readonly isOutdated: boolean;
-  /** Whether the last bin has established a state. */
-  readonly isConfirmed: boolean;
-  /** The first bin that began after the last input. */
-  readonly inputBin: number;
-  /** The first bin after the last input, outage or shrinking queue. Earlier bins are no evidence of a steady state. */
-  readonly steadyBin: number;
-  /** Whether retries have been reported in the current overload. If they then come and go, the report is only updated. */
-  readonly hasRetried: boolean;
-}
-
-export const INITIAL_LOAD_JUDGMENT: LoadJudgment = {
-  report: null,
-  isOutdated: true,
-  isConfirmed: false,
-  inputBin: 0,
-  steadyBin: 0,
-  hasRetried: false,
-};
-
-/** Call after an input in the bin `binNumber`. */
-export const restartJudgment = (judgment: LoadJudgment, binNumber: number): LoadJudgment => ({
-  ...judgment,
-  isOutdated: true,
-  inputBin: binNumber + 1,
-  steadyBin: binNumber + 1,
-  hasRetried: false,
-});
 
 export interface LoadEvidence {
   readonly bins: readonly LoadBin[];

@@ -8,7 +8,7 @@ import { isHeavyLoad } from './heavy-load.ts';
 import { LOAD_BIN_MICROS, type LoadBin } from './load-bin.ts';
 import { listLoadFaults } from './load-faults.ts';
 import type { LoadChange, LoadSetup } from './load-report.ts';
-import { judgeLoad, INITIAL_LOAD_JUDGMENT, restartJudgment, type LoadJudgment } from './judge-load.ts';
+import { INITIAL_LOAD_JUDGMENT, LOAD_JUDGE, restartJudgment, type LoadJudgment } from './load-judgment.ts';
 import { OpenBin, SAMPLES_PER_BIN } from './open-bin.ts';
 import { isSettingInput } from '../../sim/input-kinds.ts';
 
@@ -132,6 +132,7 @@ export class LoadSummary {
     this.binNumber++;
     this.sampleNumber = 0;
     if (!this.hasWorkload(world)) return;
+    const judgeLoad = LOAD_JUDGE.get();
     const { judgment, news } = judgeLoad(this.judgment, { bins: this.bins, endBin: this.binNumber, world });
     this.judgment = judgment;
     const wasHeavy = this.isHeavy;
