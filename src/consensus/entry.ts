@@ -25,6 +25,8 @@ export interface CommandId {
   readonly sequence: number;
 }
 
+export const isSameCommand = (a: CommandId, b: CommandId): boolean => a.session === b.session && a.sequence === b.sequence;
+
 export interface Command extends CommandId {
   readonly operation: Operation;
 }

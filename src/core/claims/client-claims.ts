@@ -12,6 +12,7 @@ import {
   type Slot,
 } from '../../base/index.ts';
 import { type CommonNodeDecision, type Operation, type OperationResult, type ReadMode } from '../../consensus/index.ts';
+import type { TimeSegment } from '../metrics/command-times/time-segments.ts';
 import { formatClientAndVerb, READ_MODE_LABELS } from '../narration/narration-helpers.ts';
 import { draw, inSlots, wordMissingReplies, type ClientCommand, type MessageRef, type MissingReply, type Wording } from './parts.ts';
 import { nameKey, nameOperation } from './entry-names.ts';
@@ -67,8 +68,19 @@ export interface ClientClaims {
   'duplicate-skipped': ClientCommand & { node: NodeId; slot: Slot };
   /** The client sent this write only to the leader. It is chosen in `slot`, and the client hears of its success, `micros` later. */
   'routine-write': ClientCommand & { leader: NodeId; slot: Slot; micros: Micros };
-  /** The client receives the result, `micros` after its first request and after this many timeouts. */
-  answered: ClientCommand & { result: OperationResult; micros: Micros; timeouts: number; message: MessageRef };
+  /**
+   * The client receives the result, `micros` after its first request and after this many timeouts. The `segments` add up to `micros`. Each
+   * one that is not `waiting` is a message or an fsync among the reply's causes, or the way of the command's request to the replying node.
+   * `isStale`: the result of this read misses a write that was acknowledged before the read was sent. The board draws both.
+   */
+  answered: ClientCommand & {
+    result: OperationResult;
+    micros: Micros;
+    timeouts: number;
+    message: MessageRef;
+    segments?: readonly TimeSegment[];
+    isStale?: true;
+  };
   /** This write to the key of a read is chosen in `slot`, which the node has not applied. */
   'unapplied-write': { node: NodeId; slot: Slot; operation: Operation };
   /** The node has applied every slot that is chosen, and has the state that the chosen entries produce. */

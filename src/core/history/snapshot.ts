@@ -9,6 +9,9 @@ import { ReadChecker } from '../checks/read-checker.ts';
 import { CONFIG_FIELD_NAMES, World } from '../sim/index.ts';
 import { EventRecorder } from '../sim/event-recorder.ts';
 import { Network } from '../sim/cluster/network.ts';
+import { CausalTrails } from '../metrics/command-times/causal-trails.ts';
+import { CommandTimes } from '../metrics/command-times/command-times.ts';
+import { StaleReads } from '../metrics/command-times/stale-reads.ts';
 import { LoadSummary } from '../metrics/load/load-summary.ts';
 import { OpenBin } from '../metrics/load/open-bin.ts';
 import { Moment } from './moment.ts';
@@ -23,7 +26,9 @@ export const SNAPSHOT_FORMAT_ID = `${SNAPSHOT_VERSION}.${CONFIG_FIELD_NAMES.leng
 // is needed because `Moment` has a private constructor.
 const CORE_CLASSES: SerializableClasses = {
   Agenda: EventQueue,
+  CausalTrails,
   Chunked: ChunkedArray,
+  CommandTimes,
   EventRecorder,
   Heap,
   LoadSummary,
@@ -32,6 +37,7 @@ const CORE_CLASSES: SerializableClasses = {
   Network,
   OpenBin,
   Reads: ReadChecker,
+  StaleReads,
   World,
 };
 

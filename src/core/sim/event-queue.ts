@@ -53,6 +53,11 @@ export class EventQueue<P extends AnyProtocol> {
     return this.queue.all().find((s) => s.sequence === sequence)?.at ?? null;
   }
 
+  /** Returns the events that have caused the scheduled events and the held messages. */
+  causes(): EventNumber[] {
+    return [...this.queue.all().map(({ cause }) => cause), ...this.held().map(({ sentBy }) => sentBy)];
+  }
+
   /** Holds an in-flight message outside the event queue, for manual delivery, until `takeFlight` removes it. */
   hold(flight: Flight<P>): void {
     this.waiting.set(flight.id, flight);

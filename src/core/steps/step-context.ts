@@ -9,7 +9,6 @@ import {
   type QuorumPhase,
   type Ballot,
   type Command,
-  type CommandId,
 } from '../../consensus/index.ts';
 import type { Claim, ClaimFields, ClaimKind, CoreClaim } from '../claims/claim.ts';
 import type { QueueReason } from '../claims/client-claims.ts';
@@ -164,7 +163,7 @@ export function listMatchingNotesIfFirst<Note, Match extends Note>(
   return notes.find(matches) === note ? notes.filter(matches) : [];
 }
 
-export const isSameCommand = (a: CommandId, b: CommandId): boolean => a.session === b.session && a.sequence === b.sequence;
+export { isSameCommand } from '../../consensus/index.ts';
 
 export const commandsOf = (entries: readonly Pick<SlotEntry, 'entry'>[]): Command[] =>
   entries.flatMap(({ entry }) => (entry.type === 'commands' ? entry.commands : []));

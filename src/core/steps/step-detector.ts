@@ -214,7 +214,7 @@ export class StepDetector implements Detector {
     if (record.sent.length > 0) steps.push(protocol.findElectionRequest(c));
     if (record.held > 0) steps.push(explainCheckpointDelay(c));
     if (c.memory.isPastViolation) steps.push(explainSkippedEntry(c));
-    steps.push(...findClientSteps(c, this.moment.violation), ...findSettingSteps(c));
+    steps.push(...findClientSteps(c, this.moment), ...findSettingSteps(c));
     const first = steps.findIndex((claims) => claims.length > 0);
     if (first >= 0) steps[first] = [...steps[first]!, ...claimQueued(c)];
     const watched = explainWatchedMessage(c, first >= 0);

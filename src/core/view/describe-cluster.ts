@@ -14,7 +14,9 @@ import {
   type Terms,
 } from '../../base/index.ts';
 import { termsOf } from '../sim/protocol/protocol-catalog.ts';
+import { TIME_KINDS, totalMicrosOf, type TimeKind } from '../metrics/command-times/time-segments.ts';
 import type {
+  AnswerViewModel,
   ClientViewModel,
   DiskRecordViewModel,
   MessageViewModel,
@@ -72,10 +74,22 @@ export function describeClusterDiagram(frame: Frame): string[] {
     ...describeCuts(frame),
     flightsSentence(frame),
     ...frame.clients.map((c) => describeClientFrame(c, frame.at)),
-    ...frame.answers
-      .filter((a) => a.client === USER_CLIENT_ID)
-      .map((a) => `Your command ${a.operation}: ${a.outcome}, after ${formatDuration(a.micros)}.`),
+    ...frame.answers.filter((a) => a.client === USER_CLIENT_ID || a.isStale).map(describeAnswer),
   ];
+}
+
+const TIME_PLACES: Readonly<Record<TimeKind, string>> = { network: 'on the network', fsync: 'in fsync', waiting: 'waiting' };
+
+/** Says what a command's bar shows. */
+function describeAnswer({ client, operation, outcome, micros, retries, segments, isStale }: AnswerViewModel): string {
+  const owner = client === USER_CLIENT_ID ? 'Your' : `${formatAddress(client)}’s`;
+  const duration = formatDuration(micros) + (retries === 0 ? '' : ` and ${pluralize(retries, 'retry', 'retries')}`);
+  const parts = TIME_KINDS.flatMap((kind) => {
+    const total = totalMicrosOf(segments ?? [], kind);
+    return total === 0 ? [] : `${formatDuration(total)} ${TIME_PLACES[kind]}`;
+  });
+  const breakdown = parts.length === 0 ? '' : ` It spent ${formatWordList(parts)}.`;
+  return `${owner} command ${operation}: ${outcome}${isStale ? ', which is stale' : ''}, after ${duration}.${breakdown}`;
 }
 
 /** Returns a short description that rarely changes, used as the accessible name of a focused node during playback. */
@@ -202,14 +216,6 @@ function flightsSentence(frame: Frame): string {
 /** Describes a message, such as `Accept 2.n3, slot 14: no-op, from n3 to n2`. */
 export const describeInFlightMessage = (f: MessageViewModel): string =>
   `${nameMessage(f)} from ${formatAddress(f.from)} to ${formatAddress(f.to)}${f.duplicate ? ', a duplicate' : ''}${f.waits === undefined ? '' : ', waiting for you to deliver it'}`;
-
-/** Formats a client's status, such as `waiting 31 ms`, `no reply · try 2` or `answered`. */
-export function formatClientStatus(c: ClientViewModel, t: Micros): string {
-  const waited = Math.floor((t - c.since) / 1000) * 1000;
-  if (c.state === 'waiting') return `waiting ${waited < 1000 ? '0 ms' : formatDuration(waited)}`;
-  if (c.state === 'unknown') return `no reply · try ${c.attempt}`;
-  return c.last === '' ? 'no requests yet' : 'answered';
-}
 
 /** Describes a client. Pass null for `t` to omit the constantly changing wait time. */
 export function describeClientFrame(c: ClientViewModel, t: Micros | null): string {

@@ -1,5 +1,6 @@
 // `Frame` is the small, plain view data of the simulation after one event. The worker builds it; renderers and panels read it. It is valid
 // from `at` until `nextAt`, and rendering in that interval depends only on it and the virtual time.
+import type { TimeSegment } from '../metrics/command-times/time-segments.ts';
 import type { Address, ClientId, EventNumber, Micros, NodeId, SessionId, Slot } from '../../base/index.ts';
 import type { ReadMode } from '../../consensus/index.ts';
 import type { WorldConfig, Violation, FollowerIndexes } from '../sim/types.ts';
@@ -225,6 +226,12 @@ export interface AnswerViewModel {
   readonly kind: 'done' | 'failed' | 'read';
   /** The result as text, such as `done` or `got 4`. */
   readonly outcome: string;
+  /** How often the client has timed out and sent the command again. */
+  readonly retries: number;
+  /** Where the time went, in order. Null if that is unknown. */
+  readonly segments: readonly TimeSegment[] | null;
+  /** Whether it is established that this read has missed an acknowledged write. */
+  readonly isStale: boolean;
 }
 
 /** One side of a partition. */
@@ -330,6 +337,8 @@ export interface Frame {
   /** The user's latest answered commands, and the last one of each idle simulated client. */
   readonly answers: readonly AnswerViewModel[];
   readonly userCommandCount: number;
+  /** Four network delays and one fsync of the run's first disks. It sets the scale of the commands' bars. */
+  readonly ordinaryWriteMicros: Micros;
   readonly flights: readonly MessageViewModel[];
   /** Total number of in-flight messages. May exceed the length of `flights`, which is capped. */
   readonly flightCount: number;

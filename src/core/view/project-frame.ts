@@ -1,11 +1,12 @@
 // Builds the view data for renderers and panels. Runs up to 60 times per second, so its cost must depend on visible content, not log
 // length. Never mutates the simulation.
-import { isClient, USER_CLIENT_ID, type ClientId, type Micros, type NodeId } from '../../base/index.ts';
+import { isClient, USER_CLIENT_ID, type ClientId, type NodeId } from '../../base/index.ts';
 import { formatOperation, formatSession, type Operation, type OperationResult } from '../../consensus/index.ts';
-import { MAX_KEPT_ANSWERS, type ClientAnswer, type SimClientSession } from '../sim/cluster/clients.ts';
+import { dateAnswer, keepLatestAnswers, type DatedAnswer, type SimClientSession } from '../sim/cluster/clients.ts';
+import { maxLinkDelay } from '../sim/cluster/regions.ts';
+import type { Moment } from '../history/moment.ts';
 import { networkMessageTypesOf, type AnyWorld, type ChosenValueLookup, type Violation } from '../sim/index.ts';
 import { estimatePowerFailureLoss } from '../metrics/crash-cost.ts';
-import type { Leadership } from '../metrics/leaderships.ts';
 import type { AnswerViewModel, InvariantCheckViewModel, ClientViewModel, Frame, NodeViewModel, LogViewModel } from './frame.ts';
 import type { CountersViewModel } from './counters-view-model.ts';
 import { projectBrackets } from './project-brackets.ts';
@@ -33,7 +34,8 @@ interface InvariantCheckerState extends ChosenValueLookup {
 interface FrameExtras {
   readonly violation?: Violation | null;
   readonly counters?: Partial<CountersViewModel>;
-  readonly leaderships?: readonly Leadership[];
+  /** What the run has recorded beside the world. Without it, the log has no brackets, and an answer no breakdown and no stale mark. */
+  readonly moment?: Pick<Moment, 'commandTimes' | 'staleReads' | 'leaderships'>;
 }
 
 /** Shows a node as a member once its votes count, even if it has not yet learned of the membership change. */
@@ -63,10 +65,7 @@ export function buildPictureFrame(world: AnyWorld, log: LogViewModel, checks: In
   const cutFrom = (node: NodeId): NodeId[] => cuts.filter(([from, to]) => from === node && !isClient(to)).map(([, to]) => to);
   const members = frameBuilderOf(world).members(world, log.commitIndex + 1);
   const voters = [...members, ...frameBuilderOf(world).members(world, log.last)];
-  const userAnswers = world.sessions
-    .flatMap((s) => s.answers)
-    .sort((a, b) => a.since - b.since)
-    .slice(-MAX_KEPT_ANSWERS);
+  const userAnswers = keepLatestAnswers(world.sessions.flatMap((s) => s.answers));
   const userPending = world.sessions.flatMap((s) => (s.client === USER_CLIENT_ID ? (s.operation ?? []) : []));
   const userKeys = [...userAnswers.map((a) => a.operation), ...userPending].map((operation) => operation.key);
   const nodes = world.nodes.map((n) => withActualMembership(buildNodeFrame(world, n, cutFrom(n.id), userKeys), voters));
@@ -81,12 +80,15 @@ export function buildPictureFrame(world: AnyWorld, log: LogViewModel, checks: In
     nodes: markConfigurations(world, nodes),
     clients: sessions.map(projectClient),
     answers: [
-      ...userAnswers.map((answer) => projectAnswer(USER_CLIENT_ID, answer, answer.since)),
+      ...userAnswers.map((answer) => projectAnswer(USER_CLIENT_ID, answer, extras)),
       ...sessions.flatMap((s) =>
-        s.client !== USER_CLIENT_ID && s.state === 'idle' && s.last !== null ? [projectAnswer(s.client, s.last, s.since)] : [],
+        s.client !== USER_CLIENT_ID && s.state === 'idle' && s.last !== null
+          ? [projectAnswer(s.client, dateAnswer(s, s.last), extras)]
+          : [],
       ),
     ],
     userCommandCount: world.sessions.reduce((sum, s) => sum + (s.client === USER_CLIENT_ID ? s.sequence : 0), 0),
+    ordinaryWriteMicros: 4 * maxLinkDelay(world.config) + world.header.config.syncMicros,
     flights: toMessageFrames(world, flights),
     flightCount: flights.length,
     cuts,
@@ -94,7 +96,7 @@ export function buildPictureFrame(world: AnyWorld, log: LogViewModel, checks: In
     standingLosses: world.network.standingLosses,
     messageTypes: networkMessageTypesOf(world.config),
     log,
-    ...(modeOf(world.config).hasLeader && { brackets: projectBrackets(world, extras.leaderships ?? []) }),
+    ...(modeOf(world.config).hasLeader && { brackets: projectBrackets(world, extras.moment?.leaderships ?? []) }),
     ...(!modeOf(world.config).hasLog && { chosenValues: listChosenValues(world, checks) }),
     leader: modeOf(world.config).hasLeader ? buildLeaderFrame(world) : null,
     members,
@@ -126,10 +128,21 @@ function listShownSessions(world: AnyWorld): SimClientSession[] {
   return shown.sort((a, b) => a.id - b.id);
 }
 
-function projectAnswer(client: ClientId, { operation, result, afterMicros }: ClientAnswer, since: Micros): AnswerViewModel {
+function projectAnswer(client: ClientId, answer: DatedAnswer, { moment }: FrameExtras): AnswerViewModel {
+  const { operation, result, afterMicros, since, retries } = answer;
   const kind = operation.op === 'get' ? 'read' : operation.op === 'cas' && result.ok === false ? 'failed' : 'done';
   const outcome = kind === 'read' ? `got ${result.value ?? 'no value'}` : kind;
-  return { client, operation: formatOperation(operation), since, micros: afterMicros, kind, outcome };
+  return {
+    client,
+    operation: formatOperation(operation),
+    since,
+    micros: afterMicros,
+    kind,
+    outcome,
+    retries,
+    segments: moment?.commandTimes.segmentsOf(answer) ?? null,
+    isStale: moment?.staleReads.has(answer) ?? false,
+  };
 }
 
 function projectClient(s: SimClientSession): ClientViewModel {

@@ -229,7 +229,7 @@ export function buildDisplayedFrame(t: Timeline, view: LogViewport): Frame {
   };
   const sentence = describeLatestEvent({ record, world, violation });
   return {
-    ...buildViewFrame(world, view, shown.checks, sentence, { violation, counters, leaderships: shown.leaderships }),
+    ...buildViewFrame(world, view, shown.checks, sentence, { violation, counters, moment: shown }),
     nextAt: t.nextAt(),
     wentOn: shown.wentOn,
     ...(world.config.oneValue && { firstProposals: listFirstProposals(t.current.journal) }),

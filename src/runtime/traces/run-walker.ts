@@ -56,10 +56,10 @@ function makeCursorAt(title: string, course: FlattenedRun, moment: Moment): RunC
     said: () => moment.record && describeEventWithViolation(moment.record, moment),
     nextAt: () => moment.nextAt(journal),
     frame() {
-      const { world, checks, violation, leaderships } = moment;
+      const { world, checks, violation } = moment;
       const frame = buildViewFrame(world, { firstSlot: null, slots: MAX_LOG_SLOTS }, checks, describeLatestEvent(moment), {
         violation,
-        leaderships,
+        moment,
       });
       // The usual picture of Paxos for one value includes the diagram, whose data is part of the board.
       const board = world.config.oneValue && buildBoardFrame(moment, source, null, { view: 'both' });

@@ -22,6 +22,8 @@ import { concernsExchange, ensureMissingReply, type Exchange } from './rounds.ts
 import type { Message } from './run-record.ts';
 import { ballotOf, supportsChoice, typeOf, votesWrittenIn, type Checks, type Scene } from './scene.ts';
 import { proposalsOf } from './takeover-checks.ts';
+import { ensureStaleRead } from './loss-checks.ts';
+import { ensureSegments } from './segment-checks.ts';
 import { ensureChosenState } from './state-checks.ts';
 
 export const isSameCommand = (a: CommandId, b: CommandId): boolean => a.session === b.session && a.sequence === b.sequence;
@@ -305,6 +307,8 @@ export const CLIENT_CHECKS: Checks<keyof ClientClaims> = {
     ensureEqual(claim.result, answer.result, 'result');
     ensureEqual(claim.micros, event.at - scene.run.events[requests[0]!.sentIn]!.at, 'duration');
     ensureEqual(claim.timeouts, timeouts.length, 'timeouts');
+    if (claim.segments !== undefined) ensureSegments(claim.segments, scene.command(claim), scene.run);
+    if (claim.isStale) ensureStaleRead(scene.command(claim), scene);
   },
   'state-current'(claim, scene) {
     const { appliedIndex, status } = scene.node(claim.node);

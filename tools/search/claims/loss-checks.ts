@@ -90,20 +90,35 @@ export const precedes = (earlier: CommandRecord | undefined, later: CommandRecor
 /** Returns the slot up to which the replying node had applied the log. */
 function ensureMissed(claim: Claim<'missed-write' | 'stale-read'>, observerRef: ClientCommand, scene: Scene): Slot {
   const [observer, write] = [scene.command(observerRef), scene.command(claim.write)];
-  const { key } = observer.operation;
-  ensure(key === write.operation.key, 'the keys differ');
+  ensure(observer.operation.key === write.operation.key, 'the keys differ');
   ensure(observer.answer?.event === scene.event.number, 'the client gets no first reply in this event');
   ensure(isAcknowledgedWrite(write, scene) && precedes(write, observer), 'the write was not acknowledged before the command');
   scene.ensureSupport(claim, ({ number }) => number === write.answer!.event);
-  const { from, message, id, copyOf } = observer.answer.reply;
+  const { message } = observer.answer.reply;
+  ensure(message.type === 'Reply', 'the answer is no Reply');
+  ensure(missesWrite(observer, write, scene), 'the result reflects the write');
+  return message.appliedIndex;
+}
+
+function missesWrite(observer: CommandRecord, write: CommandRecord, scene: Scene): boolean {
+  const { from, message, id, copyOf } = observer.answer!.reply;
   ensure(message.type === 'Reply', 'the answer is no Reply');
   const { sentIn } = scene.run.messages.get(copyOf ?? id)!;
   const applied = scene.run.executions.onNode(from, sentIn + 1).filter(({ slot }) => slot <= message.appliedIndex);
   const own = applied.findLastIndex((execution) => isSameCommand(execution, observer));
   const state = own < 0 ? applied : applied.slice(0, own);
-  const source = lastWriteTo(key, state);
-  ensure(!includes(state, write) || precedes(source && scene.run.command(source), write), 'the result reflects the write');
-  return message.appliedIndex;
+  const source = lastWriteTo(observer.operation.key, state);
+  return !includes(state, write) || precedes(source && scene.run.command(source), write);
+}
+
+export function ensureStaleRead(read: CommandRecord, scene: Scene): void {
+  ensure(read.operation.op === 'get', 'the command is no read');
+  const isEarlierWrite = (write: CommandRecord): boolean =>
+    write.operation.key === read.operation.key && isAcknowledgedWrite(write, scene) && precedes(write, read);
+  ensure(
+    [...scene.run.commands.values()].some((write) => isEarlierWrite(write) && missesWrite(read, write, scene)),
+    'the result reflects every earlier write',
+  );
 }
 
 export const LOSS_CHECKS: Checks<keyof LossClaims> = {

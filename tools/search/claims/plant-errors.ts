@@ -62,6 +62,7 @@ const CAUSES: Readonly<Record<string, string>> = {
   was: 'leader candidate',
   goal: 'election write',
   mode: 'quorum leader-lease follower-lease stale',
+  'segments.kind': 'network fsync waiting',
   'commands.mode': 'quorum leader-lease follower-lease stale',
 };
 
@@ -100,7 +101,7 @@ function changesOf(value: unknown, path: readonly string[], claim: Claim): Chang
     return indexes.flatMap((i) => changesOf(list[i], path, claim).map(([type, at, item]): Change => [type, at, list.with(i, item)]));
   }
   return Object.entries(value).flatMap(([name, field]) =>
-    UNCHANGED_FIELDS.includes(name)
+    UNCHANGED_FIELDS.includes(name) && !([...path, name].join('.') in CAUSES)
       ? []
       : changesOf(field, [...path, name], claim).map(([type, at, changed]): Change => [type, at, { ...value, [name]: changed }]),
   );

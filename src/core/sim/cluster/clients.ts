@@ -28,7 +28,14 @@ export interface ClientAnswer {
   readonly afterMicros: Micros;
 }
 
-export const MAX_KEPT_ANSWERS = 3;
+/** An answer with the command's ID, the time at which it was first sent, and its number of timeouts. */
+export type DatedAnswer = ClientAnswer & CommandId & { readonly since: Micros; readonly retries: number };
+
+export const MAX_KEPT_ANSWERS = 4;
+
+/** Returns the items of the commands that were sent last, oldest first. */
+export const keepLatestAnswers = <T extends CommandId & { readonly since: Micros }>(items: readonly T[]): T[] =>
+  items.toSorted((a, b) => a.since - b.since || a.session - b.session).slice(-MAX_KEPT_ANSWERS);
 
 /** A client session, with at most one outstanding request (rule S1). Mutable and owned by the world; copy with `cloneSession`. */
 export interface SimClientSession {
@@ -51,14 +58,23 @@ export interface SimClientSession {
   /** Time when the outstanding request was first sent. */
   since: Micros;
   last: ClientAnswer | null;
-  /** The user's latest answers, oldest first, with the time at which each command was first sent. Only the board reads them. */
-  answers: readonly (ClientAnswer & { readonly since: Micros })[];
+  /** The user's latest answers, oldest first. Only the board reads them. */
+  answers: readonly DatedAnswer[];
   acknowledged: number;
   /** Queue sequence number of the session's current timer. Other timer entries are stale. */
   timer: number;
 }
 
 export const cloneSession = (s: SimClientSession): SimClientSession => ({ ...s });
+
+/** `answer` is the answer to the session's latest command. */
+export const dateAnswer = ({ id, sequence, since, attempt }: SimClientSession, answer: ClientAnswer): DatedAnswer => ({
+  ...answer,
+  session: id,
+  sequence,
+  since,
+  retries: attempt - 1,
+});
 
 /** Returns the sessions whose command has no reply yet. */
 export const listWaitingSessions = (world: AnyWorld): SimClientSession[] => world.sessions.filter(({ state }) => state !== 'idle');
@@ -171,7 +187,7 @@ export function onClientReply(world: AnyWorld, s: SimClientSession, m: ClientRep
   const { mode, behind } = m;
   world.note({ kind: 'answered', client, session, sequence, operation, result: m.result, afterMicros, mode, behind });
   s.last = { operation, result: m.result, afterMicros };
-  if (client === USER_CLIENT_ID) s.answers = [...s.answers, { ...s.last, since: s.since }].slice(-MAX_KEPT_ANSWERS);
+  if (client === USER_CLIENT_ID) s.answers = keepLatestAnswers([...s.answers, dateAnswer(s, s.last)]);
   s.acknowledged++;
   s.operation = null;
   s.state = 'idle';

@@ -1,5 +1,6 @@
 // What has happened to each command, from its request through the disks to its reply. A history can start in the middle of a run. Every
 // fact in it is true, but a missing fact proves nothing, unless `isComplete` says so.
+import { storedVersionOf } from '../../metrics/command-times/stale-reads.ts';
 import { appendAt, type EventNumber, type NodeId, type SessionId, type Slot } from '../../../base/index.ts';
 import { clientOfSession, compareBallots, sameEntry, type Command, type CommandId } from '../../../consensus/index.ts';
 import type { SlotEntry } from '../../claims/parts.ts';
@@ -200,8 +201,7 @@ export class CommandHistory {
     if (read?.command.operation.op !== 'get') return;
     const { key } = read.command.operation;
     if (!this.writesByKey.has(key)) return;
-    const { items } = this.world.node(from).node.machine.dump(false);
-    read.absentKeyVersion = Math.max(read.absentKeyVersion ?? 0, items.find(([name]) => name === key)?.[2] ?? 0);
+    read.absentKeyVersion = Math.max(read.absentKeyVersion ?? 0, storedVersionOf(this.world, from, key));
   }
 
   private observeInput(input: SimulationInput, event: EventNumber): void {

@@ -1,4 +1,5 @@
 // Decides from a command's result whether it misses a write that was acknowledged before the command was sent.
+import { isOlderThanWrite } from '../../metrics/command-times/stale-reads.ts';
 import type { CommandHistory } from './command-history.ts';
 import { factsOf, precedes, type AcknowledgedCommand, type CommandRecord } from './facts.ts';
 import { isSameCommand } from '../step-context.ts';
@@ -8,15 +9,15 @@ const valueOf = ({ command: { operation } }: CommandRecord): string | undefined 
 /** Returns a write that the result of a read or of a successful compare-and-set misses, if that is established. */
 export function findMissedWrite(history: CommandHistory, observer: AcknowledgedCommand): AcknowledgedCommand | undefined {
   const { op } = observer.command.operation;
-  const { version, value, ok } = observer.acknowledgment.result;
+  const { result } = observer.acknowledgment;
+  const { version, value, ok } = result;
   if (op === 'cas' && ok === true)
     return findLatestWrites(history, observer).find((write) => version <= write.acknowledgment.result.version);
   if (op !== 'get') return undefined;
-  const seenVersion = value === undefined ? (observer.absentKeyVersion ?? Infinity) : version;
-  // A lost write's version is given to the next write, so an equal version with another value misses the write too.
   return findLatestWrites(history, observer).find(
     (write) =>
-      valueOf(write) !== value && (seenVersion <= write.acknowledgment.result.version || returnsOverwrittenValue(history, observer, write)),
+      isOlderThanWrite(result, observer.absentKeyVersion, { value: valueOf(write), version: write.acknowledgment.result.version }) ||
+      (valueOf(write) !== value && returnsOverwrittenValue(history, observer, write)),
   );
 }
 

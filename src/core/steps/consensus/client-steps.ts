@@ -3,6 +3,7 @@ import { USER_CLIENT_ID, type NodeId, type Slot, type EventNumber } from '../../
 import { sameBallot, type CommonNodeDecision, type Command, type CommandId } from '../../../consensus/index.ts';
 import type { QueueReason, SentCommand } from '../../claims/client-claims.ts';
 import { CORE_CLAIMS, type ClaimKind } from '../../claims/claim.ts';
+import type { Moment } from '../../history/moment.ts';
 import { operationsOf } from '../../view/board/step.ts';
 import { isQuorum, type ClientCommand } from '../../claims/parts.ts';
 import {
@@ -12,7 +13,6 @@ import {
   type AnyInFlightMessage,
   type AnyMessage,
   type AnyWorld,
-  type Violation,
 } from '../../sim/index.ts';
 import {
   claimOutranked,
@@ -175,11 +175,13 @@ export function explainRetryArrival(c: StepContext): Claims {
   return sent === happening.flight.sentBy ? [claim(c, 'retry-arrives', command)] : [];
 }
 
+type RunFindings = Pick<Moment, 'violation' | 'commandTimes' | 'staleReads'>;
+
 /** Returns the steps for what a client does in the event, and for the redirects that a node sends to the user. */
-export function findClientSteps(c: StepContext, violation: Violation | null): Claims[] {
+export function findClientSteps(c: StepContext, moment: RunFindings): Claims[] {
   const { record, world, memory } = c;
   const { happening } = record;
-  const steps = record.worldNotes.flatMap((n) => (n.kind === 'answered' ? [explainAnswer(c, n, violation)] : []));
+  const steps = record.worldNotes.flatMap((n) => (n.kind === 'answered' ? [explainAnswer(c, n, moment)] : []));
   for (const flight of record.sent) {
     const { message: m } = flight;
     if (flight.to !== USER_CLIENT_ID && flight.from !== USER_CLIENT_ID) continue;
@@ -241,7 +243,7 @@ function claimLogged(c: StepContext, { command, entries }: CommandRecord): Claim
   return first === undefined ? [] : [claim(c, 'logged', { ...command, slot: first.slot }, [first.event])];
 }
 
-function explainAnswer(c: StepContext, id: CommandId, violation: Violation | null): Claims {
+function explainAnswer(c: StepContext, id: CommandId, { violation, commandTimes, staleReads }: RunFindings): Claims {
   const { history, memory, world } = c;
   const { happening } = c.record;
   const record = history.command(id);
@@ -251,7 +253,16 @@ function explainAnswer(c: StepContext, id: CommandId, violation: Violation | nul
   if (command.client !== USER_CLIENT_ID && (write === undefined || !memory.takeTopic({ kind: 'background-stale-read' }))) return [];
   const { result, at, sentAt } = acknowledgment;
   const timeouts = world.session(command.session)!.attempt - 1;
-  const answered = claim(c, 'answered', { ...command, result, micros: at - sentAt, timeouts, message: toMessageRef(happening.flight) });
+  const segments = commandTimes.segmentsOf(command);
+  const answered = claim(c, 'answered', {
+    ...command,
+    result,
+    micros: at - sentAt,
+    timeouts,
+    message: toMessageRef(happening.flight),
+    ...(segments && { segments }),
+    ...(staleReads.has(command) && { isStale: true }),
+  });
   const { appliedIndex, mode } = happening.flight.message;
   if (write !== undefined)
     return [answered, claimMissedWrite(c, command, write, appliedIndex), ...claimIdeaOnce(c, 'stale-mode', mode === 'stale')];

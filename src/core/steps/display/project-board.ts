@@ -207,14 +207,14 @@ export function buildMotion(source: StepSource, from: EventNumber, to: EventNumb
   let hasWaitingMessage = false;
   for (; moment.event < end; moment.step(source.journal)) {
     if (end - moment.event > affordable) continue;
-    const { world, checks, violation, leaderships } = moment;
+    const { world, checks, violation } = moment;
     const nextAt = moment.nextAt(source.journal);
     // A state that lasts no time is never on screen, unless it is part of a delivery by hand.
     hasWaitingMessage ||= world.flights().some(({ waits }) => waits === true);
     if (nextAt === moment.at && !hasWaitingMessage) continue;
     const records = destination.records && { records: projectRecords(moment, anchors, null) };
     const board = { ...buildBoardFrame(moment, source, null, { view: 'cluster', columns }), ...past, ...records, view };
-    frames.push({ ...buildPictureFrame(world, board.log, checks, { violation, leaderships }), board, nextAt });
+    frames.push({ ...buildPictureFrame(world, board.log, checks, { violation, moment }), board, nextAt });
   }
   return { from, to, frames };
 }

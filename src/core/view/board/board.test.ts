@@ -23,7 +23,7 @@ function sceneAt({ source, index }: SteppedRun, step: Step, view: BoardView = 'b
   const moment = source.momentAt(step.event);
   const board = buildBoardFrame(moment, source, index, { view, position: step });
   const frame = {
-    ...buildViewFrame(moment.world, { firstSlot: null, slots: 16 }, moment.checks, '', { violation: moment.violation }),
+    ...buildViewFrame(moment.world, { firstSlot: null, slots: 16 }, moment.checks, '', { violation: moment.violation, moment }),
     board,
   };
   return { frame, step: board.step, timeMicros: frame.at, progress: 1, colors: THEME_COLORS.light };

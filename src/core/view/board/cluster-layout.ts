@@ -50,6 +50,9 @@ const CLIENTS_SIZE = { full: { w: 8.8, h: 6.5 }, narrow: { w: 7.2, h: 6.8 }, com
 const SIDE_MARGINS = { small: 4.5, large: 6 } as const;
 const MENU_SIZE = { w: 5, h: 2.2 } as const;
 const MAX_CLIENTS_HEIGHT = 7.7;
+const MAX_CLIENTS_WIDTH = 18;
+/** The room that a widened box leaves for a request's arrow, and between itself and the links. */
+const CLIENTS_CLEARANCE = { node: 2.4, links: 1 } as const;
 const MIN_FULL_AREA = { width: 33, height: 20 } as const;
 /** From this height, there is room for more commands. */
 const MIN_TALL_HEIGHT = 25;
@@ -66,17 +69,23 @@ const MAX_RING_ASPECT = 2.4;
 const recentLayouts = new Map<string, ClusterLayout>();
 const MAX_RECENT_LAYOUTS = 8;
 
-/**
- * The positions depend only on the area and the number of nodes, so they stay still from step to step. The clients' box grows by up to
- * `extraClientRows`, as far as the nodes leave room.
- */
-export function layOutCluster(area: BoardArea, nodeCount: number, extraClientRows = 0): ClusterLayout {
-  const key = [area.width, area.height, area.fontSize, area.minFontSize, nodeCount, extraClientRows].join();
+/** The positions depend only on the area and the number of nodes, so they stay still from step to step. */
+export function layOutCluster(area: BoardArea, nodeCount: number): ClusterLayout {
+  const key = [area.width, area.height, area.fontSize, area.minFontSize, nodeCount].join();
   if (!recentLayouts.has(key)) {
     if (recentLayouts.size >= MAX_RECENT_LAYOUTS) recentLayouts.clear();
-    recentLayouts.set(key, growClients(computeLayout(area, nodeCount), extraClientRows));
+    recentLayouts.set(key, computeLayout(area, nodeCount));
   }
   return recentLayouts.get(key)!;
+}
+
+const enlargedLayoutsOf = memoizeByObject((_: ClusterLayout) => new Map<number, ClusterLayout>());
+
+/** Adds up to `extraRows` to the clients' box, and then widens it for the commands' bars, as far as the nodes and links leave room. */
+export function enlargeClients(layout: ClusterLayout, extraRows: number): ClusterLayout {
+  const enlarged = enlargedLayoutsOf(layout);
+  if (!enlarged.has(extraRows)) enlarged.set(extraRows, widenClients(growClients(layout, extraRows)));
+  return enlarged.get(extraRows)!;
 }
 
 function growClients(layout: ClusterLayout, rows: number): ClusterLayout {
@@ -87,13 +96,25 @@ function growClients(layout: ClusterLayout, rows: number): ClusterLayout {
   return rows > 0 && fits ? growClients({ ...layout, clients }, rows - 1) : layout;
 }
 
-const fittedLayoutsOf = memoizeByObject((_: ClusterLayout) => new Map<number, ClusterLayout>());
+function widenClients(layout: ClusterLayout): ClusterLayout {
+  const { fontSize, radius, nodes } = layout;
+  const w = layout.clients.w + fontSize * 0.2;
+  const clients = { ...layout.clients, x: w / 2, w };
+  const fits =
+    w <= fontSize * MAX_CLIENTS_WIDTH &&
+    isOutsideRing(layout, clients, fontSize * CLIENTS_CLEARANCE.links) &&
+    [...nodes.values()].every((node) => distanceToBox(node, clients) >= radius + fontSize * (node.x > w ? CLIENTS_CLEARANCE.node : 1));
+  return fits ? widenClients({ ...layout, clients }) : layout;
+}
 
-/** The clients' list has no frame, so its box ends with its last row, and the clients' arrows reach the text. */
-export function fitClients(layout: ClusterLayout, h: number): ClusterLayout {
+const fittedLayoutsOf = memoizeByObject((_: ClusterLayout) => new Map<string, ClusterLayout>());
+
+/** The clients' list has no frame, so its box ends with its content, and the clients' arrows reach the text. */
+export function fitClients(layout: ClusterLayout, w: number, h: number): ClusterLayout {
   const fitted = fittedLayoutsOf(layout);
-  if (!fitted.has(h)) fitted.set(h, { ...layout, clients: { ...layout.clients, y: h / 2, h } });
-  return fitted.get(h)!;
+  const key = `${w} ${h}`;
+  if (!fitted.has(key)) fitted.set(key, { ...layout, clients: { x: w / 2, y: h / 2, w, h } });
+  return fitted.get(key)!;
 }
 
 function computeLayout(area: BoardArea, count: number): ClusterLayout {

@@ -6,6 +6,7 @@ import type { Frame, MessageViewModel, NodeViewModel } from '../frame.ts';
 import { toStepMessage, type BoardArea, type BoardScene } from './board-scene.ts';
 import { boxShape, type ClusterLayout } from './cluster-layout.ts';
 import { drawPerson } from './draw-clients.ts';
+import { drawRetrySymbol } from './draw-command-rows.ts';
 import { drawCounts, drawCuts } from './draw-flows.ts';
 import { drawPartition, QUORUM_TINT } from './draw-groups.ts';
 import { drawMessages } from './draw-messages.ts';
@@ -15,6 +16,7 @@ import { MARK_SIZES, type MessageToken } from './message-tokens.ts';
 import { pointOnTrack, trackBetween } from './message-track.ts';
 import type { NodeNote } from './node-notes.ts';
 import type { StepMessage } from './step.ts';
+import { drawBar, type BarPart } from './time-bar.ts';
 
 export type LegendEntry = readonly [sample: readonly ImageShape[], meaning: string];
 
@@ -52,6 +54,10 @@ export function listNodeLegendEntries(scene: BoardScene, area: BoardArea): Legen
     nodes: new Map([1, 2].map((id) => [id, { ...box, x: area.width * (id / 2 - 0.25) }])),
   };
   const timeout = { setAt: 0, dueAt: 1.4 * frame.config.electionTimeoutMicros };
+  const bar = (kinds: readonly BarPart['kind'][], isBroken = false): ImageShape[] => {
+    const parts = kinds.map((kind) => ({ kind, width: box.w / kinds.length, isBroken }));
+    return drawBar(c, parts, box.x - box.w / 2, box.y, area.fontSize * 0.7);
+  };
   const timed = { ...scene, frame: { ...frame, nodes: [] } };
   return [
     [node({ role: 'leader' }), `The leader, in the color of its ${terms.ballot.singular}`],
@@ -67,6 +73,10 @@ export function listNodeLegendEntries(scene: BoardScene, area: BoardArea): Legen
     [node({ status: 'paused' }), 'A paused node. Its messages wait in the network.'],
     [node({ status: 'crashed' }), 'A node that is down'],
     [[drawPerson((area.width - area.height) / 2, 0, area.height, c.ink2)], 'The clients and their latest commands'],
+    [bar(['network', 'fsync', 'waiting']), 'A command’s time on the network, in fsync, and waiting for anything else'],
+    [bar(['pending'], true), 'A command without a reply. A bar with a break is too long to draw to scale.'],
+    [bar(['plain']), 'A command’s time without a breakdown, for a simulated client or under heavy load'],
+    [[drawRetrySymbol(box.x - area.fontSize / 2, box.y - area.fontSize / 2, area.fontSize, c.ink2)], 'The client timed out, and retried'],
     [
       drawPartition({ ...scene, frame: { ...frame, sides } }, pair),
       'The sides of a partition: gray with a quorum, and red without. The clients are on neither side.',

@@ -16,10 +16,7 @@ export function sceneAtPosition(
 ): BoardScene {
   const moment = source.momentAt(position.event);
   const board = buildBoardFrame(moment, source, index, { view: 'both', position, ...request });
-  const frame = {
-    ...buildViewFrame(moment.world, { firstSlot: null, slots: 16 }, moment.checks, '', { leaderships: moment.leaderships }),
-    board,
-  };
+  const frame = { ...buildViewFrame(moment.world, { firstSlot: null, slots: 16 }, moment.checks, '', { moment }), board };
   return { frame, step: board.step, timeMicros: frame.at, progress: 1, colors: THEME_COLORS.light };
 }
 

@@ -1,92 +1,34 @@
-// Draws the clients as one figure, with the status of their latest commands below it.
-import { formatAddress, formatDuration, nodeName, pluralize, USER_CLIENT_ID, type ClientId } from '../../../base/index.ts';
+// Draws the clients as one figure, with their latest commands below it.
+import { formatAddress, pluralize, USER_CLIENT_ID, type ClientId } from '../../../base/index.ts';
 import { formatOperation } from '../../../consensus/index.ts';
-import { formatClientStatus } from '../describe-cluster.ts';
-import { makeGroupShape, pathShape, textShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
+import { makeGroupShape, pathShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/text-width.ts';
-import type { AnswerViewModel, ClientViewModel } from '../frame.ts';
 import type { BoardScene } from './board-scene.ts';
 import { boxShape, circleShape, CLIENT_ROW_HEIGHT, fittedText, type ClusterLayout } from './cluster-layout.ts';
-import { hides } from './conclusions.ts';
-import { operationsOf, type Step } from './step.ts';
+import { isAwaited, listCommands, type CommandRow } from './command-rows.ts';
+import { drawCommandRows, hasRoomForBars } from './draw-command-rows.ts';
+import { operationsOf } from './step.ts';
 
 interface ClientsDrawing {
   readonly shapes: readonly ImageShape[];
   /** The box of each listed client. */
   readonly rows: readonly (readonly [ClientId, CenteredBox])[];
-  /** The height of the title and the rows. */
+  /** The size of the title and the rows. */
+  readonly width: number;
   readonly height: number;
 }
 
 /** Sizes in multiples of the text size. */
 const TITLE_HEIGHT = { full: 1.8, compact: 1.5 } as const;
+/** The box has room for ordinary writes and their key, and grows in steps, so that the clients' arrows rarely move. */
+const BOX_WIDTH = { min: 10.5, step: 2.5 } as const;
+const ROW_MARGIN = 0.35;
+/** The latest commands and the key. */
+const USUAL_ROWS = { full: 5, compact: 3 } as const;
+/** A list with fewer rows than this gives none of them to the key. */
+const MIN_ROWS_WITH_KEY = 3;
 /** The smallest button that WCAG 2.2 allows. */
 const MIN_TARGET_PIXELS = 24;
-
-interface CommandRow extends Pick<AnswerViewModel, 'client' | 'operation' | 'since'> {
-  /** Wordings of the status, longest first. The first one that fits is drawn. */
-  readonly status: readonly string[];
-  readonly tone: 'bad' | 'warn' | 'ink' | 'ink2';
-  /** Stands for the status in a row that has no room for words. */
-  readonly sign: string;
-  /** Set for an unanswered command of the user. */
-  readonly isAwaited?: boolean;
-}
-
-const ANSWER_TONES = { done: 'ink2', failed: 'bad', read: 'ink' } as const;
-
-const PENDING_STATES = {
-  idle: ['answered', 'ink2', 'ok'],
-  waiting: ['waiting', 'warn', '···'],
-  unknown: ['no reply', 'bad', '!'],
-} as const;
-
-/** Returns true if the step shows that this answer misses an acknowledged write. */
-function missesWrite({ client, operation, since, micros }: AnswerViewModel, step: Step | null): boolean {
-  if (step?.at !== since + micros) return false;
-  return (
-    step.claims.some(({ kind }) => kind === 'missed-write' || kind === 'stale-read') &&
-    step.claims.some((claim) => claim.kind === 'answered' && claim.client === client && formatOperation(claim.operation) === operation)
-  );
-}
-
-/** A question about outcomes must not show which commands are unanswered. */
-const isAwaited = (scene: BoardScene, { id, state }: ClientViewModel): boolean =>
-  id === USER_CLIENT_ID && state !== 'idle' && !hides(scene, 'outcomes');
-
-/** Returns the pending commands and then the answered ones, each from the latest. */
-function listCommands(scene: BoardScene): CommandRow[] {
-  const { frame, step, timeMicros } = scene;
-  const { clients, answers } = frame;
-  const sessions = clients.filter((c) => c.state !== 'idle');
-  const pending = sessions.map((c): CommandRow => {
-    const [short, tone, sign] = PENDING_STATES[c.state];
-    return {
-      client: c.id,
-      operation: c.operation,
-      since: c.since,
-      status: [c.state === 'waiting' ? `waits for ${nodeName(c.to)}` : formatClientStatus(c, timeMicros), short],
-      isAwaited: isAwaited(scene, c),
-      tone,
-      sign,
-    };
-  });
-  const answered = answers.map((answer): CommandRow => {
-    const { kind, outcome, micros, ...command } = answer;
-    const isStale = missesWrite(answer, step);
-    return {
-      ...command,
-      status: [
-        `${outcome}, ${formatDuration(micros < 10_000 ? micros : Math.round(micros / 1000) * 1000)}`,
-        outcome,
-        isStale ? 'stale' : kind,
-      ],
-      tone: isStale ? 'bad' : ANSWER_TONES[kind],
-      sign: isStale || kind === 'failed' ? '!' : 'ok',
-    };
-  });
-  return [pending, answered].flatMap((rows) => rows.toReversed().sort((a, b) => b.since - a.since));
-}
 
 /** Returns up to `count` commands in the order of their sending. The user's unanswered commands and the step's own have priority. */
 function chooseCommands({ step, highlight }: BoardScene, commands: readonly CommandRow[], count: number): CommandRow[] {
@@ -112,22 +54,6 @@ export const drawPerson = (x: number, y: number, size: number, fill: string): Im
     scale: size / 20,
   });
 
-/** If the row is too narrow, the status shrinks to a sign before the command is truncated. */
-function drawCommand(scene: BoardScene, layout: ClusterLayout, box: CenteredBox, name: string, row: CommandRow): ImageShape[] {
-  const { colors: c } = scene;
-  const size = Math.max(layout.minFontSize, layout.fontSize * 0.88);
-  const gap = size * 0.3;
-  const nameWidth = Math.min(box.w - size - gap, estimateTextWidth(name, size) * BOLD_WIDTH_FACTOR + 1);
-  const room = box.w - nameWidth - gap;
-  const isHidden = hides(scene, 'outcomes');
-  const status = isHidden ? '?' : (row.status.find((wording) => estimateTextWidth(wording, size) <= room) ?? row.sign);
-  const left = box.x - box.w / 2;
-  return [
-    fittedText(layout, { ...box, x: left + nameWidth / 2, w: nameWidth }, name, size, c.ink, { weight: 600, anchor: 'start' }),
-    textShape(left + nameWidth + gap, box.y + size * 0.35, status, size, isHidden ? c.ink2 : c[row.tone], { weight: 400 }),
-  ];
-}
-
 function measureRows(
   { frame, traffic }: BoardScene,
   { fontSize, clients, isCompact }: ClusterLayout,
@@ -139,13 +65,12 @@ function measureRows(
   return { titleHeight, pitch, capacity: Math.max(1, Math.floor((clients.h - titleHeight) / pitch)) };
 }
 
-/** Returns how many rows the box lacks for the user's unanswered commands and one answer. */
+/** Returns how many rows the box lacks for the usual rows, or for the user's unanswered commands and one answer. */
 export function countExtraClientRows(scene: BoardScene, layout: ClusterLayout): number {
   const { clients, answers } = scene.frame;
-  return Math.max(
-    0,
-    clients.filter((client) => isAwaited(scene, client)).length + Math.min(1, answers.length) - measureRows(scene, layout).capacity,
-  );
+  const awaited = clients.filter((client) => isAwaited(scene, client)).length;
+  const usual = layout.isCompact ? USUAL_ROWS.compact : USUAL_ROWS.full;
+  return Math.max(0, Math.max(usual, awaited + Math.min(1, answers.length)) - measureRows(scene, layout).capacity);
 }
 
 /** Lists several commands in each line. The last line counts those that still have no room. */
@@ -173,50 +98,56 @@ export function drawClients(scene: BoardScene, layout: ClusterLayout): ClientsDr
   // Under load, the other clients' commands change too fast to read, and would bury the write that the user follows.
   const isFollowing = frame.board?.zoom === 'in' && scene.traffic === undefined && all.some(({ client }) => client === USER_CLIENT_ID);
   const commands = isFollowing ? all.filter(({ client }) => client === USER_CLIENT_ID) : all;
-  if (isPrinted === true && commands.length === 0) return { shapes: [], rows: [], height: box.h };
+  if (isPrinted === true && commands.length === 0) return { shapes: [], rows: [], width: box.w, height: box.h };
   const others = new Set(frame.clients.map(({ id }) => id).filter((id) => id !== USER_CLIENT_ID));
   const isUserOnly = others.size === 0 || isFollowing;
   const { titleHeight, pitch, capacity } = measureRows(scene, layout);
   const awaited = commands.filter((row) => row.isAwaited).reverse();
   const isPacked = awaited.length > capacity;
-  const shown = isPacked ? [] : chooseCommands(scene, commands, capacity);
+  const margin = fontSize * ROW_MARGIN;
+  const hasKeyRow =
+    hasRoomForBars(layout, box.w - 2 * margin) &&
+    capacity >= MIN_ROWS_WITH_KEY &&
+    awaited.length + 1 < capacity &&
+    commands.some(({ client }) => client === USER_CLIENT_ID);
+  const shown = isPacked ? [] : chooseCommands(scene, commands, hasKeyRow ? capacity - 1 : capacity);
+  const named = shown.map((row) => ({ ...row, name: isUserOnly ? row.operation : `${formatAddress(row.client)} ${row.operation}` }));
+  const list = drawCommandRows(scene, layout, named, { left: margin, top: titleHeight, width: box.w - 2 * margin, pitch, hasKeyRow });
+  const steps = Math.max(0, Math.ceil(((list.width + 2 * margin) / fontSize - BOX_WIDTH.min) / BOX_WIDTH.step));
+  const width = isPacked ? box.w : Math.min(box.w, fontSize * (BOX_WIDTH.min + steps * BOX_WIDTH.step));
   const sent = frame.userCommandCount;
   const unlisted = [...others].filter((id) => !shown.some((row) => row.client === id)).length;
   const ownTitles = sent > shown.length ? [`You: ${sent} sent`, `${sent} sent`, 'You'] : ['You'];
   const sharedTitles = unlisted === 0 ? ['Clients'] : [pluralize(others.size, 'client'), 'Clients'];
   const titles = isPacked ? [`You: ${awaited.length} waiting`, `${awaited.length} waiting`] : isUserOnly ? ownTitles : sharedTitles;
-  const rowBox = (i: number): CenteredBox => ({ x: box.x, y: titleHeight + (i + 0.5) * pitch, w: box.w - fontSize * 0.7, h: pitch });
+  const rowBox = (i: number): CenteredBox => ({ x: width / 2, y: titleHeight + (i + 0.5) * pitch, w: width - 2 * margin, h: pitch });
   const packed = isPacked ? packCommands(layout, awaited, rowBox(0).w, capacity) : [];
-  const hasFooter = isFollowing && !isPacked && shown.length < capacity;
+  const hasFooter = isFollowing && !isPacked && list.rowCount < capacity;
   const footer = hasFooter
     ? [
-        fittedText(layout, rowBox(shown.length), `and ${pluralize(others.size, 'client')}`, layout.minFontSize, c.ink2, {
+        fittedText(layout, rowBox(list.rowCount), `and ${pluralize(others.size, 'client')}`, layout.minFontSize, c.ink2, {
           weight: 400,
           anchor: 'start',
         }),
       ]
     : [];
-  const height = titleHeight + pitch * (packed.length + shown.length + footer.length) + fontSize * 0.2;
-  const rows =
-    isUserOnly || isPacked
-      ? [[USER_CLIENT_ID, { ...box, y: height / 2, h: height }] as const]
-      : shown.map(({ client }, i) => [client, rowBox(i)] as const);
-  const titleBox = { x: (box.w + titleHeight) / 2, y: titleHeight * 0.58, w: box.w - titleHeight - fontSize * 0.2 };
+  const height = titleHeight + pitch * (packed.length + list.rowCount + footer.length) + fontSize * 0.2;
+  const fitted = { x: width / 2, y: height / 2, w: width, h: height };
+  const rows = isUserOnly || isPacked ? [[USER_CLIENT_ID, fitted] as const] : shown.map(({ client }, i) => [client, rowBox(i)] as const);
+  const titleBox = { x: (width + titleHeight) / 2, y: titleHeight * 0.58, w: width - titleHeight - fontSize * 0.2 };
   const title =
     titles.find((wording) => estimateTextWidth(wording, layout.minFontSize) * BOLD_WIDTH_FACTOR <= titleBox.w) ?? titles.at(-1)!;
   const shapes = [
     // The background hides the ends of lines.
-    boxShape({ ...box, y: height / 2, h: height }, 0, { fill: c.surface }),
+    boxShape(fitted, 0, { fill: c.surface }),
     ...rows
       .filter(([client]) => highlight?.clients.includes(client))
       .map(([, row]) => boxShape(row, fontSize * 0.4, { stroke: c.ink2, width: fontSize * 0.11 })),
     drawPerson(0, 0, titleHeight, c.ink2),
     fittedText(layout, titleBox, title, fontSize, c.ink, { weight: 600, anchor: 'start' }),
     ...packed.map((line, i) => fittedText(layout, rowBox(i), line, layout.minFontSize, c.ink, { anchor: 'start' })),
-    ...shown.flatMap((row, i) =>
-      drawCommand(scene, layout, rowBox(i), isUserOnly ? row.operation : `${formatAddress(row.client)} ${row.operation}`, row),
-    ),
+    ...list.shapes,
     ...footer,
   ];
-  return { shapes, rows, height };
+  return { shapes, rows, width, height };
 }

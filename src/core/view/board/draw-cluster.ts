@@ -2,7 +2,7 @@
 import type { Address, NodeId } from '../../../base/index.ts';
 import { makeGroupShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
 import type { BoardArea, BoardScene } from './board-scene.ts';
-import { fitClients, layOutCluster, type ClusterLayout } from './cluster-layout.ts';
+import { enlargeClients, fitClients, layOutCluster, type ClusterLayout } from './cluster-layout.ts';
 import { drawClusterTexts, listRepairTargets, placeClusterTexts, type RepairTarget } from './cluster-texts.ts';
 import { countExtraClientRows, drawClients } from './draw-clients.ts';
 import { drawClientLinks, drawCounts, drawCuts, drawLinks, MAX_TOKENS } from './draw-flows.ts';
@@ -26,9 +26,10 @@ export interface BoardCluster {
 /** `isAlone` is set if no log is drawn beside the cluster. */
 export function drawBoardCluster(scene: BoardScene, area: BoardArea, isAlone = false): BoardCluster {
   const { frame } = scene;
-  const roomy = layOutCluster(area, frame.nodes.length, countExtraClientRows(scene, layOutCluster(area, frame.nodes.length)));
+  const ring = layOutCluster(area, frame.nodes.length);
+  const roomy = enlargeClients(ring, countExtraClientRows(scene, ring));
   const clients = drawClients(scene, roomy);
-  const layout = fitClients(roomy, clients.height);
+  const layout = fitClients(roomy, clients.width, clients.height);
   const showsCounts = scene.traffic?.showsCounts ?? (frame.flightCount > MAX_TOKENS && scene.isPrinted !== true);
   const counts = showsCounts ? drawCounts(scene, layout) : { lines: [], tokens: [] };
   const notes = frame.nodes.flatMap((node) => listNodeNotes(scene, node, isAlone).map((note) => [node.id, note] as const));

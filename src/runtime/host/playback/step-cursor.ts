@@ -251,8 +251,7 @@ export class StepCursor {
     const { index } = this.steps(branch);
     const source = { journal: branch.journal, momentAt: (wanted: EventNumber) => this.momentOf(branch, wanted) };
     const moment = source.momentAt(event);
-    const { world, checks, violation, leaderships } = moment;
-    const frame = buildViewFrame(world, { firstSlot: null, slots: 1 }, checks, '', { violation, leaderships });
+    const frame = buildViewFrame(moment.world, { firstSlot: null, slots: 1 }, moment.checks, '', { violation: moment.violation, moment });
     return { ...frame, violation: rewordViolation(this.timeline, moment, source), board: buildBoardFrame(moment, source, index, request) };
   }
 

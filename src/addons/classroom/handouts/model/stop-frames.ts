@@ -43,10 +43,10 @@ export class StopFrameBuilder {
     const slots = highlightedSlots(stop);
     const firstSlot = slots.length === 0 ? null : Math.max(1, Math.min(...slots) - FIGURE_SLOTS);
     const log = { firstSlot, slots: FRAME_SLOTS };
-    // The brackets need a replay, and a question that hides anything hides them too.
-    const hasBrackets = stop.question !== null && hiddenAtLessonStop(stop).length === 0;
-    const leaderships = hasBrackets ? this.source.momentAt(this.runner.events).leaderships : [];
-    const frame = buildViewFrame(world, log, checks, '', { violation, leaderships });
+    // The brackets and the commands' bars need a replay. A question that hides anything hides the brackets too.
+    const hasBars = world.sessions.some(({ answers }) => answers.length > 0);
+    const needsReplay = stop.question !== null && (hasBars || hiddenAtLessonStop(stop).length === 0);
+    const frame = buildViewFrame(world, log, checks, '', { violation, ...(needsReplay && { moment: this.source.momentAt(world.events) }) });
     if (stop.question === null || stop.worksheet?.mode === 'no figure') return frame;
     const view = highlightedView(stop);
     if (isLectureStep(stop)) return { ...frame, board: this.buildBoard({ view: view ?? 'both', position: stop.boardStep }, true) };

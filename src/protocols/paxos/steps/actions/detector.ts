@@ -60,12 +60,14 @@ export class ActionDetector implements Detector {
 
   constructor(moment: Moment, journal: readonly InputJournalEntry[], code: CodeExplainer | null) {
     const world = asPaxosWorld(moment.world);
-    const { checks, event, at } = moment;
+    const { checks, commandTimes, staleReads, event, at } = moment;
     this.moment = moment;
     this.code = code;
     this.baseContext = {
       world,
       checks,
+      commandTimes,
+      staleReads,
       journal,
       hasCode: code !== null,
       protocol: PAXOS_STEPS,

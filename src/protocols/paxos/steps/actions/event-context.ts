@@ -1,4 +1,5 @@
 // What the code that drafts the steps of one event can see.
+import type { Moment } from '../../../../core/history/moment.ts';
 import { USER_CLIENT_ID, type NodeId, type Slot } from '../../../../base/index.ts';
 import { formatBallot, type Ballot } from '../../../../consensus/index.ts';
 import type { SlotEntry } from '../../../../core/claims/parts.ts';
@@ -9,7 +10,7 @@ import type { Candidacy, PaxosNode } from '../../algorithm/node.ts';
 import type { MultiPaxos } from '../../simulation/multi-paxos.ts';
 import type { RunState } from './state-claims.ts';
 
-export interface EventContext extends StepContext<MultiPaxos>, RunState {
+export interface EventContext extends StepContext<MultiPaxos>, RunState, Pick<Moment, 'commandTimes' | 'staleReads'> {
   /** Whether the run has rule code. Its claims then give no built-in rule as a reason, and so have their own kinds. */
   readonly hasCode: boolean;
   /** The run's first violation, up to this event. */

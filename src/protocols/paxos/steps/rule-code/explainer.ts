@@ -50,7 +50,7 @@ export class RuleCodeExplainer implements CodeExplainer {
     if (this.missedWrite !== null) return [];
     // The decisions of a node whose write fails do not take effect.
     const withCalls = isDiskFull(c) ? actions : this.calls.addCalls(c, actions);
-    const all = [...withCalls, ...findClientSteps(c, c.violation).map((claims) => addClientHarm(c, draftNeutral(c, claims)))];
+    const all = [...withCalls, ...findClientSteps(c, c).map((claims) => addClientHarm(c, draftNeutral(c, claims)))];
     const shown = this.fruitlessBallots > MAX_FRUITLESS_BALLOTS ? all.filter(({ claims }) => claims[0]?.kind === 'rule-broken') : all;
     const drafts = [...shown, harm];
     if (c.violation !== null && !hasPendingCommand(c)) this.missedWrite = findMissedWrite(drafts);

@@ -1,0 +1,89 @@
+// What the clients' list says about each command.
+import { formatDuration, pluralize, USER_CLIENT_ID, type Micros } from '../../../base/index.ts';
+import type { AnswerViewModel, ClientViewModel } from '../frame.ts';
+import type { BoardScene } from './board-scene.ts';
+import { hides } from './conclusions.ts';
+import type { BarPart } from './time-bar.ts';
+
+export interface RowLabel {
+  readonly text: string;
+  /** Set if a symbol stands for the retries, because their words do not fit. */
+  readonly hasRetrySymbol?: boolean;
+}
+
+export interface CommandRow extends Pick<AnswerViewModel, 'client' | 'operation' | 'since'> {
+  readonly parts: readonly BarPart[];
+  /** The text after the bar, longest first. The first one that fits is drawn. */
+  readonly labels: readonly RowLabel[];
+  readonly labelsWithoutBar: readonly RowLabel[];
+  readonly tone: 'bad' | 'warn' | 'ink' | 'ink2';
+  /** Stands for the bar and its label in a row that has no room for them. */
+  readonly sign: string;
+  /** Set for an unanswered command of the user. */
+  readonly isAwaited?: boolean;
+}
+
+const ANSWER_TONES = { done: 'ink2', failed: 'bad', read: 'ink' } as const;
+
+/** A question about outcomes must not show which commands are unanswered. */
+export const isAwaited = (scene: BoardScene, { id, state }: ClientViewModel): boolean =>
+  id === USER_CLIENT_ID && state !== 'idle' && !hides(scene, 'outcomes');
+
+const formatLatency = (micros: Micros): string => formatDuration(micros < 10_000 ? micros : Math.round(micros / 1000) * 1000);
+
+/** `results` has what the bar cannot show, longest first. It matters more than the time. */
+function listLabels(results: readonly string[], time: string, retries: number): RowLabel[] {
+  const timed = [...results.slice(0, 1), time].join(', ');
+  const short = [timed, ...results].map((text) => ({ text, hasRetrySymbol: retries > 0 }));
+  return retries === 0 ? short : [{ text: `${timed}, ${pluralize(retries, 'retry', 'retries')}` }, ...short];
+}
+
+function listResults({ kind, outcome, isStale }: AnswerViewModel): string[] {
+  switch (kind) {
+    case 'done':
+      return [];
+    case 'failed':
+      return [outcome];
+    case 'read':
+      return isStale ? [`${outcome}, stale`, 'stale'] : [outcome, kind];
+  }
+}
+
+function toAnsweredRow(answer: AnswerViewModel): CommandRow {
+  const { client, operation, since, micros, kind, retries, segments, isStale } = answer;
+  const labels = listLabels(listResults(answer), formatLatency(micros), retries);
+  return {
+    client,
+    operation,
+    since,
+    parts: segments ?? [{ kind: 'plain', micros }],
+    labels,
+    labelsWithoutBar: labels,
+    tone: isStale ? 'bad' : ANSWER_TONES[kind],
+    sign: isStale || kind === 'failed' ? '!' : 'ok',
+  };
+}
+
+function toPendingRow(scene: BoardScene, session: ClientViewModel): CommandRow {
+  const { id: client, operation, since, attempt } = session;
+  const micros = Math.max(0, scene.timeMicros - since);
+  const time = micros < 1000 ? '0 ms' : formatDuration(micros - (micros % 1000));
+  return {
+    client,
+    operation,
+    since,
+    parts: [{ kind: 'pending', micros }],
+    labels: listLabels([], time, attempt - 1),
+    labelsWithoutBar: listLabels([attempt > 1 ? 'no reply' : 'waiting'], time, attempt - 1),
+    tone: attempt > 1 ? 'bad' : 'warn',
+    sign: attempt > 1 ? '!' : '···',
+    isAwaited: isAwaited(scene, session),
+  };
+}
+
+/** Returns the pending commands and then the answered ones, each from the latest. */
+export function listCommands(scene: BoardScene): CommandRow[] {
+  const { clients, answers } = scene.frame;
+  const pending = clients.filter(({ state }) => state !== 'idle').map((session) => toPendingRow(scene, session));
+  return [pending, answers.map(toAnsweredRow)].flatMap((rows) => rows.toReversed().sort((a, b) => b.since - a.since));
+}
