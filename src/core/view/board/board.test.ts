@@ -190,7 +190,7 @@ describe('the details of the cluster', () => {
 
   it.each(['vote', 'crash', 'campaign', 'answered'] as const)('hides timers, replies and statuses during a question at %s', (kind) => {
     const hidden = withoutAnswers(sceneOf(kind));
-    const answer = /timer|wait|done|applied/;
+    const answer = /timer|wait|done|applied|network/;
     expect(drawnTexts(sceneOf(kind)).join(' ')).toMatch(answer);
     expect([...drawnTexts(hidden), ...describeBoard(hidden, 'cluster')].join(' ')).not.toMatch(answer);
   });

@@ -73,6 +73,12 @@ export function countExtraClientRows(scene: BoardScene, layout: ClusterLayout): 
   return Math.max(0, Math.max(usual, awaited + Math.min(1, answers.length)) - measureRows(scene, layout).capacity);
 }
 
+/** The box without its title. The title is short, so the top node's status line can reach above the rows. */
+export function clientRowsBoxOf({ clients, fontSize }: ClusterLayout): CenteredBox {
+  const titleHeight = fontSize * TITLE_HEIGHT.full;
+  return { ...clients, y: clients.y + titleHeight / 2, h: clients.h - titleHeight };
+}
+
 /** Lists several commands in each line. The last line counts those that still have no room. */
 function packCommands({ minFontSize }: ClusterLayout, commands: readonly CommandRow[], width: number, lineCount: number): string[] {
   const fits = (words: readonly string[]): boolean => estimateTextWidth(words.join(', '), minFontSize) <= width;

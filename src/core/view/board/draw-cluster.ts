@@ -4,7 +4,7 @@ import { makeGroupShape, type CenteredBox, type ImageShape } from '../drawing/sh
 import type { BoardArea, BoardScene } from './board-scene.ts';
 import { enlargeClients, fitClients, layOutCluster, type ClusterLayout } from './cluster-layout.ts';
 import { drawClusterTexts, listRepairTargets, placeClusterTexts, type RepairTarget } from './cluster-texts.ts';
-import { countExtraClientRows, drawClients } from './draw-clients.ts';
+import { clientRowsBoxOf, countExtraClientRows, drawClients } from './draw-clients.ts';
 import { drawClientLinks, drawCounts, drawCuts, drawLinks, MAX_TOKENS } from './draw-flows.ts';
 import { drawPartition, drawQuorums, listGroupNotes } from './draw-groups.ts';
 import { drawLabels, drawMessages } from './draw-messages.ts';
@@ -33,7 +33,7 @@ export function drawBoardCluster(scene: BoardScene, area: BoardArea, isAlone = f
   const showsCounts = scene.traffic?.showsCounts ?? (frame.flightCount > MAX_TOKENS && scene.isPrinted !== true);
   const counts = showsCounts ? drawCounts(scene, layout) : { lines: [], tokens: [] };
   const notes = frame.nodes.flatMap((node) => listNodeNotes(scene, node, isAlone).map((note) => [node.id, note] as const));
-  const texts = placeClusterTexts(scene, roomy, [...notes, ...listGroupNotes(scene)]);
+  const texts = placeClusterTexts(scene, ring, [...notes, ...listGroupNotes(scene)], [clientRowsBoxOf(roomy)]);
   const tokens = placeTokens(scene, layout, showsCounts, texts);
   const messages = drawMessages(scene, layout, tokens);
   const layers = [
