@@ -5,7 +5,7 @@ import { repliesBeforeSync, type WorldConfig } from '../sim/config/config.ts';
 import { transferMicros, acceptMessageBytes } from '../sim/cluster/sizes.ts';
 import { hasRegions } from '../sim/cluster/regions.ts';
 import { protocolInfoOf, termsOf } from '../sim/protocol/protocol-catalog.ts';
-import { BATTERY_CACHE_SYNC_MICROS } from '../sim/config/disk-fields.ts';
+import { BATTERY_CACHE_SYNC_MICROS } from '../sim/config/disk-speeds.ts';
 
 interface CapacityPrediction {
   /** Time from proposal to commit on an idle cluster. Includes Phase 1 in Basic mode. */

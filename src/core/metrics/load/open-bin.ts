@@ -2,7 +2,7 @@
 import { isClient, type Address, type Micros, type NodeId } from '../../../base/index.ts';
 import { repliesBeforeSync } from '../../sim/config/config.ts';
 import { isBlockedBySync } from '../../sim/cluster/disk.ts';
-import { BATTERY_CACHE_SYNC_MICROS } from '../../sim/config/disk-fields.ts';
+import { BATTERY_CACHE_SYNC_MICROS } from '../../sim/config/disk-speeds.ts';
 import { MAX_TOTAL_NODES } from '../../sim/config/node-limits.ts';
 import { configuredQuorumSize } from '../../sim/config/quorums.ts';
 import { windowOf } from '../../sim/config/node-settings.ts';

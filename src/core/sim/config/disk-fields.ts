@@ -1,5 +1,4 @@
 // The disk section of the configuration field table in `fields.ts`.
-import type { Micros } from '../../../base/units.ts';
 import {
   enumFieldSpec,
   countFieldSpec,
@@ -9,9 +8,6 @@ import {
   ppmFieldSpec,
   fieldGroup,
 } from './field-spec.ts';
-
-/** Time for a battery-backed cache to make a record durable, without waiting for the disk behind it. */
-export const BATTERY_CACHE_SYNC_MICROS: Micros = 50;
 
 export const DISK_FIELDS = fieldGroup('disks', {
   syncMicros: {

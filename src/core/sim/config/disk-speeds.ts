@@ -2,6 +2,9 @@
 import type { Micros, NodeId } from '../../../base/index.ts';
 import type { SimulationInput, WorldConfig } from '../types.ts';
 
+/** Time for a battery-backed cache to make a record durable, without waiting for the disk behind it. */
+export const BATTERY_CACHE_SYNC_MICROS: Micros = 50;
+
 export type DiskSpeeds = Pick<WorldConfig, 'syncMicros' | 'nodeSyncMicros'>;
 
 /** Returns the node's latency, or the default one for null. */

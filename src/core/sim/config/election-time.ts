@@ -2,8 +2,7 @@
 import type { Address, Micros, NodeId } from '../../../base/index.ts';
 import { nodesWithRole } from '../../../consensus/index.ts';
 import type { AnySimNode, WorldConfig } from '../types.ts';
-import { BATTERY_CACHE_SYNC_MICROS } from './disk-fields.ts';
-import { syncLatencyOf } from './disk-speeds.ts';
+import { BATTERY_CACHE_SYNC_MICROS, syncLatencyOf } from './disk-speeds.ts';
 import { configuredQuorumSize, isConfiguredWitness } from './quorums.ts';
 import { linkDelay } from '../cluster/regions.ts';
 import { repliesBeforeSync } from './unsafe-config.ts';

@@ -1,6 +1,6 @@
 // Draws the two columns at the end of a row: what the disk is doing, and the state in the node's memory.
 import { formatDuration, type Micros, type Slot } from '../../../base/index.ts';
-import { BATTERY_CACHE_SYNC_MICROS } from '../../sim/config/disk-fields.ts';
+import { BATTERY_CACHE_SYNC_MICROS } from '../../sim/config/disk-speeds.ts';
 import { termsOf } from '../../sim/protocol/protocol-catalog.ts';
 import type { DiskContents } from '../disk-contents.ts';
 import { rectShape, type ImageShape } from '../drawing/shapes.ts';

@@ -14,7 +14,7 @@ import { DiskFaults } from './DiskFaults.tsx';
 import { formatFieldNumber, nodeSyncLatencies, sliderRangeFor, unsectionedFields, type NodeSyncLatency } from './field-values.ts';
 import { LiveConfigField, useOptimisticValue } from './FieldControl.tsx';
 import { APPLIES_IMMEDIATELY_HINT, FieldSections, LiveFields } from './FieldSections.tsx';
-import { BATTERY_CACHE_SYNC_MICROS } from '../../../core/sim/config/disk-fields.ts';
+import { BATTERY_CACHE_SYNC_MICROS } from '../../../core/sim/config/disk-speeds.ts';
 
 const SYNC_POLICY_FIELDS: readonly ConfigFieldName[] = ['syncPolicy', 'groupSize', 'groupMicros'];
 
