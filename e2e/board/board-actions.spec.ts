@@ -126,7 +126,7 @@ test.describe('on a phone', () => {
 
   test('a finger reaches each action', async ({ lab, page }) => {
     await lab.open();
-    await lab.nextUntil('Every write');
+    await lab.nextUntil('This is Multi-Paxos');
     const user = new BoardUser(lab, tap);
     await user.choose(lab.card(1), 'Take a checkpoint');
     await user.tryMenus();

@@ -20,7 +20,7 @@ test('the election and the write play by themselves, and Play starts the next ch
   await openAndHurry(lab);
   await expect(page.locator('.story-next')).toContainText('Next starts chapter 3');
   await lab.waitUntilPaused();
-  await expect(lab.headline()).toContainText('Every write waits');
+  await expect(lab.headline()).toContainText('This is Multi-Paxos');
   await lab.button('Play').click();
   await expect(page.locator('.story-next')).toContainText('Next starts chapter 4');
   await lab.button('Back').click();

@@ -3,10 +3,10 @@ import { expect, test } from '../support/new-user.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-test('a third write is stepped, and its Accept is dropped', async ({ lab, page }) => {
+test('a later write is stepped, and its Accept is dropped', async ({ lab, page }) => {
   await lab.open();
   await lab.pause();
-  await lab.nextUntil('Every write waits');
+  await lab.nextUntil('This is Multi-Paxos');
   const send = async (command: string): Promise<void> => {
     await lab.button('Send a write').click();
     await expect(lab.headline()).toContainText(`You send ${command}`);
@@ -15,12 +15,12 @@ test('a third write is stepped, and its Accept is dropped', async ({ lab, page }
     await lab.next();
     await expect(lab.headline()).toContainText(headline);
   };
-  await send('y=2');
+  await send('x=4');
   await lab.nextUntil('done');
 
-  await send('z=3');
-  await expectNext('proposes z=3 in slot 3, and sends Accept');
-  await expectNext(/writes z=3 .* for fsync/);
+  await send('y=5');
+  await expectNext('proposes y=5 in slot 5, and sends Accept');
+  await expectNext(/writes y=5 .* for fsync/);
   await expectNext('replies with Accepted');
   for (const headline of ['for fsync', 'sends Accept']) {
     await lab.button('Back').click();
@@ -32,8 +32,8 @@ test('a third write is stepped, and its Accept is dropped', async ({ lab, page }
   await page.getByRole('menuitem', { name: /^Drop(?! every| Accept)/ }).click();
   await expect(lab.headline()).toContainText('Accept');
   await expect.poll(async () => (await lab.frame()).flights.map(({ id }) => id)).not.toContain(accept.id);
-  await expectNext(/^n3 writes z=3 .* for fsync/);
+  await expectNext(/^n3 writes y=5 .* for fsync/);
   await expectNext('n3 has finished its fsync');
-  await expectNext(/z=3 .*is chosen/);
-  await expectNext(/z=3 is done/);
+  await expectNext(/y=5 .*is chosen/);
+  await expectNext(/y=5 is done/);
 });

@@ -39,7 +39,7 @@ test('Play pauses after each later chapter and starts the next, and the story su
 
 test('a double click crashes one leader, even at a high speed, and sends two writes', async ({ lab, page }) => {
   await lab.open('#world=story&event=0');
-  await lab.nextUntil('Every write');
+  await lab.nextUntil('This is Multi-Paxos');
   const { acts } = await lab.run();
   await lab.button('Send a write').dblclick();
   await expect.poll(async () => (await lab.run()).acts).toBe(acts + 2);
@@ -52,7 +52,7 @@ test('a double click crashes one leader, even at a high speed, and sends two wri
 
 test('Next stops after an experiment, and a line names the chapter that follows', async ({ lab, page }) => {
   await lab.open('#world=story&event=0');
-  await lab.nextUntil('Every write');
+  await lab.nextUntil('This is Multi-Paxos');
   await lab.command('Power failure');
   await lab.nextUntil('The run has settled');
   await expect(page.locator('.story-next')).toHaveText('The story waits at chapter 3: The leader crashes');
@@ -80,7 +80,7 @@ test('with two nodes, the story says why it needs three, and starts again with t
   await lab.button('Fewer nodes').click();
   await expect(lab.notice('New cluster of 2 nodes')).toBeVisible();
   await lab.pause();
-  await lab.nextUntil('Every write');
+  await lab.nextUntil('This is Multi-Paxos');
   await expect(page.locator('.story-next')).toHaveText('The story needs 3 nodes: with fewer, one crash leaves no majority.');
   await expect(lab.button('Next')).toBeDisabled();
   await lab.button('Back to the story').click();

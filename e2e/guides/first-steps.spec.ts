@@ -14,7 +14,7 @@ test(
       await lab.selectFastestAutomaticSpeed();
       await expect(page.locator('.board-picture')).toContainText('x=1');
       await lab.pause();
-      await lab.nextUntil('Every write waits');
+      await lab.nextUntil('This is Multi-Paxos');
     });
 
     await test.step('an experiment changes the run, and can be undone', async () => {

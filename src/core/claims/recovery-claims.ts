@@ -283,7 +283,7 @@ export const RECOVERY_CLAIMS = {
       ...listIf(t.onlySlot === undefined, COMMIT_INDEX_REASON),
       first === last
         ? `Its records show that the entry ${formatInSlot(first, t)} is chosen.`
-        : `Its records show that ${nameRange(t.slot, first, last)} are chosen, so it replays them in order.`,
+        : `Its records show that ${nameRange(t.slot, first, last)} are chosen, so it replays them.`,
     ],
   })),
   'entries-restored': lasting('event', 'built-in', (claim, t) => ({

@@ -105,7 +105,7 @@ describe('the substeps of a recovery', () => {
         "n3 restarts, and cuts off a torn record. The crash interrupted that write, so its checksum is wrong. That is harmless: a node acknowledges a record only after fsync, so no other node relies on it.",
         "n3 loads its checkpoint. That restores its state after slot 2: x=1 and y=2.",
         "n3 restores its promise for ballot 2.n2. It reads all its records, and takes the highest ballot, because it must still reject lower ones.",
-        "n3 applies x=3 from slot 3 again. That overwrites x=1. A record also says how far the node knew the log to be chosen. Its records show that slots 3–4 are chosen, so it replays them in order.",
+        "n3 applies x=3 from slot 3 again. That overwrites x=1. A record also says how far the node knew the log to be chosen. Its records show that slots 3–4 are chosen, so it replays them.",
         "n3 applies x=4 from slot 4 again. That overwrites x=3.",
         "n3 restores its vote for y=5 in slot 5, but does not apply it. None of its records says that this entry is chosen, and a node applies only chosen entries.",
         "n3 has restarted as a follower, with ballot 2.n2, the checkpoint of slot 2 and the later log up to slot 5 from its disk. It has cut off a torn record, which it had never acknowledged. n3 is behind n2, which has applied the log up to slot 6.",
@@ -132,7 +132,7 @@ describe('the substeps of a recovery', () => {
     ).toMatchInlineSnapshot(`
       [
         "n3 restarts, and restores its promise for ballot 1.n1. It reads all its records, and takes the highest ballot, because it must still reject lower ones.",
-        "n3 applies z=47 from slot 1 again. A record also says how far the node knew the log to be chosen. Its records show that slots 1–38 are chosen, so it replays them in order.",
+        "n3 applies z=47 from slot 1 again. A record also says how far the node knew the log to be chosen. Its records show that slots 1–38 are chosen, so it replays them.",
         "n3 applies 36 entries from slots 2–37 again.",
         "n3 applies w=29 (if the key has version 5) from slot 38 again. That overwrites w=42.",
         "n3 restores its 3 votes in slots 39–41, but does not apply them. None of its records says that these entries are chosen, and a node applies only chosen entries.",

@@ -4,12 +4,13 @@ import { describe, expect, it } from 'vitest';
 import { assert, makeRandomStream, pickRandom, randomBelow } from '../../../src/base/index.ts';
 import { seedRangesByTier } from '../../../src/base/tier-testing.ts';
 import { Moment } from '../../../src/core/history/moment.ts';
-import { planScript } from '../../../src/core/scripts/plan-script.ts';
+import { planContinuation, planScript } from '../../../src/core/scripts/plan-script.ts';
 import { PROTOCOL_NAMES } from '../../../src/core/sim/protocol/protocol-registry.ts';
 import { scriptEndOf, type ScriptName } from '../../../src/core/sim/script-mark.ts';
 import type { InputJournalEntry, RunHeader } from '../../../src/core/sim/types.ts';
 import { StepIndex } from '../../../src/core/steps/step-index.ts';
 import { findClaim } from '../../../src/core/steps/story/caption.ts';
+import { listUnfinishedChapters } from '../../../src/core/steps/story/progress.ts';
 import { findBranchStory } from '../../../src/core/steps/story/stories.ts';
 import { makeSteppedRun } from '../../../src/core/steps/testing.ts';
 import type { Step } from '../../../src/core/view/board/step.ts';
@@ -63,6 +64,21 @@ describe('the cost of a failover', () => {
     expect(wrong.length).toBeGreaterThan(5);
     expect(wrong.filter((claim) => findFault(story.record, event, claim, claims) === null)).toEqual([]);
   });
+});
+
+it('the shorter chapters of a stored run keep their captions, count as finished, and continue after an input', () => {
+  const { record, steps } = tellStory('3 seed=5 pre-vote=no client-timeout=600ms', ['election', 'send', 'crash-leader']);
+  const { journal, events } = record;
+  expect(steps.filter(({ kind }) => kind === 'summary').slice(1)).toMatchObject([
+    { episode: 'A write', headline: 'Every write waits for the disks of a majority.' },
+    { episode: 'The leader crashes', headline: 'n2 has taken over, and nothing chosen is lost.' },
+  ]);
+  expect(listUnfinishedChapters(journal, events.length)).toEqual(['gap', 'checkpoint']);
+  for (const { event, at, script } of journal.slice(1)) {
+    const origin = { world: record.stateAfter(event + 1), journal, at };
+    const plan = planContinuation(origin, [{ kind: 'set', field: 'syncMicros', value: 2_000 }]);
+    expect(plan).toMatchObject([{ script: { name: script!.name, isChapter: true } }]);
+  }
 });
 
 describe.each(PROTOCOL_NAMES)('with %s', (protocol) => {

@@ -88,7 +88,7 @@ async function recordFailover(driver: PageDriver): Promise<Uint8Array> {
   const { page, lab } = driver;
   await page.clock.install();
   await driver.open('#world=story', { view: 'guided' });
-  await lab.nextUntil('proposes y=2');
+  await lab.nextUntil('proposes y=5');
   await waitForStablePage(page);
   await page.clock.pauseAt(await page.evaluate(() => Date.now() + 5000));
   const gif = await makeGif();

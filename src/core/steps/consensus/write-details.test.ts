@@ -90,8 +90,9 @@ describe.each(['five-chapters', 'raft-five-chapters'])('Next and Back in %s', (i
     await pressNextUntil(page, ({ kind }) => kind === 'elected');
     const steps = await pressNextUntil(page, endsChapter);
     // A new Raft leader commits the write through a no-op, and does not send it again.
-    expect(kindsOf(steps)).toEqual([...(id === 'five-chapters' ? STAGES : ['propose']), 'learned', 'retry', 'summary']);
-    expect(steps.at(-1)).toMatchObject({ episode: 'The leader crashes', asserts: 'nothing-lost', index: 0 });
+    const recovery = [...(id === 'five-chapters' ? ['adopt', ...STAGES] : ['propose']), 'learned', 'retry'];
+    expect(kindsOf(steps).slice(0, recovery.length)).toEqual(recovery);
+    expect(kindsOf(steps).slice(-3)).toEqual(['stored-reply', 'answered', 'summary']);
   });
 
   it('stop at no detail of the undisturbed story, and at each part of a write after it', async () => {

@@ -14,7 +14,8 @@ async function openWithNodes(id: string, nodes: number): Promise<HostTestPage> {
   return page;
 }
 
-const finishWrite = (page: HostTestPage): Promise<unknown> => pressNextUntil(page, ({ headline }) => headline.startsWith('Every write'));
+const finishWrites = (page: HostTestPage): Promise<unknown> =>
+  pressNextUntil(page, ({ kind }) => kind === 'summary' && storyOf(page).current === 1);
 const countDown = (page: HostTestPage): number => page.frame.frame.nodes.filter(({ status }) => status !== 'up').length;
 
 async function expectStopBeforeCrashChapter(page: HostTestPage): Promise<void> {
@@ -34,7 +35,7 @@ const EXPERIMENTS: Readonly<Record<string, readonly SimulationInput[]>> = {
 
 it.each(Object.keys(EXPERIMENTS))('Next starts no chapter and asks for no repair after %s', async (name) => {
   const page = await openStory('story');
-  await finishWrite(page);
+  await finishWrites(page);
   for (const input of EXPERIMENTS[name]!) await page.request('input', { input });
   await expectStopBeforeCrashChapter(page);
 });
@@ -48,7 +49,7 @@ describe.each(['story', 'raft-story'])('in %s', (id) => {
 
   it.each([false, true])('a second press crashes no second leader (as a chapter: %s)', async (asChapter) => {
     const page = await openWithNodes(id, 5);
-    await finishWrite(page);
+    await finishWrites(page);
     await page.request('run-script', { script: 'crash-leader', asChapter });
     await expect(page.request('run-script', { script: 'crash-leader', asChapter })).rejects.toThrow('Press Next or Play');
     expect(stepOf(page).kind).toBe('crash');
@@ -68,7 +69,7 @@ it('a crash that waits for the election is canceled if the user crashes the winn
 
 it.each(['gap', 'checkpoint'] as const)('a second press does not start the demonstration %s again', async (script) => {
   const page = await openStory('story');
-  await finishWrite(page);
+  await finishWrites(page);
   await page.request('run-script', { script });
   await expect(page.request('run-script', { script })).rejects.toThrow('already under way');
   const steps = [stepOf(page), ...(await pressNextUntil(page))];

@@ -29,7 +29,7 @@ describe.each([
     expect([...new Set(steps.map(({ episode }) => episode))]).toEqual(chapters.map(({ title }) => title));
     for (const { title, first, end } of chapters) {
       const own = steps.filter(({ episode }) => episode === title);
-      expect(own.length).toBeLessThanOrEqual(12);
+      expect(own.length).toBeLessThanOrEqual(13);
       expect([own[0], own.at(-1)]).toMatchObject([first, { kind: 'summary', event: end }]);
     }
     expect(steps.map(({ kind }) => kind)).toEqual(
@@ -62,7 +62,7 @@ describe.each([
       await request();
       expect(stepOf(page)).toMatchObject({ kind: 'request', event: storyOf(page).chapters[1]!.first!.event });
     }
-    expect([page.run.branches.length, page.run.acts]).toEqual([1, 1]);
+    expect([page.run.branches.length, page.run.acts]).toEqual([1, 3]);
   });
 
   it('continues a chapter after a setting, a reload, an undo, and saving as a file', { tags: sharedTags }, async () => {
@@ -106,20 +106,34 @@ describe.each([
     expect(storyOf(page).status).toBe('finished');
   });
 
-  it('says how long the first write takes with slow disks, as the slider then shows', { tags: ['slow'] }, async () => {
+  it(
+    'shows two more writes in three steps, and says how long one takes with slow disks, as the slider then shows',
+    { tags: ['slow'] },
+    async () => {
+      const page = await openStory(id);
+      await goTo(page, 'follower-learned');
+      expect((await goTo(page, 'summary')).map(textOf)).toEqual([
+        expect.stringMatching(/a second write, y=2, without another (Prepare|election)/),
+        expect.stringMatching(/A third write, z=3.*Set fsync to 100 ms, and a write takes 140 ms, not 41 ms/),
+        expect.stringMatching(/Multi-Paxos.*only one round trip between the nodes.*would need two/),
+      ]);
+      await setSync(page, 100_000);
+      expect(stepOf(page).headline).toBe('An fsync now takes 100 ms, so a new write takes about 140 ms instead of 41 ms.');
+    },
+  );
+
+  it('keeps the conclusion about its writes if the user adds one', { tags: sharedTags }, async () => {
     const page = await openStory(id);
     await goTo(page, 'vote');
-    await goTo(page, 'summary');
-    expect(textOf(stepOf(page))).toMatch(/about 41 ms.*would take 140 ms/);
-    await setSync(page, 100_000);
-    expect(stepOf(page).headline).toBe('An fsync now takes 100 ms, so a new write takes about 140 ms instead of 41 ms.');
+    await page.request('run-script', { script: 'send' });
+    expect((await goTo(page, 'summary')).at(-1)!.asserts).toBe('one-election');
   });
 
   it('names the lost command that the client sent again', { tags: ['slow'] }, async () => {
     const page = await openStory(id);
     await goTo(page, repairKind);
     await goTo(page, 'retry');
-    expect(textOf(stepOf(page))).toContain('send y=2 again');
+    expect(textOf(stepOf(page))).toContain('send y=5 again');
   });
 
   it('skips to a later chapter, and then offers the ones that it has skipped', { tags: sharedTags }, async () => {
@@ -222,7 +236,7 @@ it('explains a command that a slow disk puts into the log twice', { tags: ['slow
   await pressNextUntil(page, ({ episode, kind }) => episode === 'The leader crashes' && kind === 'summary');
   await page.request('input', { input: { kind: 'set', field: 'syncMicros', value: 100_000 } });
   const steps = await pressNextUntil(page, ({ headline }) => headline === 'The no-op has unblocked the log.');
-  expect(page.frame.frame.log.truth.filter((cell) => cell?.text === 'z=3')).toHaveLength(2);
+  expect(page.frame.frame.log.truth.filter((cell) => cell?.text === 'z=6')).toHaveLength(2);
   expect(steps.flatMap(({ claims }) => claims.map(({ kind }) => kind))).toContain('duplicate-skipped');
 });
 

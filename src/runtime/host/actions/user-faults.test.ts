@@ -57,7 +57,7 @@ describe.each(['story', 'raft-story'])('in %s', (id) => {
     const sentences = [stepOf(page), ...(await pressNextUntil(page, ({ kind }) => kind === 'summary'))]
       .filter(({ kind }) => kind === 'request')
       .map((step) => step.sentences.includes('The story continues, and sends this command for you.'));
-    expect(sentences).toEqual([false, true]);
+    expect(sentences).toEqual([false, true, true, true]);
   });
 
   it.each(['gap', 'checkpoint'] as const)('the demonstration %s changes nothing until the user agrees', async (script) => {
@@ -112,7 +112,8 @@ describe('Make a gap', () => {
     const page = await openStory('story');
     await goTo(page, 'gap');
     await goTo(page, 'crash');
-    for (const input of [restart(2), { kind: 'campaign', node: 2 } as const]) await page.request('input', { input });
+    const { id: node } = page.frame.frame.nodes.find(({ status }) => status === 'crashed')!;
+    for (const input of [restart(node), { kind: 'campaign', node } as const]) await page.request('input', { input });
     expect(kindsOf(await goTo(page, 'summary'))).not.toContain('fill');
     expect(stepOf(page).headline).not.toContain('no-op');
     expect(storyOf(page)).toMatchObject({ status: 'detour', next: 4 });

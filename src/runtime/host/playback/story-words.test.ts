@@ -76,7 +76,8 @@ interface Screen {
 }
 
 function readScreen(page: HostTestPage): Screen {
-  const { frame } = page.frame;
+  // The brackets are a heading for a range of columns.
+  const frame = { ...page.frame.frame, brackets: undefined };
   const step = stepOf(page);
   const scene = { frame, step, timeMicros: frame.at, progress: 1, colors: THEME_COLORS.light };
   const board = listTexts(drawBoardView(scene, 'both', SCREENS['1366×650']!).shapes).map(({ text }) => text);

@@ -18,11 +18,11 @@ describe.each(['five-chapters', 'raft-five-chapters'])('the episodes of %s', (id
     return page;
   }
 
-  it('name a failover that the user causes during the chapter about a write', async () => {
+  it('name a failover that the user causes during the chapter about writes', async () => {
     const page = await openAt('vote');
     await page.request('run-script', { script: 'crash-leader' });
     await pressNextUntil(page, ({ kind }) => kind === 'elected');
-    expect(listTitles(page)).toEqual(['Election', 'A write', 'Failover', 'The rest of the story']);
+    expect(listTitles(page)).toEqual(['Election', 'Three writes', 'Failover', 'Your writes', 'The rest of the story']);
   });
 
   it('stay those of the story if the user only drops a message', async () => {
@@ -36,9 +36,9 @@ describe.each(['five-chapters', 'raft-five-chapters'])('the episodes of %s', (id
   it('name further writes by their command', async () => {
     const page = await openAt('summary');
     await page.request('run-script', { script: 'send' });
-    expect(listTitles(page).slice(1, 3)).toEqual(['A write', 'You send y=2']);
+    expect(listTitles(page).slice(1, 3)).toEqual(['Three writes', 'You send x=4']);
     await pressNextUntil(page, ({ kind }) => kind === 'answered');
     await page.request('run-script', { script: 'send' });
-    expect(listTitles(page)).toEqual(['Election', 'A write', 'Your writes', 'The rest of the story']);
+    expect(listTitles(page)).toEqual(['Election', 'Three writes', 'Your writes', 'The rest of the story']);
   });
 });
