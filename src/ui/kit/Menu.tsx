@@ -53,7 +53,8 @@ export const openMenu = (menu: MenuState): void => useMenu.setState({ open: true
 export const closeMenu = (): void => useMenu.setState({ open: false });
 
 interface MenuProps {
-  readonly items: readonly MenuItem[];
+  /** A function is called when the menu opens. With null, the trigger is an ordinary button, and keeps the focus when that changes. */
+  readonly items: readonly MenuItem[] | (() => readonly MenuItem[]) | null;
   /** The trigger button. Must accept a ref. */
   readonly children: ReactElement;
   readonly align?: MenuState['align'];
@@ -64,10 +65,11 @@ export function Menu({ items, children, align = 'start' }: MenuProps) {
   const open = useMenu((m) => m.open && m.menu?.opener === ref.current);
   // Pressing the trigger of an open menu closes the menu, so the click that follows must not reopen it.
   const wasOpen = useRef(false);
+  if (items === null) return <Slot.Root ref={ref}>{children}</Slot.Root>;
   const show = (): void => {
     const opener = ref.current!;
     const { left, top, width, height } = opener.getBoundingClientRect();
-    openMenu({ items, align, opener, anchorRect: { left, top, width, height } });
+    openMenu({ items: typeof items === 'function' ? items() : items, align, opener, anchorRect: { left, top, width, height } });
   };
   return (
     <Slot.Root

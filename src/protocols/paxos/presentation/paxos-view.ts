@@ -1,7 +1,7 @@
 // Multi-Paxos implementation of `ProtocolFrameBuilder` (protocol-view.ts): node cards and each node's log. Cost is
 // proportional to the visible slots, not to the log length.
 import { configurationForSlot, sameEntry, isWitness, formatBallot, sameBallot, type Entry } from '../../../consensus/index.ts';
-import { activeConfigurations, requiredVotes } from '../algorithm/configuration.ts';
+import { activeConfigurations, hasPendingConfiguration, requiredVotes } from '../algorithm/configuration.ts';
 import {
   hasLostVolatileState,
   isConfiguredWitness,
@@ -35,11 +35,19 @@ function buildNodeStatusDetails(world: World<MultiPaxos>, n: SimNode<MultiPaxos>
     membership: standingOf(world, n),
     ...(isConfiguredWitness(world.config, n.id) ? { witness: true } : {}),
     ...(isUnawareOfRemoval(world, n) ? { unaware: true } : {}),
-    change: down ? '' : wordWait(n.id, findChangeWait(world, n), termsOf(world.config)),
+    change: down ? '' : describeChange(world, n),
     checkpoint: projectCheckpoint(n),
     logFloor: n.node.log.floor,
     leases: down ? [] : projectLeases(world, n),
   };
+}
+
+// Rule M7: an α-window change is in progress until it takes effect, even while the leader waits only for ordinary votes.
+function describeChange(world: World<MultiPaxos>, n: SimNode<MultiPaxos>): string {
+  const wait = findChangeWait(world, n);
+  if (wait !== null) return wordWait(n.id, wait, termsOf(world.config));
+  const { leadership } = n.node;
+  return leadership !== null && hasPendingConfiguration(n.node, leadership) ? 'The new configuration has not taken effect yet.' : '';
 }
 
 // Rules M3, A4: whether the node believes it is a member but is in neither the current configuration nor a later one. A new node can learn

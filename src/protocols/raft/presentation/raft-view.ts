@@ -61,6 +61,14 @@ function summary(n: RaftNode): ProtocolNodeSummary {
   return { role, promised: termFrame(term), commitIndex, appliedIndex: n.status === 'crashed' ? 0 : appliedIndex };
 }
 
+// Rule RM8: whether the server counts itself as a member, although a committed configuration has removed it.
+function isUnawareOfRemoval(world: World<Raft>, s: RaftServer): boolean {
+  const { log, commitIndex } = referenceServer(world);
+  const latest = log.configuration();
+  const isRemoved = latest.index <= commitIndex && latest.index > s.log.configuration().index && !votersOf(latest).includes(s.id);
+  return isRemoved && RAFT_STATE_READER.membership(s) === 'member';
+}
+
 function card(world: World<Raft>, n: RaftNode): ProtocolNodeFields {
   const s = serverOf(n);
   const { candidacy, snapshot, taking } = s;
@@ -85,6 +93,7 @@ function card(world: World<Raft>, n: RaftNode): ProtocolNodeFields {
           },
     timeout: timeout === undefined ? null : { setAt: timeout.setAt, dueAt: timeout.dueAt },
     membership: RAFT_STATE_READER.membership(s),
+    ...(isUnawareOfRemoval(world, s) && { unaware: true }),
     change: wordWait(n.id, findChangeWait(s), termsOf(world.config)),
     checkpoint: {
       index: snapshot?.index ?? 0,

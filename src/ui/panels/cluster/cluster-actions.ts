@@ -28,6 +28,7 @@ import { formatStandingLoss, type StandingLoss } from '../../../core/sim/cluster
 import { capitalize, formatDuration, formatNodeList, nodeName, type NodeId } from '../../../base/index.ts';
 import { DISK_FIELDS } from '../../../core/sim/config/disk-fields.ts';
 import { findPartitionSides } from '../controls/cuts.ts';
+import { removeAction } from './member-changes.ts';
 import { sendToNode } from '../../state/controls/scripts.ts';
 import { currentTerms } from '../../state/engine/run-mode.ts';
 
@@ -75,7 +76,7 @@ export const listAllActions = ({ common, other }: ActionGroups): readonly MenuAc
 export function getNodeActions(node: NodeViewModel, frame: Frame): ActionGroups {
   const { id, status } = node;
   const sleep = clusterActionForCommand('sleep', id);
-  const { hasProposers, hasLeader, hasLog } = modeOf(frame.config);
+  const { hasProposers, hasLeader, hasLog, hasMembershipChanges } = modeOf(frame.config);
   return {
     common: [
       ...(hasProposers && node.oneValue?.role !== 'learner' ? [propose(node)] : []),
@@ -87,6 +88,7 @@ export function getNodeActions(node: NodeViewModel, frame: Frame): ActionGroups 
       ...(hasLeader ? [election(node)] : []),
       ...(hasLog ? [checkpoint(node, frame)] : []),
       diskSpeed(node, frame),
+      ...(hasMembershipChanges && frame.config.rules === undefined && frame.members.includes(id) ? [removeAction(frame, id)] : []),
       ...(hasNetworkFault(frame) ? [clusterActionForCommand('heal')] : []),
     ],
     other: [

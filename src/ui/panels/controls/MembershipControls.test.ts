@@ -5,7 +5,8 @@ import type { World } from '../../../core/sim/world.ts';
 import { buildViewFrame } from '../../../core/view/project-frame.ts';
 import '../../../app/features.ts';
 import { formatRecordLabel, listDiskFaults } from './DiskFaults.tsx';
-import { describePendingMemberChange, findMembersWithLostDisks, validateMemberChange, describeMember } from './MembershipControls.tsx';
+import { describePendingMemberChange, validateMemberChange } from '../cluster/member-changes.ts';
+import { findMembersWithLostDisks, describeMember } from './MembershipControls.tsx';
 import type { MultiPaxos } from '../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const frameOf = (world: World<MultiPaxos>) => buildViewFrame(world, { firstSlot: null, slots: 8 }, null, '');
@@ -24,7 +25,7 @@ describe('members', () => {
     expect(validateMemberChange([], frame)).toContain('at least one member');
     expect(validateMemberChange([1, 2, 3], frame)).toBe('These are the current members.');
     expect(validateMemberChange([1, 2], frame)).toBe('');
-    expect(validateMemberChange([1, 2], { ...frame, leader: null })).toContain('needs a leader');
+    expect(validateMemberChange([1, 2], { ...frame, leader: null })).toContain('needs a running leader');
   });
 
   test('adds a node as a learner, promotes it, and removes another', { tags: ['slow'] }, () => {

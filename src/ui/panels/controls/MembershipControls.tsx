@@ -11,9 +11,17 @@ import { Button } from '../../kit/Button.tsx';
 import { Segmented } from '../../kit/ChoiceControls.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { Status } from '../../kit/Status.tsx';
-import { addNode, replaceDamagedNode, sendSimInput } from '../../state/controls/actions.ts';
+import { addNode, sendSimInput } from '../../state/controls/actions.ts';
 import { useLockReason } from '../../state/controls/locks.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
+import {
+  changeMembers,
+  DEFAULT_MEMBERSHIP_POLICY,
+  describePendingMemberChange,
+  nextNodeId,
+  validateMemberChange,
+  type MembershipFrame,
+} from '../cluster/member-changes.ts';
 import { APPLIES_IMMEDIATELY_HINT } from './FieldSections.tsx';
 
 const POLICIES: readonly { readonly value: MembershipPolicy; readonly label: string; readonly description: string }[] = [
@@ -38,7 +46,7 @@ export function MembershipControls() {
 function MembershipForm({ frame }: { readonly frame: Frame }) {
   const lock = useLockReason('membership');
   const [edited, setEdited] = useState<readonly NodeId[] | null>(null);
-  const [policy, setPolicy] = useState<MembershipPolicy>('alpha-window');
+  const [policy, setPolicy] = useState(DEFAULT_MEMBERSHIP_POLICY);
   const current = frame.members;
   const selected = (edited ?? current).filter((m) => frame.nodes.some((n) => n.id === m));
   const error = validateMemberChange(selected, frame);
@@ -93,7 +101,7 @@ function MembershipForm({ frame }: { readonly frame: Frame }) {
           icon={UserCheck}
           needs="membership"
           disabled={error !== ''}
-          onClick={() => void sendSimInput({ kind: 'reconfigure', members: selected, policy })}
+          onClick={() => void changeMembers(frame, selected, policy)}
         >
           Change members
         </Button>
@@ -121,38 +129,26 @@ function MembershipForm({ frame }: { readonly frame: Frame }) {
 function LostMembers({ frame, policy }: { readonly frame: Frame; readonly policy: MembershipPolicy }) {
   const t = termsOf(frame.config);
   const changing = describePendingMemberChange(frame) !== '';
-  const stuck = frame.leader === null || changing || frame.nodes.length >= MAX_TOTAL_NODES;
+  const replace = (id: NodeId): NodeId[] => [...frame.members.filter((m) => m !== id), nextNodeId(frame)];
   return findMembersWithLostDisks(frame).map((id) => (
     <div key={id} className="kit-stack controls-lost">
       <p>
         {formatAddress(id)} {protocolHelpOf(frame.config).lostDisk}, so it cannot participate (rule {t.rules.lostDisk}).{' '}
         {changing
           ? 'A membership change is in progress.'
-          : `It can rejoin as ${nodeName(frame.nodes.length + 1)} and copy the log from the other nodes.`}
+          : `It can rejoin as ${nodeName(nextNodeId(frame))} and copy the log from the other nodes.`}
       </p>
-      <Button size="sm" icon={Replace} needs="membership" disabled={stuck} onClick={() => void replaceDamagedNode(id, policy)}>
+      <Button
+        size="sm"
+        icon={Replace}
+        needs="membership"
+        disabled={validateMemberChange(replace(id), frame) !== ''}
+        onClick={() => void changeMembers(frame, replace(id), policy)}
+      >
         Rejoin {formatAddress(id)} under a new identity
       </Button>
     </div>
   ));
-}
-
-type MembershipFrame = Pick<Frame, 'nodes' | 'leader' | 'members' | 'log' | 'config'>;
-
-/** Describes what the leader's pending membership change is waiting for, or returns ''. */
-export function describePendingMemberChange(frame: MembershipFrame): string {
-  return frame.nodes.find((n) => n.id === frame.leader?.node)?.change ?? '';
-}
-
-/** Returns the reason that this member list cannot be requested, or ''. */
-export function validateMemberChange(selected: readonly NodeId[], frame: MembershipFrame): string {
-  const current = frame.members;
-  if (selected.length === 0) return 'Select at least one member.';
-  if (selected.length === current.length && selected.every((m) => current.includes(m))) return 'These are the current members.';
-  if (frame.leader === null) return 'A membership change needs a leader, and there is none.';
-  if (describePendingMemberChange(frame) !== '')
-    return `Another membership change is in progress (rule ${termsOf(frame.config).rules.oneChangeAtATime}).`;
-  return '';
 }
 
 /** Examples: `member, leads`, `learner: has applied 12 of 40 slots`, `removed`. */

@@ -1,41 +1,51 @@
-// The number of nodes. Changing it starts a new cluster, and is not a membership change.
+// The number of members. While the log is empty, a press starts a new cluster. Later, it opens a menu that offers a membership change first.
 import { Minus, Plus } from 'lucide-react';
 import { MAX_INITIAL_NODES } from '../../../core/sim/config/node-limits.ts';
 import { ToolButton } from '../../kit/Button.tsx';
+import { Menu } from '../../kit/Menu.tsx';
 import { useDraftValue } from '../../kit/use-draft-value.ts';
 import { assignedBookmark } from '../../state/lecture/bookmark-queries.ts';
+import { useLockReason } from '../../state/controls/locks.ts';
+import { latestSimFrame } from '../../state/engine/frame-source.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
 import './cluster-settings.css';
 import { useMode } from '../../state/engine/run-mode.ts';
-import { openResizedCluster } from './resize-cluster.ts';
+import { countClusterNodes, listResizeItems, openResizedCluster, type ResizeDirection } from './resize-cluster.ts';
 
 export function NodeCountControl() {
   const { hasMembershipChanges, terms } = useMode();
-  const current = useRunState(({ frame }) => (hasMembershipChanges ? frame?.nodes.length : frame?.config.nodes));
-  const noun = terms.member.plural;
+  const current = useRunState(({ frame }) => (frame === null ? undefined : countClusterNodes(frame)));
+  const hasEntry = useRunState(({ frame }) => frame !== null && frame.log.last > 0);
   const isAssignment = useRunState((s) => assignedBookmark(s.run) !== undefined);
+  const isLocked = useLockReason('editing') !== undefined;
   const { draft, commitSoon } = useDraftValue(openResizedCluster);
   if (current === undefined || isAssignment) return null;
+  const noun = terms.member.plural;
   const count = draft ?? current;
-  const common = { needs: 'editing', tooltip: 'Starts a new cluster of that size.' } as const;
+  // A burst of presses continues even if the first entry arrives during it.
+  const hasMenu = hasMembershipChanges && hasEntry && draft === null && !isLocked;
+  const renderButton = (direction: ResizeDirection) => {
+    const isMore = direction === 1;
+    const listItems = () => listResizeItems(latestSimFrame()!, direction);
+    return (
+      <Menu items={hasMenu ? listItems : null} align="end">
+        <ToolButton
+          needs="editing"
+          icon={isMore ? Plus : Minus}
+          label={`${isMore ? 'More' : 'Fewer'} ${noun}`}
+          tooltip={hasMenu ? 'Changes the members of this cluster, or starts a new one.' : 'Starts a new cluster of that size.'}
+          disabled={isMore ? !hasMenu && count >= MAX_INITIAL_NODES : count <= 1}
+          onClick={hasMenu ? undefined : () => commitSoon(Math.min(count + direction, MAX_INITIAL_NODES))}
+        />
+      </Menu>
+    );
+  };
   return (
     <div className="node-count" role="group" aria-label={`Number of ${noun}`}>
       <span>{noun}</span>
-      <ToolButton
-        {...common}
-        icon={Minus}
-        label={`Fewer ${noun}`}
-        disabled={count <= 1}
-        onClick={() => commitSoon(Math.min(count - 1, MAX_INITIAL_NODES))}
-      />
+      {renderButton(-1)}
       <b>{count}</b>
-      <ToolButton
-        {...common}
-        icon={Plus}
-        label={`More ${noun}`}
-        disabled={count >= MAX_INITIAL_NODES}
-        onClick={() => commitSoon(count + 1)}
-      />
+      {renderButton(1)}
     </div>
   );
 }

@@ -8,17 +8,17 @@ import { openResizedCluster } from './resize-cluster.ts';
 
 const RUN = { readOnly: true, storage: { kind: 'indexeddb' } } as never;
 
-it('starts a new cluster only if the size differs from the current number of nodes, including added ones', async () => {
+it('starts a new cluster only if the size differs from the current number of members', async () => {
   const request = vi.spyOn(engine, 'request').mockResolvedValue({} as never);
   const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, nodes: 3 } });
   world.apply({ kind: 'add-node' }, world.now);
   const frame = buildViewFrame(world, { firstSlot: null, slots: 8 }, null, '');
   useRunState.setState({ frame, run: RUN });
 
-  await openResizedCluster(4);
-  expect(request).not.toHaveBeenCalled();
   await openResizedCluster(3);
-  expect(request.mock.calls).toMatchObject([['open-config', { config: { nodes: 3 } }]]);
+  expect(request).not.toHaveBeenCalled();
+  await openResizedCluster(4);
+  expect(request.mock.calls).toMatchObject([['open-config', { config: { nodes: 4 } }]]);
 });
 
 it('starts the new cluster of an old run on the current engine, without the switch that it lacks', async () => {

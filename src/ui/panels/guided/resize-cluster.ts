@@ -1,4 +1,5 @@
-// Starts a new cluster with the open run's settings and another number of nodes.
+// Changes the number of nodes, by a membership change or in a new cluster with the open run's settings.
+import { RotateCcw } from 'lucide-react';
 import { formatWordList, pluralize } from '../../../base/index.ts';
 import { toCurrentEngine } from '../../../core/sim/config/switches.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/config/fields.ts';
@@ -11,6 +12,34 @@ import { useRunState } from '../../state/engine/run-state.ts';
 import { formatRunTitleFromConfig } from '../controls/world-draft.ts';
 import { restartStory } from '../../state/controls/scripts.ts';
 import { modeOf, termsOf } from '../../../core/sim/protocol/protocol-catalog.ts';
+import { MAX_INITIAL_NODES } from '../../../core/sim/config/node-limits.ts';
+import type { Frame } from '../../../core/view/frame.ts';
+import type { MenuAction } from '../../kit/Menu.tsx';
+import { joinAction, removeAction, suggestMemberToRemove } from '../cluster/member-changes.ts';
+
+export type ResizeDirection = 1 | -1;
+
+/** Learners and removed nodes are not counted, because no quorum includes them. */
+export const countClusterNodes = ({ config, members }: Frame): number =>
+  modeOf(config).hasMembershipChanges ? members.length : config.nodes;
+
+/** The membership change comes first, because it keeps the log. */
+export function listResizeItems(frame: Frame, direction: ResizeDirection): MenuAction[] {
+  const nodes = countClusterNodes(frame) + direction;
+  const { singular, plural } = termsOf(frame.config).member;
+  const isTooLarge = nodes > MAX_INITIAL_NODES;
+  return [
+    direction === 1 ? joinAction(frame) : removeAction(frame, suggestMemberToRemove(frame)),
+    {
+      label: `Start again with ${pluralize(nodes, singular)}`,
+      sentence: isTooLarge ? `A new cluster has at most ${MAX_INITIAL_NODES} ${plural}.` : 'A new cluster starts with empty logs.',
+      icon: RotateCcw,
+      needs: 'editing',
+      disabled: isTooLarge,
+      run: () => openResizedCluster(nodes),
+    },
+  ];
+}
 
 /** Settings that are chosen for one cluster size. Quorums that intersect among three nodes may not among five. */
 const SIZE_DEPENDENT_FIELDS = ['quorum1', 'quorum2', 'witnesses', 'preferredLeader'] as const;
@@ -33,8 +62,7 @@ async function openCluster(config: WorldConfig, shouldPlay: boolean): Promise<bo
 
 export async function openResizedCluster(nodes: number): Promise<void> {
   const { frame, run, playing } = useRunState.getState();
-  if (frame === null || run === null || nodes === (modeOf(frame.config).hasMembershipChanges ? frame.nodes.length : frame.config.nodes))
-    return;
+  if (frame === null || run === null || nodes === countClusterNodes(frame)) return;
   const config = resizeConfig(frame.config, nodes);
   // The story would start again without the load.
   const hasLoad = modeOf(config).hasClients && config.clients > 0;

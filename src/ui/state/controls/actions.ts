@@ -1,7 +1,7 @@
 // User actions. Each sends an engine request and resolves when it completes. None of them rejects: an error is shown as a notice.
 import { errorMessageOf, pluralize, type EventNumber, type Micros, type NodeId } from '../../../base/index.ts';
 import type { ConfigFieldName, SimulationInput } from '../../../core/sim/types.ts';
-import type { MembershipPolicy, Operation, ReadMode } from '../../../consensus/index.ts';
+import type { Operation, ReadMode } from '../../../consensus/index.ts';
 import type { EngineRequest, StepGranularity } from '../../../runtime/host/protocol.ts';
 import { assignedBookmark } from '../lecture/bookmark-queries.ts';
 import { refuseDuringQuestion } from '../lecture/question-guard.ts';
@@ -174,15 +174,6 @@ export const setConfigField = (field: ConfigFieldName, value: number | string | 
 export const setNodeSyncLatency = (node: NodeId, micros: Micros | null): Promise<void> =>
   sendSimInput({ kind: 'set-node-sync', node, micros });
 export const addNode = (): Promise<void> => sendSimInput({ kind: 'add-node' });
-
-/** Replaces a node whose disk cannot be trusted with a new node that has an empty disk (rule D8). */
-export async function replaceDamagedNode(damaged: NodeId, policy: MembershipPolicy): Promise<void> {
-  const frame = useRunState.getState().frame;
-  if (frame === null) return;
-  const fresh = Math.max(...frame.nodes.map((n) => n.id)) + 1;
-  const members = [...frame.members.filter((m) => m !== damaged), fresh];
-  await sendSimInputs([{ kind: 'add-node' }, { kind: 'reconfigure', members, policy }]);
-}
 
 export async function undoLastAction(): Promise<void> {
   const reply = await requestOrShowError('Could not undo', () => engine.request('undo'));
