@@ -1,5 +1,5 @@
 // Claims about changes of the members and transfers of the leadership.
-import { nodeName, type NodeId, type Slot } from '../../base/index.ts';
+import { formatDuration, nodeName, type Micros, type NodeId, type Slot } from '../../base/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import { agree, captionEachNode, draw, inSlots, isQuorum, makeTally, nodesAndVerb, type Electorate, type MessageRef } from './parts.ts';
 import { lasting, temporary, type ClaimRows } from './claim-row.ts';
@@ -48,6 +48,8 @@ const because = (why: MembershipChangeObstacle | null): string => (why === null 
 export interface MembershipClaims {
   /** The node reports this stage of a change to `members`. In the stage `done`, it has committed the configuration. */
   change: { node: NodeId; stage: ChangeStage; members: readonly NodeId[]; why: MembershipChangeObstacle | null };
+  /** The node resumes commands in this event. It has led, and held them back for a change, for exactly this long. */
+  'pause-length': { node: NodeId; micros: Micros };
   /** The change adds these nodes. Of the entries up to the leader's commit index, each has the first `copied`, and not the next. */
   'learner-progress': { leader: NodeId; nodes: readonly NodeId[]; copied: Slot; commitIndex: Slot };
   /** The Multi-Paxos leader sends these Prepare messages. The promises that it has counted are no quorum of its newest `members`. */
@@ -107,6 +109,9 @@ export const MEMBERSHIP_CLAIMS = {
     const [label, text] = stages[stage];
     return { label, ...(stage !== 'handed-over' && { episode: NEW_MEMBERS_EPISODE }), text, nodes: [node] };
   }),
+  'pause-length': lasting('reason', 'built-in', ({ node, micros }) => ({
+    text: `The pause lasted ${formatDuration(micros)}, in which ${nodeName(node)} proposed no new command.`,
+  })),
   'learner-progress': lasting('reason', 'built-in', ({ leader, nodes, copied, commitIndex }, t) => ({
     text:
       copied === commitIndex

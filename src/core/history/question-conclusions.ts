@@ -8,11 +8,11 @@ export const CONCLUSIONS = [
   'outcomes',
   /** The election timers. */
   'timers',
-  /** The messages that wait for an fsync. */
+  /** The messages that wait for an fsync, and a leader's queue. */
   'waiting',
   /** Which leader is deposed, which side of a partition has a quorum, and the overlap of quorums. */
   'quorums',
-  /** What the nodes decide in this step: their captions, the messages just sent, a new leader's proposals, and a recovery's action. */
+  /** What the nodes decide in this step: their captions, the messages just sent, a leader's queue and proposals, and a recovery's action. */
   'decisions',
 ] as const;
 

@@ -96,7 +96,7 @@ describe('recent performance metrics', () => {
     if (policy === 'alpha-window') expect(counters.pauseMicros).toBe(0);
     // Requests are blocked for at least the round trip that commits the new configuration.
     else expect(counters.pauseMicros).toBeGreaterThan(2 * DEFAULT_CONFIG.delayMicros);
-    expect(counters.drainingSince).toBeNull();
+    expect(counters.pause?.end).not.toBeNull();
   });
 
   it('retain the previous samples for comparison when a setting changes', () => {

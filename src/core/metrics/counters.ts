@@ -1,6 +1,6 @@
 // Cumulative run statistics, updated per event and stored in each state snapshot. Throughput and latency come from a sample of the latest
 // replies, so that they react quickly to setting changes. The sample is small enough to process on every UI update.
-import { groupBy, type Micros } from '../../base/index.ts';
+import { groupBy, type EventNumber, type Micros, type NodeId } from '../../base/index.ts';
 import type { ReadMode } from '../../consensus/index.ts';
 import type { NodeEvent, NormalizedEventRecord } from '../sim/types.ts';
 import {
@@ -34,11 +34,9 @@ interface ReplySample extends PhaseTotals {
 
 /** Cumulative statistics of a run. Mutable; copy with `cloneCounters`. */
 export interface RunCounters extends EventTotals {
-  /**
-   * Time at which the leader stopped admitting requests for a reconfiguration (rule M2), or null. `pauseMicros` is the length of the last
-   * such pause.
-   */
-  drainingSince: Micros | null;
+  /** The latest pause in which a leader held back commands for a membership change (rule M2). `end` is the event that resumed them. */
+  pause: { readonly node: NodeId; readonly since: Micros; readonly end: EventNumber | null } | null;
+  /** The length of the last such pause that has ended. */
   pauseMicros: Micros | null;
   /** The most recent replies since the last setting change. */
   answers: ReplySample[];
@@ -63,7 +61,7 @@ export const makeRunCounters = (): RunCounters => ({
   appliedUpTo: 0,
   elections: 0,
   noops: 0,
-  drainingSince: null,
+  pause: null,
   pauseMicros: null,
   answers: [],
   before: [],
@@ -78,9 +76,9 @@ const COUNTER_DETAILS: EventTotalsObserver<RunCounters> = {
     if (name === 'learning') c.beside = addCatchUpStats(c.beside, message);
   },
   onNodeEvent(c, n, record) {
-    if (n.kind === 'membership') countPause(c, record.at, n.stage);
+    if (n.kind === 'membership') countPause(c, record, n.stage);
     else if (n.kind === 'elected') {
-      c.drainingSince = null;
+      c.pause = null;
       if (c.elections === 1) c.warmUpEnd = record.at;
     }
     c.beside = addNodeEventStats(c.beside, n, record, c.phase1);
@@ -108,12 +106,18 @@ function resetSamples(c: RunCounters, at: Micros): void {
 }
 
 // Measures how long a stop-the-world reconfiguration blocks requests. An alpha-window change has no pause.
-function countPause(c: RunCounters, at: Micros, stage: Extract<NodeEvent, { kind: 'membership' }>['stage']): void {
-  if (stage === 'holding') c.drainingSince = at;
-  else if (stage === 'proposed' && c.drainingSince === null) c.pauseMicros = 0;
-  else if (stage === 'resumed' && c.drainingSince !== null) {
-    c.pauseMicros = at - c.drainingSince;
-    c.drainingSince = null;
+function countPause(
+  c: RunCounters,
+  { actor, at, number }: NormalizedEventRecord,
+  stage: Extract<NodeEvent, { kind: 'membership' }>['stage'],
+): void {
+  const open = c.pause?.end === null ? c.pause : null;
+  if (stage === 'holding') c.pause = { node: actor, since: at, end: null };
+  else if (stage === 'proposed' && open === null) c.pauseMicros = 0;
+  // A deposed leader can resume during its successor's pause.
+  else if (stage === 'resumed' && open?.node === actor) {
+    c.pauseMicros = at - open.since;
+    c.pause = { ...open, end: number };
   }
 }
 

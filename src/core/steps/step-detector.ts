@@ -16,6 +16,7 @@ import type { Step } from '../view/board/step.ts';
 import { explainRetryArrival, findClientSteps, withMissingQuorum } from './consensus/client-steps.ts';
 import { explainConnectivity, findNodeWithQuorum } from './delays/connectivity.ts';
 import { explainFirstPromise, explainFollowing } from './consensus/election-steps.ts';
+import { withPauseLength } from './consensus/pause-length.ts';
 import { explainDecisiveLoss } from './consensus/rivalry.ts';
 import { claimQueued, explainDropped, explainInput, explainWatchedMessage, watchSentMessage } from './faults/input-steps.ts';
 import { explainLateChoice, explainUnknownChoices, findUnknownChoices, isReallyChosen } from './consensus/proposal-steps.ts';
@@ -128,6 +129,7 @@ export class StepDetector implements Detector {
     recordLostCheckpoints(c);
     const found = [...this.findSteps(c), ...this.findChapterSteps(c, events)]
       .filter((claims) => claims.length > 0)
+      .map((claims) => withPauseLength(c, this.moment.counters, claims))
       .map((claims) => withSettingClaims(c, withMissingQuorum(c, claims)));
     const harm = explainHarm(c, violation);
     if (harm.length > 0) found.push(harm);

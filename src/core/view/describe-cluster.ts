@@ -110,8 +110,15 @@ export function describeNodeFrame(n: NodeViewModel, at: Micros | null = null): s
   parts.push(...checkpointSentences(n), ...(at === null ? [] : leaseSentences(n, at)), ...diskSentences(n), ...describeDiskRecords(n));
   if (n.disk.battery === 'failed') parts.push('Its write cache battery has failed.');
   if (n.cutTo.length > 0) parts.push(`Its links to ${formatNodeList(n.cutTo)} are cut.`);
+  parts.push(...describeQueue(n));
   if (n.waitsFor !== '') parts.push(n.waitsFor);
   return parts.join(' ');
+}
+
+function describeQueue({ queued, firstQueued: first }: NodeViewModel): string[] {
+  if (first === undefined) return [];
+  const listed = queued > first.length ? [...first, `${queued - first.length} more`] : first;
+  return [`It has queued ${pluralize(queued, 'request')}: ${formatWordList(listed)}.`];
 }
 
 export function describeNodeStatus(n: NodeViewModel): string {

@@ -123,6 +123,8 @@ export interface NodeViewModel {
   readonly timeout: { readonly setAt: Micros; readonly dueAt: Micros } | null;
   /** Number of client requests waiting for a leader, or because the leader has reached its limit of outstanding proposals. */
   readonly queued: number;
+  /** Set on a leader with queued requests: the oldest few, such as `x=4`. A question can hide them. */
+  readonly firstQueued?: readonly string[];
   /** One sentence that describes why the node is waiting, or empty if it is not. */
   readonly waitsFor: string;
   /**

@@ -1,7 +1,7 @@
 // Builds the display data for one node and its disk. A crashed node shows only its disk state.
 import { formatDuration } from '../../base/index.ts';
 import { termsOf } from '../sim/protocol/protocol-catalog.ts';
-import { NO_BALLOT, formatStateItem } from '../../consensus/index.ts';
+import { NO_BALLOT, formatOperation, formatStateItem } from '../../consensus/index.ts';
 import type { StateMachine } from '../../consensus/state-machine.ts';
 import { wordWait, type Wait } from '../claims/wait-claims.ts';
 import type { DiskRecordViewModel, DiskViewModel, Frame, NodeViewModel } from './frame.ts';
@@ -29,6 +29,7 @@ import { recentlyLostRows } from './project-disk.ts';
 const MAX_HELD = 12;
 const MAX_RECORDS = 8;
 const MAX_VALUES = 4;
+const MAX_QUEUED = 4;
 
 export function buildNodeFrame(
   world: AnyWorld,
@@ -37,6 +38,7 @@ export function buildNodeFrame(
   userKeys: readonly string[] = [],
 ): NodeViewModel {
   const down = n.status === 'crashed';
+  const queue = down || n.node.role !== 'leader' ? [] : (nodeStateReaderOf(world).queuedRequests?.(n.node, MAX_QUEUED) ?? []);
   const isBlocked = isBlockedBySync(n.disk, world.config);
   return {
     id: n.id,
@@ -50,6 +52,7 @@ export function buildNodeFrame(
     logEnd: n.node.log.last(),
     checkpointRefusal: nodeStateReaderOf(world).explainNoCheckpoint?.(n.node) ?? undefined,
     queued: down ? 0 : nodeStateReaderOf(world).queuedRequestCount(n.node),
+    ...(queue.length > 0 && { firstQueued: queue.map(({ operation }) => formatOperation(operation)) }),
     processor: { busyUntil: down ? 0 : n.busyUntil, waiting: isBlocked ? 0 : n.inbox.length },
     ...(isBlocked && { blockedBySync: { waiting: n.inbox.length } }),
     ...(world.config.cardKibPerSecond > 0 ? { cardBusyUntil: world.network.cardBusyUntil(n.id) } : {}),

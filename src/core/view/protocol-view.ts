@@ -10,7 +10,7 @@ import { ProtocolRegistry } from '../sim/protocol/protocol-registry.ts';
 
 export type ProtocolNodeFields = Omit<
   NodeViewModel,
-  'id' | 'protocol' | 'status' | 'disk' | 'logEnd' | 'queued' | 'processor' | 'clock' | 'cutTo' | 'waitsFor'
+  'id' | 'protocol' | 'status' | 'disk' | 'logEnd' | 'queued' | 'firstQueued' | 'processor' | 'clock' | 'cutTo' | 'waitsFor'
 >;
 
 export interface StoredEntry {

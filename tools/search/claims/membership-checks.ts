@@ -5,6 +5,7 @@ import type { MembershipClaims, MembershipChangeObstacle } from '../../../src/co
 import { ensure, ensureEqual, ensureList, ensureSameSet, isEqual, range, sortedSet } from './ensure.ts';
 import { electoratesOf, hasRole, isQuorum, isWitness, knownEntryOf, knowsChosen, memberListsOf, voteOf, type NodeView } from './nodes.ts';
 import { countedReplies } from './rounds.ts';
+import type { RunEvent } from './run-record.ts';
 import { ensureElectorates, entriesIn, includesEntry, type Checks, type Scene } from './scene.ts';
 import { proposalsOf } from './takeover-checks.ts';
 
@@ -108,6 +109,20 @@ export const MEMBERSHIP_CHECKS: Checks<keyof MembershipClaims> = {
     ensure(isReported, 'the node does not report that stage');
     ensure(claim.why === null || isObstacle(claim.why, claim.node, claim.members, now), `the reason is not “${claim.why}”`);
     ensure(isAtStage(claim, now), `the node’s state does not fit the stage “${claim.stage}”`);
+  },
+  'pause-length'(claim, scene) {
+    const now = scene.eventOf(claim, claim.node);
+    const reports = ({ actor, notes }: RunEvent, stages: readonly string[]): boolean =>
+      actor === claim.node && notes.some((note) => note.kind === 'membership' && stages.includes(note.stage));
+    ensure(reports(now.event, ['resumed']), 'the node does not resume');
+    const start = now.past.findLast((event) => reports(event, ['holding', 'draining']));
+    ensure(start !== undefined, 'the node has never held back commands');
+    ensureEqual(claim.micros, now.event.at - start.at, 'length of the pause');
+    for (const event of now.past.slice(start.number + 1, -1)) {
+      ensure(!reports(event, ['resumed']) && hasRole(event.after[claim.node - 1], 'leader'), `the pause ends in event ${event.number}`);
+      const proposes = event.notes.some((note) => note.kind === 'propose' && note.why === 'new' && note.entry.type === 'commands');
+      ensure(event.actor !== claim.node || !proposes, `the node proposes a command in event ${event.number}`);
+    }
   },
   'learner-progress'(claim, scene) {
     const now = scene.eventOf(claim, claim.leader);

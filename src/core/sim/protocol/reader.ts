@@ -1,7 +1,7 @@
 // Protocol-independent, read-only views of a node and of the whole cluster, used by counters, scenario conditions, timeline markers and
 // diagrams. Raft maps to Paxos terms: a term is a ballot without an owner, a log entry is a vote, and committed means chosen.
 import type { Micros, NodeId, Slot } from '../../../base/index.ts';
-import { compareBallots, type Ballot, type Entry, type Vote, type ProposerInput } from '../../../consensus/index.ts';
+import { compareBallots, type Ballot, type Command, type Entry, type Vote, type ProposerInput } from '../../../consensus/index.ts';
 import type { StateMachineDump } from '../../../consensus/state-machine.ts';
 import { protocolSimulationOf } from './protocol.ts';
 import { localTime } from '../cluster/clock.ts';
@@ -71,6 +71,8 @@ export interface NodeStateReader<P extends AnyProtocol> {
   lastRecoveredSlot?(node: P['node']): Slot | undefined;
   /** Number of requests waiting for a slot. */
   queuedRequestCount(node: P['node']): number;
+  /** The oldest `limit` of those requests. */
+  queuedRequests?(node: P['node'], limit: number): readonly Command[];
   /** The voting members for the next slot, according to this node. */
   members(node: P['node']): readonly NodeId[];
   membership(node: P['node']): MembershipStatus;

@@ -126,7 +126,12 @@ function placeLabels(
 ): Map<number, PlacedLabel> {
   const arrows = marks.filter(({ mark }) => mark === 'arrow');
   const still = marks.filter(({ mark }) => mark === 'waiting' || scene.timeMicros === scene.frame.at);
-  const taken = boxesOf([...texts.lines.filter(isEssentialStatus), ...texts.captions, ...still.filter(({ mark }) => mark !== 'dot')]);
+  const taken = boxesOf([
+    ...texts.lines.filter(isEssentialStatus),
+    ...texts.captions,
+    ...texts.queues,
+    ...still.filter(({ mark }) => mark !== 'dot'),
+  ]);
   const surroundings = { taken, avoided: boxesOf([...texts.lines, ...still]), tracks: [...new Set(arrows.map(({ track }) => track))] };
   const labels = new Map<number, PlacedLabel>();
   for (const broadcast of broadcasts) {

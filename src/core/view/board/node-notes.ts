@@ -117,7 +117,7 @@ function describeActivity(scene: BoardScene, node: NodeViewModel): NodeNote[] {
 }
 
 function describeProperties({ frame, colors: c, timeMicros }: BoardScene, node: NodeViewModel): NodeNote[] {
-  const { queued, membership = 'member', configuration } = node;
+  const { membership = 'member', configuration } = node;
   const isUp = !isNodeDown(node);
   const isChanging = (node.change ?? '') !== '';
   const standing = node.unaware === true ? 'removed' : membership === 'member' && node.witness === true ? 'witness' : membership;
@@ -130,7 +130,6 @@ function describeProperties({ frame, colors: c, timeMicros }: BoardScene, node: 
     ...noteIf('property', c.warn, isChanging && 'reconfiguring'),
     ...noteIf('property', c.ink, lease && `lease ${formatDuration(Math.ceil((lease.until - timeMicros) / 1000) * 1000)}`, 'lease'),
     ...noteIf('property', c.ink2, node.region),
-    ...noteIf('activity', c.warn, isChanging && queued > 0 && `${queued} queued`),
     ...noteIf('activity', c.ink2, isUp && waiting > 0 && `CPU ${waiting}`),
   ];
 }

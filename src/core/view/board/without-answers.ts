@@ -30,9 +30,13 @@ export function withoutAnswers(scene: BoardScene, hidden: readonly Conclusion[] 
 }
 
 function nodeWithoutAnswers(node: NodeViewModel, hidden: readonly Conclusion[]): NodeViewModel {
-  const { values: _, ...withoutState } = node;
+  const { values, firstQueued, ...rest } = node;
+  // That a request is queued is also the leader's decision about it.
+  const hidesQueue = hidden.includes('waiting') || hidden.includes('decisions');
   return {
-    ...(hidden.includes('state') ? withoutState : node),
+    ...rest,
+    ...(values && !hidden.includes('state') && { values }),
+    ...(firstQueued && !hidesQueue && { firstQueued }),
     ...(node.oneValue && {
       oneValue: {
         ...node.oneValue,

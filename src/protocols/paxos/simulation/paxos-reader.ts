@@ -35,6 +35,7 @@ export const PAXOS_STATE_READER: NodeStateReader<MultiPaxos> = {
   openSlotCount: (node) => node.leadership?.proposals.size ?? 0,
   lastRecoveredSlot: (node) => node.leadership?.recoverTo,
   queuedRequestCount: (node) => node.queue.length,
+  queuedRequests: (node, limit) => node.queue.slice(0, limit),
   members: (node) => configurationForSlot(node, node.commitIndex + 1).members,
   membership: membershipStatusOf,
   explainNoCheckpoint,

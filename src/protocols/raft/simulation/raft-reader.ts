@@ -36,6 +36,7 @@ export const RAFT_STATE_READER: NodeStateReader<Raft> = {
   openSlotCount: (s) => (s.leadership === null ? 0 : s.log.last() - s.commitIndex),
   lastRecoveredSlot: (s) => s.leadership?.first,
   queuedRequestCount: (s) => s.leadership?.queue.length ?? 0,
+  queuedRequests: (s, limit) => s.leadership?.queue.slice(0, limit) ?? [],
   members: (s) => votersOf(s.log.configuration()),
   membership(s) {
     const latest = s.log.configuration();
