@@ -82,7 +82,11 @@ test('the keyboard reaches each action', { tag: '@ci' }, async ({ lab, page }) =
   await user.apply('fsync', () => page.getByRole('slider', { name: 'fsync' }).press('PageUp'));
   await pressEnter(lab.button('Make a gap'));
   await user.press('Repair and continue');
+  await lab.until('leader');
+  await user.choose(lab.button('More nodes'), 'Add n');
+  await expect(lab.button('More nodes')).toBeFocused();
   await pressEnter(lab.button('More nodes'));
+  await pressEnter(page.getByRole('menuitem', { name: /^Start again/ }));
   await expect(lab.notice('New cluster of')).toBeVisible();
 });
 
@@ -135,6 +139,7 @@ test.describe('on a phone', () => {
     await tap(lab.button('load, fsync and nodes'));
     await user.apply('fsync', () => tap(page.locator('.fsync .kit-slider-root')));
     await tap(lab.button('More nodes'));
+    await tap(page.getByRole('menuitem', { name: /^Start again with 4 nodes/ }));
     await expect(lab.notice('New cluster of 4 nodes')).toBeVisible();
   });
 

@@ -40,7 +40,7 @@ describe('the palette’s entries', () => {
     ['livelock', 'Scenario livelock'],
     ['linearizability', 'Scenario read-asks-nobody'],
     ['linearizability', 'Command invariants'],
-    ['reconfiguration', 'Scenario members-pause'],
+    ['reconfiguration', 'Scenario members-queue'],
     ['compaction', 'Scenario slow-follower'],
     ['dueling', 'Scenario livelock'],
     ['epoch', 'Glossary glossary/epoch'],

@@ -173,7 +173,7 @@ export const MEMBERSHIP_CLAIMS = {
   joint: lasting('reason', 'built-in', ({ leader, old, members }) => ({
     text:
       old === null
-        ? `A configuration counts as soon as it is in the log, so ${nodeName(leader)} now needs only a majority of ${formatNodeNames(members)}.`
+        ? `A configuration counts as soon as it is in the log, so ${nodeName(leader)} now needs a majority of ${formatNodeNames(members)}.`
         : `A decision of ${nodeName(leader)} now needs a majority of the old members ${formatNodeNames(old)}, and a majority of the new members ${formatNodeNames(members)}.`,
   })),
   'in-effect': lasting('event', 'built-in', ({ node, from, members, old }, t) => {

@@ -84,6 +84,7 @@ const EXPECTED_CONDITIONS: Readonly<Record<string, readonly string[]>> = {
   'blocking-checkpoint': ['applied 2 everywhere'],
   'idle-checkpoint': ['truncated 50 everywhere'],
   'own-checkpoints': ['truncated 3 everywhere'],
+  'members-queue': ['configuration', 'resumption', 'member n4', 'removed n3'],
   'members-pause': ['configuration', 'resumption', 'member n6', 'removed n5'],
   'members-window': ['proposal', 'configuration', 'configuration {n1 n2 n3 n4 n6} governs', 'member n6'],
   'raft-figure-7': ['election n1', 'applied 11 everywhere'],

@@ -37,7 +37,7 @@ const ORDER = [
     'nearest-quorum',
   ],
   ['own-checkpoints', 'checkpoints-coordinated', 'blocking-checkpoint', 'idle-checkpoint', 'log-replay', 'checkpoint-recovery'],
-  ['members-pause', 'members-window', 'leader-leaves'],
+  ['members-queue', 'members-pause', 'members-window', 'leader-leaves'],
   ['five-reads', 'lease-drift', 'follower-read'],
   ['transfer', 'ballot-takeover', 'flexible-quorums', 'thrifty-leader', 'witness'],
   ['slow-minority', 'blocking-fsync', 'disk-full', 'torn-write', 'wiped-disk', 'power-loss'],
@@ -71,6 +71,7 @@ const UNLISTED_IDS: ReadonlySet<string> = new Set([
   'minority-leader',
   // Earlier examples, which links and assignments can name.
   'checkpoint-recovery',
+  'members-pause',
   'short-timeout',
   'basic',
 ]);

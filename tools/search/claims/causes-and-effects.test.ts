@@ -33,7 +33,23 @@ const LATE_CHECKPOINT = `${fallsBehind('multi-paxos')}; delay next InstallCheckp
 const installsSlowly = (protocol: string): string =>
   `cluster 3 protocol=${protocol} checkpoint=8 clients=2 keys=26 serialise=300ms; timeout n1; run until leader n1; crash n3; run 1s; restart n3; run 700ms; command k=1`;
 
+const STOPS_THE_WORLD = `${withLeader('3 exact')}; reconfigure n1 n2 by stop-the-world; run until sent Accept n1 -> n2`;
+
 const CASES: Readonly<Record<string, Case>> = {
+  'a membership pause': {
+    script: `${STOPS_THE_WORLD}; command x=1 to n1`,
+    tells: ['The pause lasted 43 ms'],
+    falsified: ['pause-length', { micros: 42_000 }],
+  },
+  'a membership pause that began before the warm-up': {
+    script: `${withLeader('3 exact heartbeat=2ms')}; reconfigure n1 n2 by stop-the-world; run until sent Accept n1 -> n2; stall n2 1s; stall n3 1s; run 1100ms; command x=1 to n1`,
+    tells: ['The pause lasted 1.04 s'],
+  },
+  'a membership pause whose leader crashes': {
+    script: `${STOPS_THE_WORLD}; run 15ms; crash n1; restart n1; run 1s; command x=1`,
+    tells: ['The change takes effect'],
+    omits: /pause lasted/,
+  },
   'a crash that loses the second vote for an entry': {
     script: `${REPEATED_VOTE}; crash n2 keeping 0`,
     tells: ['It loses the vote for slot 1 in ballot 2.n2, which was only in the write cache, but keeps x=1 from ballot 1.n1 on disk.'],
