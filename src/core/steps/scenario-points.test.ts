@@ -35,7 +35,7 @@ const POINTS: Readonly<Record<string, ClaimKind>> = {
   'nearest-quorum': 'remote-quorum',
   'checkpoints-coordinated': 'checkpoint-round-ended',
   'log-replay': 'restart',
-  'members-queue': 'in-effect',
+  'members-queue': 'queued',
   'members-pause': 'in-effect',
   'members-window': 'takes-effect',
   'leader-leaves': 'elected',

@@ -19,11 +19,11 @@ it('a join writes its 63 no-ops in one step and one column, and the story contin
   await page.request('input', { input: { kind: 'add-node' }, followedBy: [reconfigure([1, 2, 3, 4])] });
   const ranges = new Set<string>();
   const steps = await pressNextUntil(page, () => {
-    const range = page.frame.frame.board!.log?.noOpRange;
+    const range = page.frame.frame.board!.foldedLog?.noOpRange;
     if (range !== undefined) ranges.add(`${range.first}–${range.last}`);
     return false;
   });
-  expect(steps.filter(({ kind }) => kind === 'window').map(({ slots }) => slots.length)).toEqual([63]);
+  expect(steps.filter(({ kind }) => kind === 'window').map(({ slots }) => slots?.length)).toEqual([63]);
   expect([...ranges]).toEqual(['5–67']);
   expect(steps.length).toBeLessThan(16);
   await finishStory(page);

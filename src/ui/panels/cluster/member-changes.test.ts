@@ -12,13 +12,13 @@ import { joinAction, listMemberChangeInputs, removeAction } from './member-chang
 const frameOf = (world: AnyWorld): Frame => buildViewFrame(world, { firstSlot: null, slots: 4 }, null, '');
 
 function worldAfter(options: string, ...lines: string[]): AnyWorld {
-  const start = [`cluster ${options} exact clients=0`, 'timeout n1', 'run until leader n1', 'command x=1 to n1', 'run 100ms'];
+  const start = [`cluster ${options} clients=0`, 'timeout n1', 'run until leader n1', 'command x=1 to n1', 'run 100ms'];
   const run = openSteppedScenario([...start, ...lines].join('\n'));
   return run.source.momentAt(run.start).world;
 }
 
 describe.each(['multi-paxos', 'raft'])('in %s', (protocol) => {
-  const frameAfter = (nodes: number, ...lines: string[]): Frame => frameOf(worldAfter(`${nodes} protocol=${protocol}`, ...lines));
+  const frameAfter = (nodes: number, ...lines: string[]): Frame => frameOf(worldAfter(`${nodes} exact protocol=${protocol}`, ...lines));
 
   it('the node counter offers the membership change first, and removes a crashed node before a follower', () => {
     const labelsOf = (frame: Frame, direction: 1 | -1): string[] => listResizeItems(frame, direction).map(({ label }) => label);
@@ -29,7 +29,7 @@ describe.each(['multi-paxos', 'raft'])('in %s', (protocol) => {
   });
 
   it('a join is offered again exactly when the leader would accept it', () => {
-    const world = worldAfter(`3 protocol=${protocol}`);
+    const world = worldAfter(`3 exact protocol=${protocol}`);
     for (const input of listMemberChangeInputs(frameOf(world), [1, 2, 3, 4], 'alpha-window')) world.apply(input, world.now);
     for (let i = 0; i < 150; i++) {
       const { notes } = world.clone().apply({ kind: 'reconfigure', members: [1, 2], policy: 'alpha-window' }, world.now);
