@@ -9,6 +9,7 @@ import { IDEAS, type IdeaName } from './ideas.ts';
 import { LOG_CLAIMS, type LogClaims } from './log-claims.ts';
 import { MEMBERSHIP_CLAIMS, type MembershipClaims } from './membership-claims.ts';
 import type { Vocabulary, Wording } from './parts.ts';
+import { REPAIR_CLAIMS, type RepairClaims } from './repair-claims.ts';
 import { RUN_CLAIMS, type RunClaims } from './run-claims.ts';
 import { SETTING_CLAIMS, type SettingClaims } from './setting-claims.ts';
 import type { StateClaims } from './state-claims.ts';
@@ -41,6 +42,7 @@ interface CoreClaimFields
     RoundClaims,
     TakeoverClaims,
     LogClaims,
+    RepairClaims,
     ClientClaims,
     MembershipClaims,
     LoadClaims,
@@ -106,6 +108,7 @@ export const CORE_CLAIMS = {
   ...ROUND_CLAIMS,
   ...TAKEOVER_CLAIMS,
   ...LOG_CLAIMS,
+  ...REPAIR_CLAIMS,
   ...CLIENT_CLAIMS,
   ...MEMBERSHIP_CLAIMS,
   ...LOAD_CLAIMS,

@@ -129,8 +129,6 @@ export const IDEAS = {
   /** A Multi-Paxos node copies chosen entries, in a safe run. */
   'catch-up': () =>
     `${articleAOr('The')} chosen value never changes, so a node can copy it without ${byVocabulary('another vote', 'another Phase 2')}.`,
-  /** A Raft server refuses a message that does not match its log, and the leader's log still has the entry after the server's last. */
-  'no-gaps': () => 'The leader must go back to where the two logs agree, and send its entries from there.',
   /** A checkpoint is saved, in a run without the switch `forget-sessions`. */
   checkpoint: (t) =>
     `${articleAOr('Each')} ${t.checkpoint.singular} also holds each client’s last reply, so that a retry is not executed twice.`,

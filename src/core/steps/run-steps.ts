@@ -19,6 +19,7 @@ import { claim, ballotOf, isWitnessNode, mayBeForgotten, type Claims, type StepC
 import { DEFAULT_PROTOCOL } from '../sim/protocol/protocol-registry.ts';
 import { claimHarm, claimPastViolation, explainNewLoss } from './faults/loss-steps.ts';
 import { modeOf } from '../sim/protocol/protocol-catalog.ts';
+import { claimLeftBehind, listUnrepairedNodes } from './faults/blocked-repair.ts';
 import { claimDivergence } from './faults/divergence.ts';
 
 export function claimUnsafe(config: WorldConfig, events: readonly EventNumber[]): Claims {
@@ -103,6 +104,9 @@ export function summarizeRun(c: StepContext, violation: Violation | null, endsCh
   const members = membersOf(c.protocol.electorates(c, leader ?? current[0]?.id ?? 1, 'phase1')).map((id) => world.node(id));
   const behind = members.filter((n) => running.includes(n) && !current.includes(n)).map((n) => n.id);
   const stopped = members.filter((n) => n.status !== 'up').map((n) => n.id);
+  const unrepaired = leader === undefined ? [] : listUnrepairedNodes(c, leader);
+  const isLagExplained = stopped.length === 0 && behind.every((id) => unrepaired.includes(id));
+  const notCurrent = { ...claim(c, 'not-current', { behind, stopped }), ...(isLagExplained && { isImplied: true as const }) };
   const isDiagramEnd = isPlayedDiagram(world.config) && !endsChapter;
   const afterSlot = isDiagramEnd ? initialCheckpointOf(world) : 0;
   const chosen = isDiagramEnd ? listChosenEntries(c, afterSlot) : null;
@@ -121,7 +125,8 @@ export function summarizeRun(c: StepContext, violation: Violation | null, endsCh
     claim(c, 'agreed', { nodes: current.map((n) => n.id), slot, values }),
     ...claimDivergence(c, slot),
     ...(violation === null ? [] : [claimPastViolation(c, violation)]),
-    ...(behind.length + stopped.length === 0 ? [] : [claim(c, 'not-current', { behind, stopped })]),
+    ...(behind.length + stopped.length === 0 ? [] : [notCurrent]),
+    ...(leader === undefined ? [] : claimLeftBehind(c, leader, unrepaired)),
     ...(leader === undefined ? [] : claimSkippedGap(c, leader)),
     ...claimPendingCommands(c),
     ...(findNodeWithQuorum(c) === null ? explainConnectivity(c) : []),

@@ -68,6 +68,8 @@ export interface ProtocolSteps<P extends AnyProtocol> {
   findWait?(c: StepContext<P>): Claims;
   /** Returns the promises that the acting leader has counted, if the protocol has promises and the memory has them all. */
   findPromises?(c: StepContext<P>, ballot: Ballot): Phase1['promises'] | undefined;
+  /** Returns an entry that the node has acknowledged and lost, if the leader therefore never brings it up to date. */
+  findLostAcknowledgment?(world: World<P>, leader: NodeId, node: NodeId): Slot | null;
   /** The configurations that are in use when detection starts, if the members depend on the slot. */
   configurations(world: World<P>): readonly Configuration[];
   /** Returns whose replies `node` needs in a phase. Those of Phase 2 are for `slot`, or for the next open slot. */

@@ -11,6 +11,7 @@ import { MEMBERSHIP_CHECKS } from './membership-checks.ts';
 import { PROPOSAL_CHECKS } from './proposal-checks.ts';
 import { RECONNECTION_CHECKS } from './reconnection-checks.ts';
 import { REPAIR_CHECKS } from './repair-checks.ts';
+import { BACKTRACK_CHECKS } from './backtrack-checks.ts';
 import { RUN_CHECKS } from './run-checks.ts';
 import type { RunRecord } from './run-record.ts';
 import { Scene, type Checks } from './scene.ts';
@@ -48,6 +49,7 @@ const CHECKS: Checks<ClaimKind> = {
   ...PROPOSAL_CHECKS,
   ...RECONNECTION_CHECKS,
   ...REPAIR_CHECKS,
+  ...BACKTRACK_CHECKS,
   ...CLIENT_CHECKS,
   ...MEMBERSHIP_CHECKS,
   ...LOAD_CHECKS,

@@ -2,6 +2,7 @@
 import type { NodeId, Slot } from '../../../src/base/units.ts';
 import type { CheckpointClaims } from '../../../src/core/claims/checkpoint-claims.ts';
 import { entryInRecord, rowsErasedIn } from './disk-checks.ts';
+import { ensureLogIsRepaired } from './predictions.ts';
 import { ensure, ensureEqual, ensureList, ensureSameSet, range } from './ensure.ts';
 import { checkpointIn } from './executions.ts';
 import { diskRowsOf, isWitness, syncedRecordsOf, voteOf, writtenRecordsOf } from './nodes.ts';
@@ -131,6 +132,7 @@ export const CHECKPOINT_CHECKS: Checks<keyof CheckpointClaims> = {
     const last = now.sent(claim.node, claim.to).findLast(({ message }) => checkpointIn(message) !== undefined);
     ensure(last !== undefined && ['handled', 'lost'].includes(now.fateOf(last)), 'no checkpoint was sent, or it is in flight');
     ensure(now.node(claim.to).appliedIndex < now.node(claim.node).state.log.floor, 'the receiver needs no checkpoint');
+    ensureLogIsRepaired(now, claim.node, claim.to, now.node(claim.node).state.log.floor);
   },
   'entry-skipped'(claim, scene) {
     const { slot, entry } = claim;

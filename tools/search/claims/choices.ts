@@ -91,7 +91,10 @@ export class Choices {
     if (unsynced.size === 0) return;
     const { rows, durable } = this.world.node(id).disk;
     const oldest = Math.min(...unsynced.keys());
-    for (let i = durable - 1; i >= 0 && rows.get(i)!.lsn >= oldest; i--) {
+    let first = durable;
+    while (first > 0 && rows.get(first - 1)!.lsn >= oldest) first--;
+    // One sync can choose a configuration and a slot that it decides, so the older record counts first.
+    for (let i = first; i < durable; i++) {
       const { lsn, flaw } = rows.get(i)!;
       const proposal = unsynced.get(lsn);
       if (proposal !== undefined && flaw === undefined) this.count(proposal, id, event);

@@ -203,10 +203,6 @@ const CONDITIONS: Readonly<Record<IdeaName, Condition>> = {
   },
 
   'catch-up': inSafeRun((scene) => !scene.isRaft && (has('catch-up')(scene) || has('catch-up-request')(scene))),
-  'no-gaps': has('mismatch', ({ node }, scene) => {
-    const leader = scene.node(scene.ensureHandled().from);
-    return leader.state.log.floor <= scene.node(node).state.log.last();
-  }),
   checkpoint: has('checkpoint', (_, { config }) => !hasSwitch(config, 'forget-sessions')),
   handover: has('change', ({ node, stage }, scene) => stage === 'removed' && hasRole(scene.node(node), 'leader')),
   install: has('checkpoint-installed'),

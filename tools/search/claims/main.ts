@@ -10,15 +10,17 @@ import { range } from './ensure.ts';
 import { IDEA_NAMES } from './idea-checks.ts';
 import { ERROR_TYPES } from './plant-errors.ts';
 import { makeRandomRun, type RunToCheck } from './random-runs.ts';
+import { makeRepairRun } from './repair-runs.ts';
 import type { RunEvent } from './run-record.ts';
 import { PROTOCOL_NAMES, type ProtocolName } from '../../../src/core/sim/protocol/protocol-registry.ts';
 import { makeRandomOneValueRun } from './one-value-runs.ts';
 
-const USAGE = `npm run claims -- [SCENARIO...] [--scenarios] [--seeds A..B] [--protocol NAME] [--kind KIND] [--plant] [--events]
+const USAGE = `npm run claims -- [SCENARIO...] [--scenarios] [--seeds A..B] [--repairs] [--protocol NAME] [--kind KIND] [--plant] [--events]
 
   SCENARIO      a scenario file, or the name of a built-in or test scenario
   --scenarios   check all built-in and test scenarios
   --seeds A..B  check these random runs (without arguments: 1..1000, and all scenarios)
+  --repairs     take the random runs with an unsafe fsync, in which followers lose entries
   --protocol P  only multi-paxos, raft or one-value
   --kind KIND   report only claims of this kind
   --plant       also plant errors in true claims, and report how many are rejected
@@ -40,13 +42,15 @@ type Variant = ProtocolName | 'one-value';
 
 const variantOf = ({ header: { config } }: RunToCheck): Variant => (config.oneValue ? 'one-value' : config.protocol);
 
-const makeRunOf = (variant: Variant, seed: number): RunToCheck =>
-  variant === 'one-value' ? makeRandomOneValueRun(seed) : makeRandomRun(seed, variant);
+function makeRunOf(variant: Variant, seed: number, hasRepairs: boolean): RunToCheck {
+  if (variant === 'one-value') return makeRandomOneValueRun(seed);
+  return hasRepairs ? makeRepairRun(seed, variant) : makeRandomRun(seed, variant);
+}
 
 function readOptions(args: readonly string[]): Options {
   const syntax = {
     command: 'claims',
-    flags: ['--scenarios', '--plant', '--events'],
+    flags: ['--scenarios', '--repairs', '--plant', '--events'],
     values: ['--seeds', '--protocol', '--kind'],
     allowPositionals: true,
   } as const;
@@ -55,7 +59,8 @@ function readOptions(args: readonly string[]): Options {
   const [seeds, protocol, kind] = [find('--seeds'), find('--protocol'), find('--kind')];
   const checksAll = positionals.length === 0 && seeds === undefined && find('--scenarios') === undefined;
   const { first, last } = seeds === undefined ? { first: 1, last: checksAll ? 1000 : 0 } : parseSeedRange(seeds);
-  const choices = [...PROTOCOL_NAMES, 'one-value'] as const;
+  const hasRepairs = find('--repairs') !== undefined;
+  const choices: readonly Variant[] = hasRepairs ? PROTOCOL_NAMES : [...PROTOCOL_NAMES, 'one-value'];
   const protocols = protocol === undefined ? choices : [parseChoiceOption(protocol, choices)];
   const isSelected = (text: string): boolean => protocol === undefined || variantOf(scenarioToRun(text)) === protocol.value;
   const includesKnown = checksAll || find('--scenarios') !== undefined;
@@ -67,7 +72,13 @@ function readOptions(args: readonly string[]): Options {
     runs: [
       ...scenarios.map(([name, text]) => [name, () => scenarioToRun(text)] as const),
       ...protocols.flatMap((name) =>
-        range(first, last).map((seed) => [`--protocol ${name} --seeds ${seed}..${seed}`, () => makeRunOf(name, seed)] as const),
+        range(first, last).map(
+          (seed) =>
+            [
+              `--protocol ${name} --seeds ${seed}..${seed}${hasRepairs ? ' --repairs' : ''}`,
+              () => makeRunOf(name, seed, hasRepairs),
+            ] as const,
+        ),
       ),
     ],
     kind: kind === undefined ? null : parseChoiceOption(kind, CLAIM_KINDS),

@@ -2,6 +2,7 @@
 import type { NodeId } from '../../../src/base/units.ts';
 import type { Claim } from '../../../src/core/claims/claim.ts';
 import type { MembershipClaims, MembershipChangeObstacle } from '../../../src/core/claims/membership-claims.ts';
+import { ensureLogIsRepaired } from './predictions.ts';
 import { ensure, ensureEqual, ensureList, ensureSameSet, isEqual, range, sortedSet } from './ensure.ts';
 import { electoratesOf, hasRole, isQuorum, isWitness, knownEntryOf, knowsChosen, memberListsOf, voteOf, type NodeView } from './nodes.ts';
 import { countedReplies } from './rounds.ts';
@@ -140,6 +141,7 @@ export const MEMBERSHIP_CHECKS: Checks<keyof MembershipClaims> = {
       };
       const firstMissing = range(1, claim.commitIndex).find((slot) => !hasEntry(slot)) ?? claim.commitIndex + 1;
       ensureEqual(claim.copied, firstMissing - 1, `entries of n${node.id}`);
+      if (claim.copied < claim.commitIndex) ensureLogIsRepaired(now, claim.leader, node.id, claim.commitIndex);
     }
   },
   'prepare-new-members'(claim, scene) {

@@ -31,6 +31,7 @@ const CAUSES: Readonly<Record<string, string>> = {
   'message-lost why': LOSSES,
   'entry-missed why': LOSSES,
   'previous-attempt fate': `${LOSSES} in-flight held queued`,
+  'backtrack hint.reason': 'log-end other-term later-terms',
   'step-down why': 'higher-ballot no-quorum overtaken cannot-learn',
   'queued why': 'window no-leader learning batch basic membership transfer',
   'change why': OBSTACLES,

@@ -1,5 +1,6 @@
 // Checks of the claims about catching up and replaced entries.
 import { ensureLatestAttempt, findLoss, sceneOfStep } from './attempts.ts';
+import { ensureLogIsRepaired } from './predictions.ts';
 import { ensure, ensureEqual, ensureList, ensureSameSet, isEqual, range } from './ensure.ts';
 import { isAbove, knownEntryOf, knowsChosen, voteOf } from './nodes.ts';
 import { refusesRequest, restarts } from './rounds.ts';
@@ -94,6 +95,7 @@ export const REPAIR_CHECKS: Checks<RepairKind> = {
     const [node, leader] = [scene.node(claim.node), scene.node(claim.leader)];
     scene.ensureSupport(claim);
     ensure(leader.state.log.floor > node.state.log.last(), `n${leader.id} has not truncated what the node lacks`);
+    ensureLogIsRepaired(scene, leader.id, node.id, leader.state.log.floor);
   },
   'vote-unconfirmed'(claim, scene) {
     const { slot, ballot, entry } = claim;

@@ -15,6 +15,7 @@ import {
 } from '../delays/connectivity.ts';
 import { claim, deliveredMessages, ballotOf, type StepContext } from '../step-context.ts';
 import { explainWait, tallyOpenRound } from '../delays/waits.ts';
+import { claimBlockedRepair } from '../faults/blocked-repair.ts';
 import { findNodeStopCause, lastCauseIn, recentSteps, replay, type AnswerClaims, type Findings, type Inquiry } from './inquiry.ts';
 import { nodeStateReaderOf } from '../../sim/index.ts';
 
@@ -84,6 +85,7 @@ export function explainNode(inquiry: Inquiry, node: NodeId): Findings {
       ...claimOutranked(c, isLeaderUp ? leader : node),
       ...wait,
       ...obstacle,
+      ...(isLeaderUp ? claimBlockedRepair(c, leader, node) : []),
       ...(isCutOff ? claimReach(c, node) : []),
     ],
     causes: [isCurrent ? change : undefined, promise, election, isFollowing ? findNodeStopCause(inquiry, leader) : undefined],

@@ -21,6 +21,7 @@ import { findNodeStopCause, lastCauseIn, replay, type AnswerClaims, type Cause, 
 import { explainDroppedValues, findSlotDecisions, type SlotDecision } from './why-dropped.ts';
 import { claimUnreached, claimWait, explainLeadership } from './why-node.ts';
 import { claimErased, isKnownAsNotChosen } from '../faults/erasure-steps.ts';
+import { claimBlockedRepair } from '../faults/blocked-repair.ts';
 import { findSyncDoubts } from '../faults/sync-doubts.ts';
 import { knewAsChosen } from '../faults/input-steps.ts';
 import { claimPassedOver } from '../faults/divergence.ts';
@@ -167,6 +168,8 @@ function explainUnawareness(c: StepContext, node: NodeId, slot: Slot, hasVote: b
   if (c.world.node(node).node.role === 'leader') return tallyOpenRound(c, roundAt(c, node, slot)) === null ? claimWait(c, node) : [];
   const unreached = claimUnreached(c, node, leader);
   if (unreached.length > 0) return unreached;
+  const blocked = leader === undefined ? [] : claimBlockedRepair(c, leader, node);
+  if (blocked.length > 0) return blocked;
   const request = hasVote ? undefined : c.world.flights().find((f) => f.fate === 'arrive' && carriesSlot(c, f, slot, node));
   if (request !== undefined)
     return [claim(c, 'waiting', { node, wait: { reason: 'delivery', text: request.message.type, nodes: [request.from], slot } })];

@@ -84,12 +84,12 @@ const SINGLE_NOTE_DESCRIBERS = {
     return requestSentence(n, 'client', 'RQ2', (id) => `has already ${verb} ${id}, so it does not append it again`);
   },
   read: describeReadStage,
-  ignore: (n, { record: { happening: h } }) =>
+  ignore: (n, { world, record: { happening: h } }) =>
     serverSentence(
       30,
       eventFilterForMessageType(n.what),
       [n.why === 'damaged' ? 'RP2' : n.why === 'backing-off' ? 'RT4' : 'RE3'],
-      `ignores ${h.kind === 'deliver' && h.flight.from !== h.flight.to ? formatMessageWithSender(h.flight.message, h.flight.from).replace(/^Your/, 'your') : `its own ${n.what}`}, because ${IGNORE_REASONS[n.why]}`,
+      `ignores ${h.kind === 'deliver' && h.flight.from !== h.flight.to ? formatMessageWithSender(h.flight.message, h.flight.from).replace(/^Your/, 'your') : `its own ${n.what}`}, because ${(h.kind === 'deliver' ? explainIgnoredRefusal(h.flight, world) : null) ?? IGNORE_REASONS[n.why]}`,
     ),
 } satisfies SingleNoteDescribers;
 
@@ -101,7 +101,7 @@ function describeNotes(notes: readonly RaftDecision[], c: RaftEventContext): Eve
   if (kind === 'apply') return describeApply(notes as RaftDecisionOfKind<'apply'>[]);
   if (kind === 'resend') {
     const receivers = formatNodeNames((notes as RaftDecisionOfKind<'resend'>[]).map((n) => n.to));
-    return serverSentence(50, 'phase2', ['RL2'], `resends entries to ${receivers}, because no reply has arrived`);
+    return serverSentence(50, 'phase2', ['RL2'], `resends entries to ${receivers}, because no acknowledgment has arrived`);
   }
   return notes.flatMap((note) => {
     const sentence = SINGLE_NOTE_DESCRIBERS[kind](note as never, c);
@@ -115,6 +115,14 @@ const IGNORE_REASONS = {
   'not-leading': 'it is not the leader of that term',
   'backing-off': 'it is backing off after a failed takeover',
 } as const;
+
+/** A leader takes a refusal at or below its matchIndex for outdated. It is not, if the follower has lost the entry since. */
+function explainIgnoredRefusal({ from, to, message: m }: Flight<Raft>, world: RaftEventContext['world']): string | null {
+  if (m.type !== 'AppendReply' || m.refused === null) return null;
+  const { term, leadership } = world.node(to).node;
+  const match = leadership?.followers.get(from)?.match ?? 0;
+  return m.term === term && m.refused.prevIndex <= match ? `${nodeName(from)} has already acknowledged index ${match}` : null;
+}
 
 function requestSentence(n: CommandId, topic: EventFilterCategory, rule: string, phrase: (id: string) => string): EventDescriptionPart {
   const command = formatCommandId(n.session, n.sequence);

@@ -26,6 +26,8 @@ import { raftTermToBallot } from '../../../consensus/index.ts';
 import type { Raft } from '../simulation/raft.ts';
 import { claimErased } from '../../../core/steps/faults/erasure-steps.ts';
 import { claimErasedCheckpoint, explainWithheldCheckpoint } from '../../../core/steps/faults/checkpoint-steps.ts';
+import { claimBlockedRepair } from '../../../core/steps/faults/blocked-repair.ts';
+import { claimBacktrack } from './repair-steps.ts';
 
 type Context = StepContext<Raft>;
 type Note<K extends Raft['note']['kind']> = NoteOfKind<Raft, K>;
@@ -88,7 +90,8 @@ export function explainMismatch(c: Context, { prevIndex }: Note<'mismatch'>): Cl
   const { id, node } = world.node(c.record.actor);
   const term = node.log.termAt(prevIndex) ?? null;
   const isTruncated = node.leader !== 0 && world.node(node.leader).node.log.floor > Math.min(node.log.last(), prevIndex - 1);
-  const reason = term !== null ? [] : isTruncated ? explainTruncated(c, node.leader) : explainShortLog(c);
+  const blocked = node.leader === 0 ? [] : claimBlockedRepair(c, node.leader, id);
+  const reason = term !== null ? [] : isTruncated ? explainTruncated(c, node.leader, blocked.length > 0) : explainShortLog(c);
   const reply = c.record.sent.find((f) => f.message.type === 'AppendReply');
   if (
     reason === null ||
@@ -100,13 +103,16 @@ export function explainMismatch(c: Context, { prevIndex }: Note<'mismatch'>): Cl
   if (!memory.takeMilestone({ kind: 'mismatch', node: id, slot: prevIndex, entryTerm: term, term: node.term })) return [];
   memory.expect({ kind: 'repair', node: id, slot: prevIndex });
   const mismatch = claim(c, 'mismatch', { node: id, slot: prevIndex, term, messages: [toMessageRef(reply)] });
-  return [mismatch, ...reason, ...claimIdeaOnce(c, 'no-gaps', node.leader !== 0 && !isTruncated)];
+  return [mismatch, ...reason, ...blocked, ...claimBacktrack(c, reply)];
 }
 
-function explainTruncated(c: Context, leader: NodeId): Claims {
+/** If the repair `isBlocked`, no snapshot follows, and the reason is how the acting server has lost the entries. */
+function explainTruncated(c: Context, leader: NodeId, isBlocked: boolean): Claims {
   const node = c.record.actor;
+  const slot = c.world.node(node).node.log.last() + 1;
+  if (isBlocked) return [...claimErasedCheckpoint(c, node, slot), ...claimErased(c, node, slot)].slice(0, 1);
   const previous = claimCheckpointAttempt(c, leader, node);
-  const reason = previous.length > 0 ? previous : claimErasedCheckpoint(c, node, c.world.node(node).node.log.last() + 1);
+  const reason = previous.length > 0 ? previous : claimErasedCheckpoint(c, node, slot);
   return [claim(c, 'needs-checkpoint', { node, leader }), ...reason];
 }
 

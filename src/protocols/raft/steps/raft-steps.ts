@@ -41,8 +41,10 @@ import {
   explainOwnEntries,
   explainResends,
 } from './log-steps.ts';
+import { findLostAcknowledgment } from './repair-steps.ts';
 import { RAFT_CAPTIONS } from './story-captions.ts';
 import { claimLearnerProgress } from '../../../core/steps/consensus/learner-progress.ts';
+import { claimBlockedRepair } from '../../../core/steps/faults/blocked-repair.ts';
 import { claimUnsentElection } from '../../../core/steps/delays/delay-steps.ts';
 
 type Context = StepContext<Raft>;
@@ -115,7 +117,9 @@ function explainChange(c: Context, { stage, members, refusal }: Note<'change'>):
   if (stage !== 'caught-up' || claims.length === 0) return claims;
   const { log, commitIndex } = c.world.node(c.record.actor).node;
   const added = members.filter((id) => !log.configurationAt(commitIndex).members.includes(id));
-  return added.length === 0 ? [] : [...claims, ...claimLearnerProgress(c, added)];
+  if (added.length === 0) return [];
+  const blocked = added.flatMap((id) => claimBlockedRepair(c, c.record.actor, id)).slice(0, 1);
+  return [...claims, ...(blocked.length > 0 ? blocked : claimLearnerProgress(c, added))];
 }
 
 function explainResignation(c: Context, { term, why }: Note<'resign'>): Claims {
@@ -175,4 +179,5 @@ export const RAFT_STEPS: ProtocolSteps<Raft> = {
   findSteps,
   findWait: explainLeaseWait,
   findElectionRequest,
+  findLostAcknowledgment,
 };
