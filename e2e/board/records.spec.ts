@@ -102,6 +102,21 @@ test('a power failure after Back forks a branch there, and can be undone', async
   expect(await lab.digest()).toEqual(before);
 });
 
+test('a crash during a write and a power failure both tear the unsynced record', async ({ lab, page }) => {
+  await lab.openWorld('title A write\ncluster 3 exact\ntimeout n1\nrun until leader n1\ncommand x=1 to n1\nrun until voted 1 on n2');
+  await lab.button('Guided view').click();
+  await switchButton(page, 'Records').click();
+  await lab.card(2).click({ button: 'right' });
+  await page.getByRole('menuitem', { name: 'Crash during this write' }).click();
+  await expect(recordOf(page, 2, 3)).toHaveAccessibleName(/, torn$/);
+  await page.keyboard.press('Control+z');
+  await expect(recordOf(page, 2, 3)).toHaveAccessibleName(/, not synced$/);
+  await lab.button('Power failure').click();
+  await expect(recordOf(page, 2, 3)).toHaveAccessibleName(/, torn$/);
+  await lab.button('Next').click();
+  await expect(page.getByText('n2 cuts off a torn record.').first()).toBeVisible();
+});
+
 test('the projector follows the switch, the scrolling and the selected record', async ({ lab, page }) => {
   await openRecords(lab);
   await switchButton(page, 'Slots').click();

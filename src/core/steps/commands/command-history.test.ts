@@ -35,7 +35,7 @@ const PHRASES: Readonly<Record<string, readonly string[]>> = {
   'raft-late-majority': ['It reached n1, n2 and n3, a majority, but too late'],
   'superseded-leader': ['settled, with no leader.', 'n4, which has not stepped down'],
   'failed-fsync': ['n2 stops, because its fsync returns an error. It loses k=1 in slot 1', 'Trying again would be unsafe'],
-  'restart-from-checkpoint': ['the checkpoint of slot 4 and the later log', 'z=5 stays chosen', 'from its checkpoint'],
+  'restart-from-checkpoint': ['the checkpoint of slot 4 and the later log', 'z=5 in slot 5 stays chosen', 'from its checkpoint'],
   'late-heartbeat': ['Before n1 crashed, it sent the Heartbeat', 'lost it when its disk was wiped', 'You were told that bal=100'],
   'accept-for-truncated-slot': ['n3 answers the Accept for x=1 with Accepted, but stores no vote.'],
 };

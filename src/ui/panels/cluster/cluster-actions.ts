@@ -81,7 +81,6 @@ export function getNodeActions(node: NodeViewModel, frame: Frame): ActionGroups 
     common: [
       ...(hasProposers && node.oneValue?.role !== 'learner' ? [propose(node)] : []),
       status === 'crashed' ? clusterActionForCommand('restart', id, 'primary') : clusterActionForCommand('crash', id, 'danger'),
-      ...(status !== 'crashed' && node.disk.written > node.disk.synced ? [crashDuringWrite(node)] : []),
       ...(status === 'damaged' && node.disk.full === true ? [fillOrFreeDisk(node)] : []),
       ...(status === 'paused' ? [{ ...sleep, ...RESUME_TEXTS }] : []),
       ...(hasLog ? getCommandActions(node) : []),
@@ -98,7 +97,7 @@ export function getNodeActions(node: NodeViewModel, frame: Frame): ActionGroups 
   };
 }
 
-const crashDuringWrite = ({ id }: NodeViewModel): MenuAction => ({
+export const crashDuringWrite = ({ id }: NodeViewModel): MenuAction => ({
   label: 'Crash during this write',
   icon: HardDriveUpload,
   look: 'danger',

@@ -12,6 +12,7 @@ import {
   getDiskActions,
   getMessageActions,
   clusterActionForCommand,
+  crashDuringWrite,
   disableAction,
   getNodeActions,
 } from './cluster-actions.ts';
@@ -98,10 +99,12 @@ function linkItems(a: number, b: number, frame: Frame): readonly MenuItem[] {
 
 function nodeItems(node: NodeViewModel, frame: Frame): readonly MenuItem[] {
   const { common, other } = getNodeActions(node, frame);
+  // The inspector has no such button, because it would come and go with every write.
+  const isWriting = node.disk.written > node.disk.synced;
   const records = { label: 'Show the records', sentence: 'Shows the write-ahead log on each disk.', icon: HardDrive, run: showRecords };
   return [
     { heading: `${nodeName(node.id)}, ${describeNodeStatus(node)}` },
-    ...common,
+    ...common.flatMap((action) => (action.keys === 'crash' && isWriting ? [action, crashDuringWrite(node)] : action)),
     { more: [records, ...other, { heading: 'Disk faults' }, ...getDiskActions(node)] },
   ];
 }
