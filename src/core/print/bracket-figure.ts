@@ -11,6 +11,7 @@ import { FIGURE_WIDTH, MIN_FIGURE_TEXT_SIZE, PRINT_COLORS, type FigurePart, type
 export interface FigureBrackets {
   readonly title: string;
   readonly placed: readonly (PlacedBracket & { readonly wordings: readonly string[] })[];
+  readonly hasUnused: boolean;
   /** The alt text. */
   readonly sentences: readonly string[];
 }
@@ -34,6 +35,7 @@ export function listFigureBrackets({ frame, hidesBallots = false }: BoardScene, 
   return {
     title: termsOf(frame.config).phase1,
     placed: placed.map((each) => ({ ...each, wordings: wordBracket(each.bracket, frame, hidesBallots) })),
+    hasUnused: placed.some(({ bracket, from }) => bracket.kind === 'unused' && from >= first && from <= last),
     sentences: describeBrackets(frame, first, last),
   };
 }

@@ -256,6 +256,7 @@ function drawLogFigure(scene: BoardScene, { answers, slots: range }: RunFigureOp
     hidesBallots ? '' : `Cells: value above ${t.ballot.singular}.`,
     has((cell) => cell.marked) ? `Shaded: known to be ${t.choose.participle}.` : '',
     has((cell) => cell.dashed === true) ? 'Dashed: before fsync.' : '',
+    rows.some((row) => row.brackets?.hasUnused) ? `Dashed bracket: unused ${t.election.plural}.` : '',
     has((cell) => cell.text === t.checkpointAbbreviation) ? `${t.checkpointAbbreviation}: in a ${t.checkpoint.singular}.` : '',
   ];
   const labelHeadings = hidesBallots ? [''] : ['', capitalize(t.promised.label)];

@@ -18,7 +18,7 @@ const ROOM_OPTIONS = [
 ] as const;
 
 /** With more rows, or lower ones, the log is too crowded for brackets. */
-const SHARED_LINE = { maxRows: 6, minRowHeight: 2.2 } as const;
+const SHARED_LINE = { maxRows: 6, minRowHeight: 1.8 } as const;
 
 /** The room does not depend on the brackets, so nothing moves when one appears. */
 export function reserveBracketRoom(roomForRows: number, rowCount: number, textSize: number, keyHeight: number): BracketRoom {

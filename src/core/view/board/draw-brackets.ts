@@ -53,10 +53,12 @@ export function drawBracket({ width, height, textSize, color, wordings, start, e
   ];
   const stroke = { stroke: color, width: textSize * 0.14, round: true };
   const baseline = isBelow ? y + textSize * 1.15 : y + textSize * 0.36;
+  // The label's width is an estimate, so it is centered in its gap.
+  const [x, anchor] = isBelow ? ([0, 'start'] as const) : ([labelLeft + labelWidth / 2, 'middle'] as const);
   return [
     ...segmentShapes(lines, { ...stroke, ...(isDashed && { dash: [textSize * 0.15, textSize * 0.3] }) }),
     ...segmentShapes(ends, stroke),
-    ...(label === undefined ? [] : [textShape(labelLeft, baseline, label, textSize, color, { weight: isDashed ? 400 : 600 })]),
+    ...(label === undefined ? [] : [textShape(x, baseline, label, textSize, color, { weight: isDashed ? 400 : 600, anchor })]),
   ];
 }
 

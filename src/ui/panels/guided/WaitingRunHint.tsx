@@ -24,7 +24,7 @@ export function WaitingRunHint({ frame }: { readonly frame: Frame }) {
     : 'Click a message to deliver it. Right-click or hold it for more.';
   return (
     <div className="explanation-hint">
-      <p>{act.kind === 'campaign' ? 'No node acts until you click one and start an election.' : deliveryHint}</p>
+      <p>{act.kind === 'campaign' ? 'No node acts until it gets a command, or you click it and start an election.' : deliveryHint}</p>
       {/* In an assignment or a lesson, the choice of node or message is the student's task. */}
       {!hasPanel && (
         <Button variant={hasPlayedScript ? 'plain' : 'primary'} onClick={() => void perform()}>
