@@ -50,7 +50,7 @@ export function describeFailoverCost(cost: FailoverCost): { readonly headline: s
   const { operation, leader, ordinaryMicros } = cost;
   const { electionMicros, timerMicros, restMicros } = roundParts(cost);
   const total = formatDuration(cost.electionMicros + cost.timerMicros + cost.restMicros);
-  const comparison = ordinaryMicros === null ? '' : ` instead of the usual ${formatDuration(ordinaryMicros)}`;
+  const comparison = ordinaryMicros === null ? '' : ` instead of about ${formatDuration(ordinaryMicros)}`;
   const headline = `Because of the failover, ${nameOperation(operation)} took ${total}${comparison}.`;
   const election = `${formatDuration(electionMicros)} passed until ${nodeName(leader)} was elected`;
   const rest = formatDuration(restMicros);

@@ -30,8 +30,8 @@ interface LastingLeaderWords {
 function suggestSlowDisks({ compareWrite }: CaptionContext): string {
   const comparison = compareWrite?.() ?? null;
   if (comparison === null) return 'Try the fsync control.';
-  const { actual, slow } = comparison;
-  return `Set fsync to ${formatDuration(slow.syncMicros)}, and a write takes ${formatDuration(slow.totalMicros)}, not ${formatDuration(actual.totalMicros)}.`;
+  const { slow } = comparison;
+  return `Set fsync to ${formatDuration(slow.syncMicros)}, and a write takes about ${formatDuration(slow.totalMicros)}.`;
 }
 
 /** Returns the captions of the second and the third write, and the chapter's conclusion. */

@@ -69,8 +69,8 @@ const LATER_WRITES = captionLaterWrites({
   request: 'Accept',
   reply: 'Accepted',
   conclusion: {
-    headline: 'One Phase 1 serves many writes. This is Multi-Paxos.',
-    text: 'Each write needs only one round trip between the nodes. Basic Paxos would need two, because it repeats Phase 1 for every write.',
+    headline: 'This is Multi-Paxos: one Phase 1 serves many writes.',
+    text: 'Each write needs one round trip between the nodes. Basic Paxos would need two: it repeats Phase 1 for every write.',
   },
 });
 

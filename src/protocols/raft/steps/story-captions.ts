@@ -71,7 +71,7 @@ const LATER_WRITES = captionLaterWrites({
   reply: 'AppendReply',
   conclusion: {
     headline: 'One election serves many writes, as in Multi-Paxos.',
-    text: 'Each write needs only one round trip between the nodes. With an election for every write, it would need two.',
+    text: 'Each write needs one round trip between the nodes. With an election for every write, it would need two.',
   },
 });
 

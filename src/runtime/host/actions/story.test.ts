@@ -114,8 +114,8 @@ describe.each([
       await goTo(page, 'follower-learned');
       expect((await goTo(page, 'summary')).map(textOf)).toEqual([
         expect.stringMatching(/a second write, y=2, without another (Prepare|election)/),
-        expect.stringMatching(/A third write, z=3.*Set fsync to 100 ms, and a write takes 140 ms, not 41 ms/),
-        expect.stringMatching(/Multi-Paxos.*only one round trip between the nodes.*would need two/),
+        expect.stringMatching(/A third write, z=3.*Set fsync to 100 ms, and a write takes about 140 ms/),
+        expect.stringMatching(/Multi-Paxos.*one round trip between the nodes.*would need two/),
       ]);
       await setSync(page, 100_000);
       expect(stepOf(page).headline).toBe('An fsync now takes 100 ms, so a new write takes about 140 ms instead of 41 ms.');
