@@ -46,7 +46,7 @@ function show(config: Partial<WorldConfig> = {}, ...earlier: readonly Simulation
   const frame = buildViewFrame(world, { firstSlot: null, slots: 10 }, null, '');
   useRunState.setState({ frame });
   const cluster = drawBoardCluster(
-    { frame, step: null, timeMicros: 0, progress: 1, colors: CSS_THEME_COLORS },
+    { frame, step: null, timeMicros: 0, colors: CSS_THEME_COLORS },
     { width: 600, height: 400, fontSize: 14 },
   );
   render(

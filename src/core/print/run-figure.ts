@@ -122,7 +122,6 @@ function makeScene(frame: Frame, { answers, hidden, hidesBallots = false }: RunF
     frame,
     step: frame.board?.step ?? null,
     timeMicros: frame.at,
-    progress: 1,
     colors: PRINT_COLORS,
     hidesBallots,
   };

@@ -6,6 +6,7 @@ import type { Frame, MessageViewModel, NodeViewModel } from '../frame.ts';
 import type { LoadFrame } from '../load/load-frame.ts';
 import type { RecordAnchor } from '../records/model.ts';
 import type { Step, StepMessage } from './step.ts';
+import type { ValueMove } from './value-moves.ts';
 import type { Conclusion } from '../../history/question-conclusions.ts';
 
 export interface BoardHighlight {
@@ -62,8 +63,8 @@ export interface BoardScene {
   readonly timeMicros: Micros;
   /** Positions the dots of the zoomed-out board instead of `timeMicros`. During playback, it can be slightly ahead. */
   readonly streamTime?: Micros | undefined;
-  /** How far the step's new messages and proposals have come into view, from 0 to 1. */
-  readonly progress: number;
+  /** The values that are still on their way to where the frame has them. */
+  readonly moves?: readonly ValueMove[];
   readonly colors: ThemeColors;
 }
 

@@ -26,7 +26,7 @@ function sceneAt({ source, index }: SteppedRun, step: Step, view: BoardView = 'b
     ...buildViewFrame(moment.world, { firstSlot: null, slots: 16 }, moment.checks, '', { violation: moment.violation, moment }),
     board,
   };
-  return { frame, step: board.step, timeMicros: frame.at, progress: 1, colors: THEME_COLORS.light };
+  return { frame, step: board.step, timeMicros: frame.at, colors: THEME_COLORS.light };
 }
 
 const textsOf = (shapes: readonly ImageShape[]): string[] =>

@@ -12,7 +12,8 @@ import { drawPartition, QUORUM_TINT } from './draw-groups.ts';
 import { drawMessages } from './draw-messages.ts';
 import { drawNode } from './draw-node.ts';
 import { drawStatusLine } from './draw-notes.ts';
-import { MARK_SIZES, type MessageToken } from './message-tokens.ts';
+import { listChipVariants } from './message-chips.ts';
+import { MARK_SIZES, placeChips, type MessageToken } from './message-tokens.ts';
 import { pointOnTrack, trackBetween } from './message-track.ts';
 import type { NodeNote } from './node-notes.ts';
 import type { StepMessage } from './step.ts';
@@ -100,22 +101,37 @@ export function listMessageLegendEntries(scene: BoardScene, area: BoardArea): Le
     answer: false,
   };
   const track = trackBetween(layout, 1, 2, false);
-  const token = (mark: MessageToken['mark'], changes: Partial<StepMessage> = {}, share = 0.55): ImageShape[] => {
+  const token = (
+    mark: MessageToken['mark'],
+    changes: Partial<StepMessage> = {},
+    share = 0.55,
+    role: MessageToken['role'] = 'named',
+  ): ImageShape[] => {
     const size = area.fontSize * MARK_SIZES[mark === 'dot' ? 'dot' : 'arrow'];
     const place = { mark, track, share, box: { ...pointOnTrack(track, share), w: size, h: size }, progress: 0, opacity: 1, label: null };
     const message = { ...toStepMessage(request), ...changes };
+    const [chips] = listChipVariants(layout, message);
+    const withChips = chips && { chips, box: placeChips(layout, track, share, chips) };
     const { lines, tokens } = drawMessages(scene, layout, [
-      { ...place, message, flight: request, isSubject: true, role: 'named', isDoomed: false },
+      { ...place, ...withChips, message, flight: request, isSubject: true, role, isDoomed: false },
     ]);
     return [...lines, ...tokens];
   };
   const withFrame = (changes: Partial<Frame>): BoardScene => ({ ...scene, frame: { ...scene.frame, ...changes } });
   const counts = drawCounts(withFrame({ flights: [request, request, request] }), layout);
-  const traffic = modeOf(scene.frame.config).hasLeader ? 'Other traffic, such as heartbeats' : 'Other traffic';
+  const { hasLeader } = modeOf(scene.frame.config);
+  const color = `the color of its ${termsOf(scene.frame.config).ballot.singular}`;
+  const dots = (role: MessageToken['role']): ImageShape[] => [
+    ...token('dot', {}, 0.35, role),
+    ...token('dot', { isReply: true }, 0.65, role),
+  ];
+  const routine: LegendEntry[] = hasLeader ? [[dots('routine'), 'Gray: heartbeats, and the traffic of background clients']] : [];
   return [
     [token('arrow'), 'A request, with a dashed line ahead of it. The arrows of a broadcast share one label.'],
     [token('arrow', { isReply: true }), 'A reply'],
-    [[...token('dot', {}, 0.35), ...token('dot', { isReply: true }, 0.65)], `${traffic}. Point at a dot, or tap it, for its label.`],
+    [token('arrow', { detail: { kind: 'value', value: hasLeader ? 'x=4' : 'tea' } }, 0.8), `The value that a message carries, in ${color}`],
+    [dots('other'), `Another message, in ${color}. Point at a dot, or tap it, for its label.`],
+    ...routine,
     [token('arrow', { fate: 'lost' }), 'A lost message'],
     [token('waiting'), 'A waiting message. Click to deliver it; right-click or hold to drop or duplicate it.'],
     [

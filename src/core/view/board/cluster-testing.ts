@@ -17,7 +17,7 @@ export function sceneAtPosition(
   const moment = source.momentAt(position.event);
   const board = buildBoardFrame(moment, source, index, { view: 'both', position, ...request });
   const frame = { ...buildViewFrame(moment.world, { firstSlot: null, slots: 16 }, moment.checks, '', { moment }), board };
-  return { frame, step: board.step, timeMicros: frame.at, progress: 1, colors: THEME_COLORS.light };
+  return { frame, step: board.step, timeMicros: frame.at, colors: THEME_COLORS.light };
 }
 
 /** Returns the scene of each step of a scenario's script. */

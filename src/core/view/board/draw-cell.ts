@@ -6,6 +6,7 @@ import { lineShape, makeGroupShape, pathShape, rectShape, textShape, type ImageS
 import { BOLD_WIDTH_FACTOR, estimateTextWidth, truncateToWidth } from '../drawing/text-width.ts';
 import type { CheckpointContents, LogCellViewModel } from '../frame.ts';
 import { isKnownChosen, nameCellContent } from '../labels.ts';
+import { CHIP_HEIGHT, drawChip, measureChip } from './chip.ts';
 
 export interface CellBox {
   readonly w: number;
@@ -133,6 +134,8 @@ export interface CellOptions {
   /** Set for a cell that the step is not about. */
   readonly isFaded?: boolean;
   readonly hasRing?: boolean;
+  /** Draws the value as the chip that has brought it. This is the share of its way into the cell that the chip has covered. */
+  readonly landing?: number | undefined;
 }
 
 /** An empty cell has no shapes. */
@@ -190,8 +193,25 @@ function addCheckMark(box: CellBox, labels: readonly ImageShape[], color: string
 export const drawEntryBox = (box: CellBox, color: string, isUnsynced: boolean, isFaded = false): ImageShape =>
   drawBox(box, isUnsynced ? outlineStyle(box, color, true) : { fill: tintOf(box.colors, color, isFaded ? 'faded' : 'synced') });
 
+/** A landing chip starts this much larger, and this many cell widths to the left of its place. */
+const LANDING = { growth: 0.4, offset: 0.3 } as const;
+
+/** Replaces the first label, which is the value, with its chip. In a cell that is too small for that, the chip would look like a chosen value. */
+function withChip(box: CellBox, labels: ImageShape[], color: string, landing: number): ImageShape[] {
+  const [value, ...others] = labels;
+  if (value?.kind !== 'text') return labels;
+  const room = hasTwoLines(box) || others.length === 0 ? box.w : 2 * value.x;
+  const height = others.length > 0 && hasTwoLines(box) ? box.h * 0.46 : box.h * 0.86;
+  const size = Math.min(value.size * 0.92, height / CHIP_HEIGHT, (room * 0.94) / measureChip(value.text, 1).w);
+  if (size < box.minFontSize) return labels;
+  const rest = 1 - landing;
+  const center = { x: value.x - rest * LANDING.offset * box.w, y: value.y - value.size * 0.36 };
+  const chip = drawChip(center, value.text, size, box.colors.onNode, { fill: color });
+  return [...others, rest === 0 ? chip : { ...chip, scale: 1 + rest * LANDING.growth }];
+}
+
 /** The box depends only on the disk. What the node knows is a separate mark. */
-function drawEntry(box: CellBox, cell: DiskCell, { hidesBallot, hidesKnowledge, isFaded = false }: CellOptions): ImageShape[] {
+function drawEntry(box: CellBox, cell: DiskCell, { hidesBallot, hidesKnowledge, isFaded = false, landing }: CellOptions): ImageShape[] {
   const { colors: c } = box;
   const isUnsynced = cell.isUnsynced === true || cell.state === 'written';
   // A value that the node has learned from another node is not a vote, so it has no ballot.
@@ -199,9 +219,10 @@ function drawEntry(box: CellBox, cell: DiskCell, { hidesBallot, hidesKnowledge, 
   const color = ballotColor(c, cell.ballot);
   const inks = isFaded ? { value: c.ink3, ballot: c.ink3, isBold: false } : { value: c.ink, ballot: color, isBold: true };
   const labels = drawValueAndBallot(box, cell, hidesBallot ? '' : origin, inks);
+  const marked = isKnownChosen(cell) && !hidesKnowledge ? addCheckMark(box, labels, inks.value) : labels;
   return [
     drawEntryBox(box, isFaded && isUnsynced ? c.lineStrong : color, isUnsynced, isFaded),
-    ...(isKnownChosen(cell) && !hidesKnowledge ? addCheckMark(box, labels, inks.value) : labels),
+    ...(landing === undefined ? marked : withChip(box, marked, color, landing)),
   ];
 }
 
@@ -242,7 +263,7 @@ function drawReplacement(box: CellBox, cell: DiskCell, replaced: LogCellViewMode
   }
   // Each record has one line. The old one is faded, and has no check mark of its own.
   const half = { ...box, h: (h - fontSize * 0.25) / 2, fontSize: detailSize(box) };
-  const old = drawEntry(half, replaced, { ...options, isFaded: true, hidesKnowledge: true });
+  const old = drawEntry(half, replaced, { ...options, isFaded: true, hidesKnowledge: true, landing: undefined });
   return [makeGroupShape(0, h - half.h, old), ...drawEntry(half, cell, options)];
 }
 

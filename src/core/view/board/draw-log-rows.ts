@@ -25,6 +25,7 @@ import {
   type Label,
   type CellOptions,
 } from './draw-cell.ts';
+import { findLanding, isMovingInto, listArrivals } from './arrivals.ts';
 import { drawFsync, drawStateMachineValues } from './draw-disk-status.ts';
 import { chosenCellAt, shownCellAt } from './log-content.ts';
 import { measureNodeName, slotColumn, type Column, type LogLayout } from './log-layout.ts';
@@ -103,17 +104,22 @@ export function drawNodeRow(scene: BoardScene, layout: LogLayout, row: number): 
   const takeover = scene.step?.takeover;
   const hasReported = takeover?.reports.some((report) => report.node === node.id) === true;
   const cells = slots.map((slot) => shownCellAt(scene, log, node.id, slot));
+  const hasArrival = listArrivals(scene).some((arrival) => arrival.node === node.id);
 
   const drawnCells = slots.map((slot, i) =>
     place(slotColumn(layout, slot), (box) => {
       const cell = cells[i]!;
+      if (isMovingInto(scene, node.id, slot)) return [];
       if (hasReported && cell.state === 'empty' && isInReportedRange(takeover, slot))
         return drawPlaceholder(box, [`no ${terms.vote.singular}`, 'none']);
       const isFaded = takeover === undefined ? isFadedSlot(subject, slot) : !hasReported || slot < takeover.firstSlot;
       const isSource = takeover?.proposals.some((proposal) => proposal.slot === slot && proposal.sources.includes(node.id)) === true;
       // A reported vote shares the ring of the proposal that it decides.
-      const hasRing = isRingedCell(subject, node.id, slot) || (isSource && isRingedCell(subject, null, slot));
-      return drawCell(box, cell, { hidesBallot: scene.hidesBallots === true, hidesKnowledge: isNodeDown(node), isFaded, hasRing });
+      const isRinged = isRingedCell(subject, node.id, slot) || (isSource && isRingedCell(subject, null, slot));
+      const landing = findLanding(scene, node.id, slot);
+      // The ring around the whole row takes the place of the cell's.
+      const hasRing = isRinged && !(hasArrival && landing !== undefined);
+      return drawCell(box, cell, { hidesBallot: scene.hidesBallots === true, hidesKnowledge: isNodeDown(node), isFaded, hasRing, landing });
     }),
   );
   const entries = drawnCells.flat();
@@ -182,7 +188,9 @@ export function drawChosenRow(scene: BoardScene, layout: LogLayout): ImageShape[
     hasRing: isRingedCell(subject, null, slot),
   });
   const drawnCells = slots.map((slot, i) =>
-    inColumn(scene, layout, slotColumn(layout, slot), (box) => drawGlobalCell(box, cells[i]!, optionsOf(slot))),
+    inColumn(scene, layout, slotColumn(layout, slot), (box) =>
+      isMovingInto(scene, null, slot) ? [] : drawGlobalCell(box, cells[i]!, optionsOf(slot)),
+    ),
   );
   return [
     drawLastRowTitle(scene, layout, title, c.ink, 'global view'),
@@ -205,18 +213,18 @@ function drawFadedKey(box: CellBox): ImageShape[] {
 
 /** Takes the place of the global view. The reasons for the proposals take the place of the note. */
 export function drawProposalRow(scene: BoardScene, layout: LogLayout, { leader, proposals, reports, firstSlot }: Takeover): ImageShape[] {
-  const { colors: c, progress, hidesBallots = false } = scene;
+  const { colors: c, hidesBallots = false } = scene;
   const { rowHeight, cellHeight, noteHeight, slotWidth, cellGap, columns } = layout;
   const subject = findLogSubject(scene);
   const focus = subject.slots;
   const visible = proposals.filter(({ slot }) => layout.slots.includes(slot));
-  const cells = visible.map(({ slot, cell }) => {
-    const shapes = inColumn(scene, layout, slotColumn(layout, slot), (box) =>
-      drawCell(box, cell, { hidesBallot: hidesBallots, hasRing: isRingedCell(subject, null, slot) }),
-    );
-    const share = focus.includes(slot) ? progress : 1;
-    return makeGroupShape(0, (share - 1) * rowHeight * 0.6, shapes, { opacity: share });
-  });
+  const cells = visible.flatMap(({ slot, cell }) =>
+    inColumn(scene, layout, slotColumn(layout, slot), (box) =>
+      isMovingInto(scene, null, slot)
+        ? [drawEmptyCell(box)]
+        : drawCell(box, cell, { hidesBallot: hidesBallots, hasRing: isRingedCell(subject, null, slot) }),
+    ),
+  );
   const drawReason = (slot: Slot, reason: string, width: number): ImageShape[] => {
     const label = { wordings: [reason, ''], color: focus.includes(slot) ? c.ink : c.ink3 };
     const shapes = drawLabel(cellBoxOf(scene, layout, width), noteHeight / 2, detailSize(layout), label);

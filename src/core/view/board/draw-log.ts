@@ -14,9 +14,11 @@ import {
   type Point,
 } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/text-width.ts';
+import { listMoveTargets } from './arrivals.ts';
 import type { BoardArea, BoardScene } from './board-scene.ts';
 import { drawBrackets } from './draw-brackets.ts';
 import { detailSize, drawLabel, type CellBox, type Label } from './draw-cell.ts';
+import { drawLogMoves } from './draw-log-moves.ts';
 import { cellBoxOf, drawChosenRow, drawNodeRow, drawProposalRow, drawRowFsync } from './draw-log-rows.ts';
 import { findSlotMarks, type SlotMark } from './log-content.ts';
 import { countHiddenSlots, layOutLog, rowTop, slotColumn, type Column, type LogLayout } from './log-layout.ts';
@@ -34,7 +36,7 @@ interface CachedLogDrawing {
   readonly shape: GroupShape;
 }
 
-/** While the clock runs, one frame is drawn many times, and only its fsyncs move. */
+/** While the clock runs, one frame is drawn many times, and only its fsyncs and its moving values change. */
 const stillLogs = new WeakMap<BoardScene['frame'], CachedLogDrawing>();
 
 /** The table of promises stays while the new leader's first messages travel. After that, it would hide what the nodes write. */
@@ -47,9 +49,9 @@ function withoutOutdatedTakeover(scene: BoardScene): BoardScene {
 
 /** Draws the log in an area whose top left corner is at `x` and `y`. */
 export function drawBoardLog(given: BoardScene, area: BoardArea, x = 0, y = 0): { readonly shapes: GroupShape[]; readonly log: PlacedLog } {
-  const { frame, step, colors, timeMicros: _time, traffic: _traffic, ...options } = given;
+  const { frame, step, colors, timeMicros: _time, traffic: _traffic, moves: _moves, ...options } = given;
   const scene = withoutOutdatedTakeover(given);
-  const inputs = [step, colors, currentNotation(), JSON.stringify([options, area, x, y])];
+  const inputs = [step, colors, currentNotation(), JSON.stringify([options, listMoveTargets(scene), area, x, y])];
   let still = stillLogs.get(frame);
   if (still === undefined || still.inputs.some((input, i) => input !== inputs[i])) {
     const layout = layOutLog(scene, area);
@@ -58,7 +60,7 @@ export function drawBoardLog(given: BoardScene, area: BoardArea, x = 0, y = 0): 
   }
   const { layout, shape } = still;
   const fsyncs = frame.nodes.map((_, row) => makeGroupShape(0, rowTop(layout, row), drawRowFsync(scene, layout, row)));
-  return { shapes: [shape, makeGroupShape(x, y, fsyncs)], log: layout };
+  return { shapes: [shape, makeGroupShape(x, y, fsyncs), makeGroupShape(x, y, drawLogMoves(scene, layout))], log: layout };
 }
 
 function drawStillLayers(scene: BoardScene, layout: LogLayout): GroupShape[] {

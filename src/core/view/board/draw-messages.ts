@@ -1,9 +1,11 @@
 // Draws the messages. An arrow is solid as far as its message has come, and dashed from there to the receiver. A request is filled, and a
-// reply is outlined.
+// reply is outlined. A chip is always filled, and its label is then outlined, so that the eye follows the value.
 import { ballotColor } from '../drawing/colors.ts';
 import { makeGroupShape, pathShape, textShape, type CenteredBox, type ImageShape, type Point, type ShapeStyle } from '../drawing/shapes.ts';
 import type { BoardScene } from './board-scene.ts';
+import { drawChip, measureChip } from './chip.ts';
 import { boxShape, circleShape, crossPath, directionOf, distanceToBox, padBox, toPath, type ClusterLayout } from './cluster-layout.ts';
+import { CHIP_SPACING } from './message-chips.ts';
 import { LABEL_LINE_HEIGHT } from './message-label.ts';
 import { listLabels, MARK_SIZES, type MessageToken, type PlacedLabel } from './message-tokens.ts';
 import { pointOnTrack, sliceTrack, trackPointIndexAt } from './message-track.ts';
@@ -31,8 +33,9 @@ export function drawMessages(scene: BoardScene, layout: ClusterLayout, tokens: r
   const fade = (token: MessageToken, shapes: readonly ImageShape[]): ImageShape =>
     makeGroupShape(0, 0, shapes, { opacity: opacityOf(scene, token) });
   const [lines, above]: [ImageShape[], ImageShape[]] = [[], []];
+  const chips = tokens.flatMap((token) => (token.chips === undefined ? [] : fade(token, drawChips(scene, layout, token))));
   for (const token of tokens) {
-    if (token.mark === 'dot') lines.push(drawDot(scene, layout, token));
+    if (token.mark === 'dot') lines.push(...(token.chips === undefined ? [drawDot(scene, layout, token)] : []));
     else if (token.mark === 'arrow') lines.push(fade(token, drawArrow(scene, layout, token)));
     else {
       lines.push(fade(token, drawWaitingLine(scene, layout, token)));
@@ -40,7 +43,7 @@ export function drawMessages(scene: BoardScene, layout: ClusterLayout, tokens: r
     }
   }
   const ties = listLabels(tokens).flatMap((label) => (label.ties.length === 0 ? [] : drawTies(scene, layout, label, tokens)));
-  return { lines: [...ties, ...lines], tokens: [...above, ...drawLabels(scene, layout, tokens)] };
+  return { lines: [...ties, ...lines], tokens: [...above, ...drawLabels(scene, layout, tokens), ...chips] };
 }
 
 export const messageColor = ({ colors }: BoardScene, { ballot }: StepMessage): string => ballotColor(colors, ballot);
@@ -58,14 +61,15 @@ function styleOf(scene: BoardScene, { fontSize }: ClusterLayout, message: StepMe
 const drawCross = ({ colors }: BoardScene, { fontSize }: ClusterLayout, box: CenteredBox): ImageShape =>
   pathShape(crossPath(box, box.w * 0.38), { stroke: colors.bad, width: fontSize * STROKES.arrow, round: true });
 
-/** A dot is gray, unless the user points at it or at its command. */
+/** A heartbeat and the traffic of background clients are gray, unless the user points at the dot or at its command. */
 function drawDot(scene: BoardScene, layout: ClusterLayout, token: MessageToken): ImageShape {
   const { message, flight, box } = token;
   const command = scene.traffic?.command;
   const isPointed = message.id === scene.pointedFlight || (Boolean(command) && flight?.command === command);
-  const color = isPointed ? colorOf(scene, message) : scene.colors.lineStrong;
-  const dot =
-    message.fate === 'lost' ? drawCross(scene, layout, box) : circleShape(box, box.w * 0.4, styleOf(scene, layout, message, color));
+  const isGray = token.role === 'routine' && !isPointed;
+  const color = isGray ? scene.colors.lineStrong : colorOf(scene, message);
+  const radius = box.w * (isGray ? 0.4 : 0.55);
+  const dot = message.fate === 'lost' ? drawCross(scene, layout, box) : circleShape(box, radius, styleOf(scene, layout, message, color));
   return { ...dot, opacity: opacityOf(scene, token) } as ImageShape;
 }
 
@@ -86,13 +90,28 @@ const drawWayAhead = ({ fontSize }: ClusterLayout, points: readonly Point[], str
     dash: [fontSize * 0.2, fontSize * 0.3],
   });
 
-function drawArrow(scene: BoardScene, layout: ClusterLayout, { message, flight, track, share, box }: MessageToken): ImageShape[] {
+function drawArrow(scene: BoardScene, layout: ClusterLayout, { message, flight, track, share, chips }: MessageToken): ImageShape[] {
   const color = colorOf(scene, message);
+  const size = layout.fontSize * MARK_SIZES[chips === undefined ? 'arrow' : 'arrowWithChips'];
+  const box = { ...pointOnTrack(track, share), w: size, h: size };
   const shaft = pathShape(toPath(...sliceTrack(track, 0, share)), { stroke: color, width: layout.fontSize * STROKES.arrow, round: true });
   if (message.fate === 'lost') return [shaft, drawCross(scene, layout, box)];
   const direction = directionOf(pointOnTrack(track, share - 0.02), pointOnTrack(track, share + 0.02));
   const ahead = flight === undefined ? [] : [drawWayAhead(layout, sliceTrack(track, share, 1), color)];
   return [...ahead, shaft, drawArrowhead(box, direction, box.w, styleOf(scene, layout, message))];
+}
+
+function drawChips(scene: BoardScene, layout: ClusterLayout, { message, box, chips }: MessageToken): ImageShape[] {
+  const { colors: c } = scene;
+  const { fontSize, smallFontSize: size } = layout;
+  let left = box.x - box.w / 2;
+  return chips!.values.map(({ text, ballot }) => {
+    const { w } = measureChip(text, size);
+    const center = { x: left + w / 2, y: box.y };
+    left += w + fontSize * CHIP_SPACING;
+    if (message.fate === 'lost') return drawChip(center, text, size, c.bad, styleOf(scene, layout, message));
+    return drawChip(center, text, size, c.onNode, { fill: ballotColor(c, ballot) });
+  });
 }
 
 /** A waiting message lies on a thin line, with an arrowhead just ahead of it. */
@@ -139,15 +158,19 @@ export function drawLabels(scene: BoardScene, layout: ClusterLayout, tokens: rea
   return listLabels(tokens).map((label) => {
     const { box, lines, members } = label;
     const { message } = members[0]!;
+    const isSolid = isFilled(message) && !tokens.some((token) => token.label === label && token.chips !== undefined);
     const texts = lines.map((line, row) => {
       const y = (row - (lines.length - 1) / 2) * fontSize * LABEL_LINE_HEIGHT + size * 0.35;
       const ink = row === 0 ? colorOf(scene, message) : scene.colors.ink;
-      return textShape(0, y, line, size, isFilled(message) ? scene.colors.onNode : ink, {
+      return textShape(0, y, line, size, isSolid ? scene.colors.onNode : ink, {
         weight: row === 0 ? 700 : 500,
         anchor: 'middle',
       });
     });
-    const background = boxShape({ ...box, x: 0, y: 0 }, fontSize * LABEL_CORNER, styleOf(scene, layout, message));
+    const background = boxShape({ ...box, x: 0, y: 0 }, fontSize * LABEL_CORNER, {
+      ...styleOf(scene, layout, message),
+      ...(!isSolid && { fill: scene.colors.surface }),
+    });
     return makeGroupShape(box.x, box.y, [background, ...texts], { opacity: opacityOfLabel(scene, label, tokens) });
   });
 }

@@ -1,15 +1,17 @@
 // Draws a node: a disc with its name, in the color of its ballot, and its election timer as the ring around it.
-import { nodeName } from '../../../base/index.ts';
+import { nodeName, type NodeId } from '../../../base/index.ts';
 import { ballotColor, mixColors } from '../drawing/colors.ts';
 import { makeGroupShape, pathShape, roundCoordinate, textShape, type ImageShape, type ShapeStyle } from '../drawing/shapes.ts';
 import { estimateTextWidth } from '../drawing/text-width.ts';
 import { elapsedFraction } from '../flight-motion.ts';
 import type { NodeViewModel } from '../frame.ts';
+import { listArrivals } from './arrivals.ts';
 import { isNodeDown, type BoardScene } from './board-scene.ts';
 import { circleShape, crossPath, fittedText, toPath, type ClusterLayout } from './cluster-layout.ts';
 import { withRestoredMemory } from './replay-state.ts';
 
 const ORIGIN = { x: 0, y: 0 };
+export const HIGHLIGHT_OPACITY = 0.5;
 /** Sizes in multiples of the node's radius. */
 const RING_WIDTH = 0.09;
 const DISC_RADIUS = 0.8;
@@ -27,15 +29,20 @@ const CROWN = [
 /** After a reset, the ring is thicker for this share of the heartbeat interval. */
 const PULSE_SHARE = 0.25;
 
-/** Draws a ring around each node that a lesson or the user points at, and around the ends of the pointed message. */
-export function drawHighlights({ colors, frame, highlight, pointedFlight }: BoardScene, { nodes, radius }: ClusterLayout): ImageShape[] {
+/** Draws a ring around each node that a lesson or the user points at, at the ends of the pointed message, and where a value has arrived. */
+export function drawHighlights(scene: BoardScene, { nodes, radius }: ClusterLayout): ImageShape[] {
+  const { colors, frame, highlight, pointedFlight } = scene;
   const pointed = frame.flights.find(({ id }) => id === pointedFlight);
-  return frame.nodes
-    .filter(({ id }) => id === pointed?.from || id === pointed?.to || highlight?.nodes.includes(id))
-    .map((node) => {
-      const stroke = isNodeDown(node) ? colors.bad : ballotColor(colors, node.ballot);
-      return circleShape(nodes.get(node.id)!, radius * HIGHLIGHT_RADIUS, { stroke, width: radius * 0.1, opacity: 0.5 });
-    });
+  const arrivals = listArrivals(scene);
+  const drawRing = (id: NodeId, stroke: string, opacity: number): ImageShape =>
+    circleShape(nodes.get(id)!, radius * HIGHLIGHT_RADIUS, { stroke, width: radius * 0.1, opacity: opacity * HIGHLIGHT_OPACITY });
+  return frame.nodes.flatMap((node) => {
+    const { id } = node;
+    if (id === pointed?.from || id === pointed?.to || highlight?.nodes.includes(id))
+      return drawRing(id, isNodeDown(node) ? colors.bad : ballotColor(colors, node.ballot), 1);
+    const arrival = arrivals.find((each) => each.node === id);
+    return arrival === undefined ? [] : drawRing(id, ballotColor(colors, arrival.ballot), arrival.opacity);
+  });
 }
 
 export function drawNode(scene: BoardScene, layout: ClusterLayout, inFrame: NodeViewModel): ImageShape {

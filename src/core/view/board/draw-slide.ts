@@ -127,7 +127,7 @@ function prepareScene(
   shown: LectureSlideContent,
   { theme, view, timeMicros = frame.at, animate }: LectureSlideOptions,
 ): SlideScene {
-  const still = { frame, step: frame.board?.step ?? null, timeMicros, progress: 1, colors: imageColorsOf(theme, frame.config) };
+  const still = { frame, step: frame.board?.step ?? null, timeMicros, colors: imageColorsOf(theme, frame.config) };
   const complete = animate?.(still) ?? still;
   const scene = isQuestionSlide(shown) ? withoutAnswers(complete, hiddenByQuestion(shown.question!)) : complete;
   return {

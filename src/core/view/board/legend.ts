@@ -16,7 +16,7 @@ export function buildLegend(frame: Frame, colors: ThemeColors): Readonly<Record<
   const { unaware: _unaware, ...first } = frame.nodes[0]!;
   const nodes = [1, 2].map((id): NodeViewModel => ({ ...first, id, status: 'up', role: 'follower', cutTo: [] }));
   const { sides: _, ...unpartitioned } = frame;
-  const scene = { frame: { ...unpartitioned, nodes, clients: [], flights: [], cuts: [] }, step: null, timeMicros: 1, progress: 1, colors };
+  const scene = { frame: { ...unpartitioned, nodes, clients: [], flights: [], cuts: [] }, step: null, timeMicros: 1, colors };
   const records = frame.board?.records && { Records: listRecordLegendEntries(scene, LEGEND_SAMPLE_AREA) };
   if (modeOf(frame.config).board === 'roles') return { ...records, ...buildOneValueLegend(scene, LEGEND_SAMPLE_AREA) };
   const load = { 'Under load': listLoadLegendEntries(scene, LEGEND_SAMPLE_AREA) };

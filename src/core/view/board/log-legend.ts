@@ -40,6 +40,10 @@ export function listLogLegendEntries({ frame, colors }: BoardScene, { width, hei
   return [
     [drawPromise(box, { ballot: ballot!, ...(hasTerms && { votedFor: 1 }) }, null), promise],
     [drawCell(box, { ...vote, state: 'written' }), 'Dashed: written, but a crash could still erase it'],
+    [
+      drawCell(box, { ...vote, state: 'written' }, { hidesBallot: true, landing: 1 }),
+      'A value that has just arrived, until it is synced. A ring marks the node and its row.',
+    ],
     [drawCell(box, vote), `Tinted: synced. ${protocolHelpOf(frame.config).colors}`],
     [drawCell(box, { ...vote, state: 'chosen' }), `Check mark: the running node knows that the value is ${chosen}`],
     [drawGlobalCell(box, { ...vote, state: 'chosen' }), `Filled, in the last row: ${chosen}, even if no node knows it yet`],

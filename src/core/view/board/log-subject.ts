@@ -18,7 +18,7 @@ interface LogSubject {
 const NO_SUBJECT: LogSubject = { slots: [], rows: [], checkpoints: [], promises: [], disks: [] };
 
 /** Rings around more slots than this would point at nothing. */
-const MAX_RINGED_SLOTS = 3;
+export const MAX_RINGED_SLOTS = 3;
 
 export function findLogSubject({ frame, step, highlight }: Pick<BoardScene, 'frame' | 'step' | 'highlight'>): LogSubject {
   if (highlight) {

@@ -22,7 +22,13 @@ interface LabelSurroundings {
   readonly avoided: readonly CenteredBox[];
   /** The tracks of all arrows. */
   readonly tracks: readonly Track[];
+  /** The size of the chips that move along a track. A label leaves room for them to pass. */
+  readonly chips: ReadonlyMap<Track, Size>;
 }
+
+type Size = Pick<CenteredBox, 'w' | 'h'>;
+
+const NO_CHIPS: Size = { w: 0, h: 0 };
 
 /** Sizes in multiples of the text size. The gap to an arrow has room for a lane of dots. */
 const ARROW_GAP = 1;
@@ -32,7 +38,7 @@ const SHARES = [0.4, 0.55, 0.25, 0.7, 0.85];
 /** A label's sideways offsets from an arrow: 0 is on it, and ±1 is beside it. On a short link, ±1.3 keeps the label away from the nodes. */
 const SIDE_OFFSETS = [1, -1, 0, 1.3, -1.3];
 /** A place costs its distance from the middle of its arrows, in text sizes, plus these penalties. */
-const PENALTIES = { coveredTrack: 9, coveredStart: 6, nearOtherTrack: 4, coveredText: 14, besideNode: 8 } as const;
+const PENALTIES = { coveredTrack: 9, blockedChips: 9, coveredStart: 6, nearOtherTrack: 4, coveredText: 14, besideNode: 8 } as const;
 /** The distance from the center of the ring counts this much. Outside, a label would seem to be a node's status. */
 const CENTER_WEIGHT = 0.6;
 /** An arrow that has just been sent is short, and a label over this part of its track would hide it. */
@@ -50,11 +56,12 @@ export function findNearestPoint(track: Track, box: CenteredBox): Point {
   return samplesOf(track)[costs.indexOf(Math.min(...costs))]!;
 }
 
-function listPlaces(layout: ClusterLayout, track: Track, { w, h }: CenteredBox): CenteredBox[] {
+function listPlaces(layout: ClusterLayout, track: Track, { w, h }: Size, chips = NO_CHIPS): CenteredBox[] {
   return SHARES.flatMap((share) => {
     const { x, y } = pointOnTrack(track, share);
     const d = directionOf(pointOnTrack(track, share - 0.05), pointOnTrack(track, share + 0.05));
-    const reach = (Math.abs(d.y) * w + Math.abs(d.x) * h) / 2 + layout.fontSize * ARROW_GAP;
+    const across = (size: Size): number => (Math.abs(d.y) * size.w + Math.abs(d.x) * size.h) / 2;
+    const reach = across({ w, h }) + Math.max(layout.fontSize * ARROW_GAP, across(chips) + layout.fontSize * CLEARANCE * 2);
     return SIDE_OFFSETS.map((side) => keepInArea({ x: x - d.y * side * reach, y: y + d.x * side * reach, w, h }, layout));
   });
 }
@@ -62,9 +69,9 @@ function listPlaces(layout: ClusterLayout, track: Track, { w, h }: CenteredBox):
 /** `own` has the tracks of the label's arrows. Returns null if the label has no room beside them, unless it `mayBeAnywhere`. */
 export function findLabelPlace(
   layout: ClusterLayout,
-  { w, h }: Pick<CenteredBox, 'w' | 'h'>,
+  { w, h }: Size,
   own: readonly Track[],
-  { taken, avoided, tracks }: LabelSurroundings,
+  { taken, avoided, tracks, chips }: LabelSurroundings,
   mayBeAnywhere: boolean,
 ): CenteredBox | null {
   const { fontSize } = layout;
@@ -73,8 +80,13 @@ export function findLabelPlace(
   const between = keepInArea({ ...meanPoint(own.map((track) => pointOnTrack(track, SHARES[1]!))), w, h }, layout);
   const isWithin = (distance: number, box: CenteredBox, track: Track): boolean =>
     samplesOf(track).some(({ x, y }) => Math.abs(x - box.x) <= box.w / 2 + distance && Math.abs(y - box.y) <= box.h / 2 + distance);
+  const blocksChips = (box: CenteredBox, track: Track): boolean => {
+    const size = chips.get(track);
+    return size !== undefined && isWithin(0, { ...box, w: box.w + size.w, h: box.h + size.h }, track);
+  };
   const penaltyOf = (box: CenteredBox, track: Track): number =>
     (isWithin(gap, box, track) ? PENALTIES.coveredTrack / (own.includes(track) ? own.length : 1) : 0) +
+    (blocksChips(box, track) ? PENALTIES.blockedChips : 0) +
     (distanceToBox(pointOnTrack(track, START_OF_SHAFT), box) <= gap ? PENALTIES.coveredStart : 0) +
     (!own.includes(track) && isWithin(fontSize * ARROW_GAP, box, track) ? PENALTIES.nearOtherTrack : 0);
   // A node right beside a label looks like the sender.
@@ -82,7 +94,7 @@ export function findLabelPlace(
     [...layout.nodes.values()].some((node) => distanceToBox(node, box) < layout.radius + fontSize * ARROW_GAP);
   let best: CenteredBox | null = null;
   let bestCost = Infinity;
-  for (const box of [middle, between, ...own.flatMap((track) => listPlaces(layout, track, middle))]) {
+  for (const box of [middle, between, ...own.flatMap((track) => listPlaces(layout, track, middle, chips.get(track)))]) {
     const distance = (distanceBetween(box, middle) + CENTER_WEIGHT * distanceBetween(box, layout.center)) / fontSize;
     if (distance >= bestCost || coversNodeOrClients(layout, box, gap) || overlapsAny(padBox(box, gap), taken)) continue;
     const cost = tracks.reduce(

@@ -1,4 +1,5 @@
-// Gives each visible message a token. The step's subject is an arrow, and the arrows of a broadcast share one label. Other traffic is dots.
+// Gives each visible message a token. The step's subject is an arrow, with a chip for each value that it carries, and the arrows of a
+// broadcast share one label. Other traffic is dots.
 import { formatAddress, groupBy, isClient } from '../../../base/index.ts';
 import type { CenteredBox, Point } from '../drawing/shapes.ts';
 import type { BoardScene } from './board-scene.ts';
@@ -6,8 +7,10 @@ import { boxesOf, distanceToBox, keepInArea, overlapsAny, padBox, type ClusterLa
 import type { ClusterTexts } from './cluster-texts.ts';
 import { isEssentialStatus } from './draw-notes.ts';
 import { findLabelPlace, findNearestPoint } from './message-label-places.ts';
-import { buildMessageLabel, type MessageLabel } from './message-label.ts';
+import { chooseChips, hasRoomForCopies, measureAlongTrack, type ChipRoom, type MessageChips } from './message-chips.ts';
+import { buildMessageLabel, hasDetails, type MessageLabel } from './message-label.ts';
 import { measureTrack, pointOnTrack, trackBetween, type Track } from './message-track.ts';
+import { easeBetween } from './value-moves.ts';
 import { listVisibleMessages, UNCOUNTED_MESSAGE_OPACITY, type VisibleMessage } from './visible-messages.ts';
 import { placeWaitingTokens } from './waiting-tokens.ts';
 
@@ -25,14 +28,16 @@ export interface MessageToken extends VisibleMessage {
   readonly track: Track;
   /** Its place on the track, from 0 to 1. */
   readonly share: number;
-  /** The arrowhead, the dot or the button. */
+  /** The chips, or else the arrowhead, the dot or the button. */
   readonly box: CenteredBox;
+  /** They follow the arrowhead, or take the place of the dot. */
+  readonly chips?: MessageChips;
   /** The arrows of a broadcast have the same object. */
   readonly label: PlacedLabel | null;
 }
 
 /** Sizes in multiples of the text size. */
-export const MARK_SIZES = { arrow: 1.05, dot: 0.55 } as const;
+export const MARK_SIZES = { arrow: 1.05, arrowWithChips: 0.8, dot: 0.55 } as const;
 const MARK_GAP = 0.2;
 /** A message that has just been sent is drawn this far along its link, so that it is an arrow and apart from its broadcast. */
 const START_SHARE = 0.4;
@@ -72,36 +77,95 @@ function listBroadcasts(scene: BoardScene, layout: ClusterLayout, named: readonl
     .sort((a, b) => isSubject(b) - isSubject(a));
 }
 
-function shareOf({ progress, isDoomed, role }: VisibleMessage): number {
-  const start = role === 'routine' ? 0 : START_SHARE;
+/** `earliest` is the first share at which the message's chips are clear of its sender. */
+function shareOf({ progress, isDoomed, role }: VisibleMessage, earliest = 0): number {
+  const start = role === 'routine' ? 0 : Math.max(START_SHARE, earliest);
   return Math.min(isDoomed ? DOOMED_SHARE : 1, start + (1 - start) * progress);
 }
 
+/** The messages that go one way on one link. */
+interface Lane {
+  readonly mark: 'arrow' | 'dot';
+  readonly items: readonly VisibleMessage[];
+  readonly track: Track;
+}
+
+/** An arrow runs on its link, unless another comes the other way. Dots always keep to the right. */
+const listLanes = (layout: ClusterLayout, all: readonly VisibleMessage[], mark: Lane['mark']): Lane[] =>
+  [...groupBy(all, linkOf).values()].map((items) => {
+    const { from, to } = items[0]!.message;
+    const isInLane = mark === 'dot' || all.some(({ message }) => message.from === to && message.to === from);
+    return { mark, items, track: trackBetween(layout, from, to, isInLane) };
+  });
+
+/** The messages of a lane share its length. One that stops before the middle has only that part. */
+function findChipRoom(lanes: readonly Lane[], item: VisibleMessage): ChipRoom {
+  const { items, track } = lanes.find((lane) => lane.items.includes(item))!;
+  const share = item.isDoomed || item.isDeferred === true ? DOOMED_SHARE : 1;
+  return { track, length: (share * measureTrack(track)) / items.length };
+}
+
+/** Returns the box of the chips whose arrowhead is at `share`. They touch its base. */
+export function placeChips({ fontSize }: ClusterLayout, track: Track, share: number, chips: MessageChips): CenteredBox {
+  const behind = measureAlongTrack(chips, track) / 2 + fontSize * MARK_SIZES.arrowWithChips * 0.5;
+  return { ...pointOnTrack(track, share - behind / measureTrack(track)), w: chips.w, h: chips.h };
+}
+
 /** Places the messages of one lane behind each other, so that each can be counted and selected. */
-function placeInLane({ fontSize }: ClusterLayout, items: readonly VisibleMessage[], mark: 'arrow' | 'dot', track: Track): MessageToken[] {
-  const size = fontSize * MARK_SIZES[mark];
+function placeInLane(
+  layout: ClusterLayout,
+  { mark, items, track }: Lane,
+  chipsOf: ReadonlyMap<VisibleMessage, MessageChips>,
+): MessageToken[] {
+  const { fontSize } = layout;
+  const size = fontSize * MARK_SIZES[items.every((item) => chipsOf.has(item)) ? 'arrowWithChips' : mark];
   const length = measureTrack(track) || 1;
   const pitch = Math.min((size + fontSize * MARK_GAP) / length, 1 / items.length);
   // An arrow ends at its tip, and a dot stays outside both nodes.
   const margin = Math.min(0.5, size / 2 / length);
+  const tailOf = (item: VisibleMessage): number => (chipsOf.has(item) ? measureAlongTrack(chipsOf.get(item)!, track) / (length - size) : 0);
   let limit = 1;
+  let earliest = items.reduce((sum, item) => sum + tailOf(item) + pitch, -pitch);
+  const hasChips = items.some((item) => chipsOf.has(item));
   return items
     .toSorted((a, b) => shareOf(b) - shareOf(a) || a.message.id - b.message.id)
-    .map((item, i) => {
-      const share = Math.max((items.length - 1 - i) * pitch, Math.min(limit, shareOf(item)));
-      limit = share - pitch;
-      const center = pointOnTrack(track, margin + share * (1 - 2 * margin));
-      return { ...item, mark, track, share: margin + share * (1 - 2 * margin), box: { ...center, w: size, h: size }, label: null };
+    .map((item) => {
+      const place = Math.min(1, Math.max(earliest, Math.min(limit, shareOf(item, hasChips ? earliest : 0))));
+      limit = place - tailOf(item) - pitch;
+      earliest -= tailOf(item) + pitch;
+      const [share, chips] = [margin + place * (1 - 2 * margin), chipsOf.get(item)];
+      const token = { ...item, mark, track, share, label: null };
+      if (chips === undefined) return { ...token, box: { ...pointOnTrack(track, share), w: size, h: size } };
+      return { ...token, chips, box: placeChips(layout, track, share, chips) };
     });
 }
 
-/** An arrow runs on its link, unless another comes the other way. Dots always keep to the right. */
-const placeMarks = (layout: ClusterLayout, items: readonly VisibleMessage[], mark: 'arrow' | 'dot'): MessageToken[] =>
-  [...groupBy(items, linkOf).values()].flatMap((lane) => {
-    const { from, to } = lane[0]!.message;
-    const isInLane = mark === 'dot' || items.some(({ message }) => message.from === to && message.to === from);
-    return placeInLane(layout, lane, mark, trackBetween(layout, from, to, isInLane));
-  });
+/** A message that has just been sent slides from its sender to its place. It is invisible while it waits for its cause. */
+function applyDeparture({ moves = [] }: BoardScene, layout: ClusterLayout, token: MessageToken): MessageToken {
+  const move = moves.find((each) => each.kind === 'sent' && each.flight === token.message.id);
+  if (move === undefined || token.mark !== 'arrow') return token;
+  const { track, chips } = token;
+  const share = token.share - START_SHARE * (1 - easeBetween(0, 1, move.progress));
+  const box = chips === undefined ? { ...token.box, ...pointOnTrack(track, share) } : placeChips(layout, track, share, chips);
+  return { ...token, share, box, opacity: token.opacity * easeBetween(0, 0.5, move.progress) };
+}
+
+/** A value in one of the step's slots stays a chip while the step is about another message. Each such dot is a broadcast of its own. */
+function listPassingCarriers({ step }: BoardScene, layout: ClusterLayout, dots: readonly VisibleMessage[]): Broadcast['links'][] {
+  const isFollowed = ({ role, flight }: VisibleMessage): boolean => role === 'other' && step?.slots?.includes(flight!.slot) === true;
+  return hasRoomForCopies(layout) ? dots.filter(isFollowed).map((item) => [[item]]) : [];
+}
+
+/** A label leaves out the values if one of its links shows them all. */
+function withoutValuesOfChips(
+  scene: BoardScene,
+  layout: ClusterLayout,
+  broadcast: Broadcast,
+  chips: ReadonlyMap<VisibleMessage, MessageChips>,
+): Broadcast {
+  const shown = broadcast.links.find((items) => items.every((item) => chips.get(item)?.isComplete === true));
+  return shown === undefined ? broadcast : { ...broadcast, label: buildMessageLabel(scene, layout, shown, 'beside-chips') };
+}
 
 /** If the arrows of another label look the same, a label that is not tied to all of its own names their ends. */
 function nameEnds(scene: BoardScene, layout: ClusterLayout, broadcast: Broadcast, all: readonly Broadcast[]): MessageLabel {
@@ -113,7 +177,7 @@ function nameEnds(scene: BoardScene, layout: ClusterLayout, broadcast: Broadcast
   if (links.length <= MAX_TIED_LINKS || !all.some((other) => other !== broadcast && lookOf(other) === lookOf(broadcast))) return label;
   const { isReply } = links[0]![0]!.message;
   const ends = links.map(([first]) => first!.message[isReply ? 'from' : 'to']).sort((a, b) => a - b);
-  return buildMessageLabel(scene, layout, links[0]!, 'full', `${isReply ? 'from' : 'to'} ${ends.map(formatAddress).join(' ')}`);
+  return buildMessageLabel(scene, layout, links[0]!, label.style, `${isReply ? 'from' : 'to'} ${ends.map(formatAddress).join(' ')}`);
 }
 
 /** Returns the label of each message that has one, by the message's ID. */
@@ -132,7 +196,12 @@ function placeLabels(
     ...texts.queues,
     ...still.filter(({ mark }) => mark !== 'dot'),
   ]);
-  const surroundings = { taken, avoided: boxesOf([...texts.lines, ...still]), tracks: [...new Set(arrows.map(({ track }) => track))] };
+  const surroundings = {
+    taken,
+    avoided: boxesOf([...texts.lines, ...still]),
+    tracks: [...new Set(arrows.map(({ track }) => track))],
+    chips: new Map(arrows.flatMap(({ track, chips }) => (chips === undefined ? [] : [[track, chips] as const]))),
+  };
   const labels = new Map<number, PlacedLabel>();
   for (const broadcast of broadcasts) {
     // An arrow stops at a cut, so a label beside a cut link could be far from every arrow. Prefer the links that deliver.
@@ -177,9 +246,14 @@ export function placeTokens(scene: BoardScene, layout: ClusterLayout, isCrowded:
   const broadcasts = listBroadcasts(scene, layout, named).slice(0, maxLabels);
   const labeled = new Set(broadcasts.flatMap(({ links }) => links.flat()));
   const marks = groupBy(others, (item) => (labeled.has(item) || item.isSubject || isPrinted ? 'arrow' : 'dot'));
-  const tokens = [...(['dot', 'arrow'] as const).flatMap((mark) => placeMarks(layout, marks.get(mark) ?? [], mark)), ...waiting];
-  const labels = placeLabels(scene, layout, broadcasts, tokens, texts);
-  return tokens.map((token) => (labels.has(token.message.id) ? { ...token, label: labels.get(token.message.id)! } : token));
+  const lanes = (['dot', 'arrow'] as const).flatMap((mark) => listLanes(layout, marks.get(mark) ?? [], mark));
+  const carriers = [...broadcasts.map(({ links }) => links), ...listPassingCarriers(scene, layout, marks.get('dot') ?? [])];
+  // Paper has no colors and no motion, so its labels keep the values.
+  const chips = new Map(isPrinted ? [] : carriers.flatMap((links) => chooseChips(layout, links, (item) => findChipRoom(lanes, item))));
+  const tokens = [...lanes.flatMap((lane) => placeInLane(layout, lane, chips)), ...waiting];
+  const worded = broadcasts.map((broadcast) => withoutValuesOfChips(scene, layout, broadcast, chips));
+  const labels = placeLabels(scene, layout, worded, tokens, texts);
+  return tokens.map((token) => applyDeparture(scene, layout, { ...token, label: labels.get(token.message.id) ?? token.label }));
 }
 
 export const listLabels = (tokens: readonly MessageToken[]): PlacedLabel[] => [...new Set(tokens.flatMap(({ label }) => label ?? []))];
@@ -206,7 +280,7 @@ export function findLabelPart({ label, message }: MessageToken): CenteredBox | n
 
 /** Returns the message that the user points at, with a full label beside it, unless it has one. No other token moves. */
 export function placeTooltip(scene: BoardScene, layout: ClusterLayout, tokens: readonly MessageToken[]): MessageToken[] {
-  const pointed = tokens.find(({ message, label }) => message.id === scene.pointedFlight && label?.style !== 'full');
+  const pointed = tokens.find(({ message, label }) => message.id === scene.pointedFlight && !hasDetails(label?.style));
   if (pointed === undefined) return [];
   const label = buildMessageLabel(scene, layout, [pointed], 'full');
   const { x, y, h } = padBox(pointed.box, layout.fontSize * 0.5);

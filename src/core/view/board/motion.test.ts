@@ -7,7 +7,7 @@ import { THEME_COLORS } from '../drawing/colors.ts';
 import { buildViewFrame } from '../project-frame.ts';
 import type { BoardScene } from './board-scene.ts';
 import { drawBoard } from './draw-board.ts';
-import { ENTRY_SECONDS, sceneDuringMotion, scheduleMotion } from './motion.ts';
+import { sceneDuringMotion, scheduleMotion } from './motion.ts';
 import type { StepPosition } from './step.ts';
 
 const LAPTOP = { width: 1318, height: 360, fontSize: 14 };
@@ -17,15 +17,19 @@ function sceneAt({ source, index }: SteppedRun, position: StepPosition): BoardSc
   const moment = source.momentAt(position.event);
   const board = buildBoardFrame(moment, source, index, { view: 'both', position });
   const frame = { ...buildViewFrame(moment.world, { firstSlot: null, slots: 16 }, moment.checks, '', { moment }), board };
-  return { frame, step: board.step, timeMicros: frame.at, progress: 1, colors: THEME_COLORS.light };
+  return { frame, step: board.step, timeMicros: frame.at, colors: THEME_COLORS.light };
 }
 
 /** Returns the scenes that a screen shows on the way from one step to another. The last is the destination. */
 function play(run: SteppedRun, from: StepPosition, to: StepPosition, fps = FPS): BoardScene[] {
   const [origin, destination] = [sceneAt(run, from), sceneAt(run, to)];
-  const schedule = scheduleMotion(buildMotion(run.source, from.event, to.event, destination.frame.board!)!, destination.frame);
-  const count = Math.ceil((schedule.seconds + ENTRY_SECONDS) * fps) + 1;
-  return Array.from({ length: count }, (_, k) => sceneDuringMotion(schedule, origin.frame, destination, k / fps));
+  const schedule = scheduleMotion(
+    buildMotion(run.source, from.event, to.event, destination.frame.board!)!,
+    origin.frame,
+    destination.frame,
+  );
+  const count = Math.ceil(schedule.totalSeconds * fps) + 1;
+  return Array.from({ length: count }, (_, k) => sceneDuringMotion(schedule, destination, k / fps));
 }
 
 const textOf = (scene: BoardScene): string =>

@@ -5,6 +5,7 @@ import type { Frame } from '../frame.ts';
 import { focusOfStep } from './board-frame.ts';
 import type { BoardScene } from './board-scene.ts';
 import { isRoutineStep } from './step.ts';
+import { addChanges, listMovesAt, type Picture, type TimedChange } from './value-moves.ts';
 
 export interface Motion {
   /** The displayed events before and after the move. `to` is the lower one for Back. */
@@ -23,9 +24,6 @@ const SECONDS = { message: 0.8, heartbeat: 0.6, disk: 0.4, timeout: 1.2, deliver
 /** `waiting` limits the part of a motion in which only timers and heartbeats move. */
 const MAX_SECONDS = { step: 2, routineStep: 1.5, waiting: 1 } as const;
 const REVERSE_SPEED = 2;
-
-/** After the events, a new leader's proposals fade in. */
-export const ENTRY_SECONDS = 0.3;
 
 /** The virtual times at which a flight, an fsync or a replay begins and ends. */
 export type Span = readonly [from: Micros, to: Micros];
@@ -62,14 +60,28 @@ function findDelivery(frame: Frame, next: Frame): number | undefined {
 }
 
 export interface MotionSchedule {
-  /** The duration. It is 0 if no time passes between the two steps. */
+  /** The frame that was shown before the move. */
+  readonly origin: Frame;
+  /** The duration of the events. It is 0 if no time passes between the two steps. */
   readonly seconds: number;
+  /** The duration until the last value is in its place. */
+  readonly totalSeconds: number;
+  readonly changes: readonly TimedChange[];
   /** Returns the picture after `elapsed` seconds, or null if the motion has ended. */
   readonly pictureAt: (elapsed: number) => MotionPicture | null;
 }
 
-/** `destination` is the frame at which the motion ends. */
-export function scheduleMotion({ from, to, frames, fromTime = 0 }: Motion, destination: Frame): MotionSchedule {
+/** Returns the changes on the way to `destination`. `starts` has the screen time at which each of the frames appears, and then the destination. */
+function scheduleChanges(origin: Frame, frames: readonly Frame[], destination: Frame, starts: readonly number[]): TimedChange[] {
+  const pictures: Picture[] = [
+    ...[origin, ...frames].map((frame) => ({ frame, step: origin.board?.recentStep ?? null })),
+    { frame: destination, step: destination.board?.recentStep ?? null },
+  ];
+  return starts.reduce<TimedChange[]>((timed, start, i) => addChanges(timed, pictures[i]!, pictures[i + 1]!, start), []);
+}
+
+/** `origin` and `destination` are the frames at which the motion starts and ends. */
+export function scheduleMotion({ from, to, frames, fromTime = 0 }: Motion, origin: Frame, destination: Frame): MotionSchedule {
   const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
   const spans = frames.map(({ at, nextAt }): Span => [to < from ? at : Math.min(nextAt!, Math.max(at, fromTime)), nextAt!]);
   const needs = frames.map((frame, i) => measureState(frame, spans[i]!));
@@ -91,19 +103,20 @@ export function scheduleMotion({ from, to, frames, fromTime = 0 }: Motion, desti
     const [flight, share] = [deliveries[i], Math.min(1, position / (weights[i]! || 1))];
     return { frame: frames[i]!, timeMicros: start + (end - start) * share, ...(flight !== undefined && { delivery: { flight, share } }) };
   };
-  return { seconds, pictureAt };
+  const starts = [...weights.map((_, i) => (seconds * sum(weights.slice(0, i))) / (total || 1)), seconds];
+  const changes = to < from ? [] : scheduleChanges(origin, frames, destination, starts);
+  return { origin, seconds, totalSeconds: Math.max(seconds, ...changes.map(({ end }) => end)), changes, pictureAt };
 }
 
 /** Returns the scene after `elapsed` seconds of a motion from the frame `origin` to the scene `destination`. */
-export function sceneDuringMotion(schedule: MotionSchedule, origin: Frame, destination: BoardScene, elapsed: number): BoardScene {
+export function sceneDuringMotion(schedule: MotionSchedule, destination: BoardScene, elapsed: number): BoardScene {
+  const { origin } = schedule;
   const picture = schedule.pictureAt(elapsed);
-  // Within one event, the proposals that the previous step has shown stay in place.
-  const hadProposals =
-    origin !== destination.frame && origin.event === destination.frame.event && origin.board?.step?.takeover !== undefined;
-  if (picture === null && (destination.step?.takeover === undefined || hadProposals)) return destination;
-  if (picture === null) return { ...destination, progress: Math.min(1, (elapsed - schedule.seconds) / ENTRY_SECONDS) };
+  const moves = listMovesAt(schedule.changes, elapsed);
+  if (picture === null) return moves.length === 0 ? destination : { ...destination, moves };
   return {
     ...destination,
+    moves,
     ...picture,
     // The earlier of the two steps keeps its messages at their receivers.
     step: destination.step !== null && origin.event < destination.frame.event ? (origin.board?.recentStep ?? null) : destination.step,

@@ -8,6 +8,8 @@ import { isNodeDown, toStepMessage, type BoardScene } from './board-scene.ts';
 import { hides } from './conclusions.ts';
 import type { Step, StepMessage } from './step.ts';
 
+type MessageScene = Pick<BoardScene, 'frame' | 'step' | 'timeMicros' | 'traffic' | 'isPrinted' | 'hidden'>;
+
 export interface VisibleMessage {
   readonly message: StepMessage;
   /** Set while the message is in flight. */
@@ -31,7 +33,7 @@ const DEFERRED_PROGRESS = 0.1;
 export const UNCOUNTED_MESSAGE_OPACITY = 0.5;
 
 /** Once time passes, a message at a node makes way for that node's next message, or else fades before such a message could arrive. */
-function restingOpacity({ frame, timeMicros }: BoardScene, step: Step, { to, fate, arrivesAt }: StepMessage): number {
+function restingOpacity({ frame, timeMicros }: MessageScene, step: Step, { to, fate, arrivesAt }: StepMessage): number {
   if (timeMicros <= step.at) return 1;
   const since = fate === 'sent' ? Math.max(step.at, arrivesAt) : step.at;
   const isAnswered = frame.flights.some((flight) => flight.from === to && flight.sentAt >= since && flight.shape !== 'heartbeat');
@@ -46,7 +48,7 @@ const isLinkCut = ({ cuts }: Frame, { from, to }: Pick<StepMessage, 'from' | 'to
 const isPaused = ({ nodes }: Frame, node: Address): boolean => nodes[node - 1]?.status === 'paused';
 
 /** Among background clients, a message that carries several entries shows only those that the step is about. */
-function narrowToStep({ frame, step }: BoardScene, message: StepMessage): StepMessage {
+function narrowToStep({ frame, step }: MessageScene, message: StepMessage): StepMessage {
   const { detail } = message;
   const claim = step?.claims[0];
   if (frame.config.clients === 0 || claim === undefined || detail?.kind !== 'entries' || detail.count === 1) return message;
@@ -63,7 +65,7 @@ const isOfUser = ({ from, to }: Pick<StepMessage, 'from' | 'to'>): boolean => fr
  * The role of a message that the step does not list. A claim lists one request for each receiver, so the step also names the other copies
  * and the requests for its other slots, and a new leader's proposals. Between steps, everything is named, except routine traffic.
  */
-function roleOfFlight({ frame, step }: BoardScene, flight: MessageViewModel): VisibleMessage['role'] {
+function roleOfFlight({ frame, step }: MessageScene, flight: MessageViewModel): VisibleMessage['role'] {
   const { shape, from, slot, content, ballot } = flight;
   if (shape === 'heartbeat') return 'routine';
   if (step === null) return 'named';
@@ -80,7 +82,7 @@ function roleOfFlight({ frame, step }: BoardScene, flight: MessageViewModel): Vi
   return step.messages?.some((other) => !other.isReply && other.fate !== 'lost' && isCopyOf(other)) === true ? 'named' : 'other';
 }
 
-function toVisibleFlight(scene: BoardScene, flight: MessageViewModel, listed: StepMessage | undefined): VisibleMessage {
+function toVisibleFlight(scene: MessageScene, flight: MessageViewModel, listed: StepMessage | undefined): VisibleMessage {
   const { frame, step, timeMicros, traffic, isPrinted = false } = scene;
   const isCut = isLinkCut(frame, flight) && flight.waits === undefined;
   // A blocked message runs into the cross of its cut. Without a cut, it needs its own. Paper cannot show the loss when it happens.
@@ -103,7 +105,7 @@ function toVisibleFlight(scene: BoardScene, flight: MessageViewModel, listed: St
 }
 
 /** Returns a message of the step that is no longer in flight, unless it is unknown how it has ended. */
-function toEndedMessage(scene: BoardScene, step: Step, message: StepMessage): VisibleMessage | null {
+function toEndedMessage(scene: MessageScene, step: Step, message: StepMessage): VisibleMessage | null {
   const { frame } = scene;
   const isReceiverDown = frame.nodes.some((node) => node.id === message.to && isNodeDown(node));
   const mayBeMissing =
@@ -120,7 +122,7 @@ function toEndedMessage(scene: BoardScene, step: Step, message: StepMessage): Vi
 }
 
 /** Returns the messages in flight, and those of the step that have ended. */
-export function listVisibleMessages(scene: BoardScene): VisibleMessage[] {
+export function listVisibleMessages(scene: MessageScene): VisibleMessage[] {
   const { frame, step, timeMicros, traffic } = scene;
   const messages = step?.messages ?? [];
   // A step about the user's command can also answer other clients.

@@ -17,6 +17,7 @@ export function withoutAnswers(scene: BoardScene, hidden: readonly Conclusion[] 
     ...scene,
     hidesAnswers: hidden.length > 0,
     hidden,
+    ...(hidden.length > 0 && { moves: [] }),
     frame: {
       ...frame,
       leader: hidesQuorums ? null : frame.leader,

@@ -21,7 +21,6 @@ export function loadScenesAt(scenario: string, millis: readonly number[]): LoadS
       frame,
       step: null,
       timeMicros: time * 1000,
-      progress: 1,
       colors: THEME_COLORS.light,
       load: board.load!,
       moment: moment.clone(),

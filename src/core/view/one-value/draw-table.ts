@@ -1,11 +1,14 @@
 // Draws each acceptor's promise and vote as its disk stores them, and below them the chosen values.
 import { byVocabulary, nodeName } from '../../../base/index.ts';
 import { isPlaceholderValue } from '../../../consensus/index.ts';
+import { ONE_VALUE_SLOT } from '../../../consensus/index.ts';
+import { findLanding, listArrivals, listCellMoves } from '../board/arrivals.ts';
 import { isNodeDown, type BoardScene } from '../board/board-scene.ts';
 import { boxShape, fittedText } from '../board/cluster-layout.ts';
 import { hides } from '../board/conclusions.ts';
 import { drawCell, drawLabels, drawPromise, drawRing, fitsBox, hasTwoLines, tintOf, type CellBox, type Label } from '../board/draw-cell.ts';
 import { drawProgress, findDiskCondition } from '../board/draw-disk-status.ts';
+import { drawRowRing, drawTransfers, opacityOfTarget } from '../board/draw-transfers.ts';
 import { boardLogOf, diskContentsOf } from '../board/log-content.ts';
 import { findLogSubject } from '../board/log-subject.ts';
 import type { DiskCell } from '../disk-contents.ts';
@@ -16,6 +19,9 @@ import type { NodeViewModel } from '../frame.ts';
 import { EMPTY_CELL, isKnownChosen } from '../labels.ts';
 import { describeChosenValues } from './describe-state.ts';
 import type { TableColumn, TableLayout } from './layout.ts';
+
+/** How far a chosen value swings out of its column, in cell widths. */
+const SWING = 0.8;
 
 /** Returns an acceptor's vote, without what would answer an open question. */
 export function shownVoteOf(scene: Pick<BoardScene, 'frame' | 'hidden'>, node: NodeViewModel): DiskCell {
@@ -74,17 +80,24 @@ function drawRow(scene: BoardScene, table: TableLayout, node: NodeViewModel, row
   const claims = scene.highlight ? [] : (scene.step?.claims ?? []);
   const hasVoted = claims.some((claim) => claim.kind === 'votes-cast' && claim.nodes.includes(node.id));
   const hasPromised = claims.some((claim) => claim.kind === 'promises-made' && claim.reports.some((report) => report.node === node.id));
+  const arrival = listArrivals(scene).find((each) => each.node === node.id);
+  const options = {
+    hidesBallot: hidesBallots,
+    hasRing: hasVoted && arrival === undefined,
+    landing: findLanding(scene, node.id, ONE_VALUE_SLOT),
+  };
   const [left, top] = [row.x - row.w / 2, row.y - row.h / 2];
   const whole = { w: row.w, h: row.h, fontSize, minFontSize, colors: c };
   return [
     disks.includes(node.id)
       ? makeGroupShape(left, top, [drawRing(whole, c.ink2)])
       : lineShape(left, top, left + row.w, top, { stroke: c.lineSoft }),
+    ...(arrival === undefined ? [] : [drawRowRing(c, row, minFontSize, arrival)]),
     ...inColumn('name', (box) =>
       drawLabels(box, { wordings: [nodeName(node.id)], color: isNodeDown(node) ? c.bad : c.ink, isBold: true }, null),
     ),
     ...inColumn('promise', (box) => (hidesBallots ? [] : drawPromise(box, syncedPromise, unsyncedPromise, hasPromised))),
-    ...inColumn('vote', (box) => drawCell(box, shownVoteOf(scene, node), { hidesBallot: hidesBallots, hasRing: hasVoted })),
+    ...inColumn('vote', (box) => drawCell(box, shownVoteOf(scene, node), options)),
     ...inColumn('status', (box) => drawStatus(box, scene, node)),
     ...(columns.status.w === 0 ? drawFsyncEdge(scene, node, row, fontSize * 0.25) : []),
   ];
@@ -101,6 +114,22 @@ function drawChoice(scene: BoardScene, table: TableLayout): ImageShape[] {
   ];
 }
 
+/** The chosen value moves from the majority's votes into the footer. */
+function drawMovingChoice(scene: BoardScene, table: TableLayout): ImageShape[] {
+  const move = listCellMoves(scene).find((each) => each.kind === 'chosen');
+  if (move?.kind !== 'chosen') return drawChoice(scene, table);
+  const { fontSize, minFontSize, footer, rows } = table;
+  const transfers = move.sources.map((node) => {
+    const from = cellBoxOf(table, rows.get(node)!, 'vote');
+    return { cell: shownVoteOf(scene, scene.frame.nodes[node - 1]!), from, swing: from.w * SWING };
+  });
+  const { w, h } = cellBoxOf(table, rows.values().next().value!, 'vote');
+  return [
+    makeGroupShape(0, 0, drawChoice(scene, table), { opacity: opacityOfTarget(move.progress) }),
+    ...drawTransfers({ w, h, fontSize, minFontSize, colors: scene.colors }, transfers, footer, move.progress),
+  ];
+}
+
 export function drawTable(scene: BoardScene, table: TableLayout): ImageShape[] {
   const heading = (column: TableColumn, title: string): ImageShape =>
     fittedText(
@@ -114,6 +143,6 @@ export function drawTable(scene: BoardScene, table: TableLayout): ImageShape[] {
     ...(scene.hidesBallots === true ? [] : [heading('promise', 'promised')]),
     heading('vote', byVocabulary('voted', 'accepted')),
     ...[...table.rows].flatMap(([id, row]) => drawRow(scene, table, scene.frame.nodes[id - 1]!, row)),
-    ...drawChoice(scene, table),
+    ...drawMovingChoice(scene, table),
   ];
 }

@@ -27,6 +27,10 @@ export function buildOneValueLegend(scene: BoardScene, area: BoardArea): Readonl
       [drawPromise(cell, { ballot }, null), `The highest ${phrase('ballot')} that the acceptor has promised, in its proposer’s color`],
       [drawCell(cell, vote), `Its latest ${phrase('vote')}, synced to its disk`],
       [drawCell(cell, { ...vote, state: 'written' }), 'Dashed: written, but a crash could still erase it'],
+      [
+        drawCell(cell, { ...vote, state: 'written' }, { hidesBallot: true, landing: 1 }),
+        'A value that has just arrived, until it is synced',
+      ],
       [drawCell(cell, { ...vote, state: 'chosen' }), 'Check mark: the acceptor has learned that this value is chosen'],
       [drawProgress(cell, ['fsync'], 0.6), 'A running fsync'],
     ],

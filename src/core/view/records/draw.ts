@@ -24,7 +24,7 @@ const rememberStill = memoizeLast<RecordsDrawing>();
 
 /** Draws the records in an area whose top left corner is at `x` and `y`. */
 export function drawBoardRecords(scene: BoardScene, area: BoardArea, x = 0, y = 0): RecordsDrawing {
-  const { frame, step, colors, timeMicros: _time, streamTime: _stream, progress: _progress, traffic: _traffic, ...options } = scene;
+  const { frame, step, colors, timeMicros: _time, streamTime: _stream, moves: _moves, traffic: _traffic, ...options } = scene;
   const { shapes, records } = rememberStill([frame, step, colors, currentNotation(), JSON.stringify([options, area, x, y])], () => {
     const layout = layOutRecords(scene, area, x, y);
     const rules = layout.rows.map(({ top }) => [x, top, x + layout.width, top]);

@@ -3,7 +3,7 @@
 import { formatInteger, formatTime } from '../../../base/index.ts';
 import type { BoardScene } from '../../../core/view/board/board-scene.ts';
 import { drawLectureSlide, SLIDE_SIZE, type LectureSlideContent, type LectureSlideOptions } from '../../../core/view/board/draw-slide.ts';
-import { ENTRY_SECONDS, sceneDuringMotion, scheduleMotion, type MotionSchedule } from '../../../core/view/board/motion.ts';
+import { sceneDuringMotion, scheduleMotion, type MotionSchedule } from '../../../core/view/board/motion.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { ProgressCallback, RunCursor } from '../../../runtime/traces/trace-operations.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
@@ -108,11 +108,11 @@ async function exportLecture(
   const pauses = listPauses(source, cursor, job.audience ?? 'teacher');
   const ahead = cursor.fork();
   const stills = pauses.flatMap((pause) => pause.stills);
-  const motionSeconds = pauses.map((pause, i) => {
-    const from = ahead.at;
-    const frame = seekToPause(ahead, pause, report);
-    const timeLapse = timeLapseSeconds(i === 0 ? frame.at : from, frame);
-    return timeLapse ?? scheduleArrival(ahead, pauses[i - 1]?.event, frame).seconds + ENTRY_SECONDS;
+  let passed: Frame | undefined;
+  const motionSeconds = pauses.map((pause) => {
+    const origin = passed;
+    passed = seekToPause(ahead, pause, report);
+    return timeLapseSeconds((origin ?? passed).at, passed) ?? scheduleArrival(ahead, origin, passed).totalSeconds;
   });
   const motionFrames = countMotionFrames(motionSeconds, fps, MAX_VIDEO_FRAMES[job.as] - stills.length);
   const moving = motionFrames.reduce((sum, frames) => sum + frames, 0);
@@ -147,7 +147,7 @@ async function exportLecture(
           await add(passing, { ...shown, sentence, reason }, { view, timeMicros, captionFrame: previous!.frame });
       }
       const frames = isTimeLapse ? 0 : arrivalFrames;
-      const schedule = scheduleArrival(cursor, frames > 0 ? previous?.frame.event : undefined, frame);
+      const schedule = scheduleArrival(cursor, frames > 0 ? previous?.frame : undefined, frame);
       for (let k = 0; k < frames; k++) {
         const elapsed = (motionSeconds[i]! * k) / frames;
         // The previous step's text stays until the board has shown the events.
@@ -155,7 +155,7 @@ async function exportLecture(
         // It would be false during the events of skipped steps.
         const isBlank = captioned === previous && skipsSteps(previous.frame, pause);
         const { sentence, reason = '' } = isBlank ? { sentence: '' } : captioned.shown;
-        const animate = (scene: BoardScene): BoardScene => sceneDuringMotion(schedule, previous?.frame ?? frame, scene, elapsed);
+        const animate = (scene: BoardScene): BoardScene => sceneDuringMotion(schedule, scene, elapsed);
         await add(frame, { ...shown, sentence, reason }, { view, animate, captionFrame: captioned.frame });
       }
       await add(frame, shown, { view }, duration);
@@ -170,8 +170,8 @@ function skipsSteps({ board }: Frame, destination: StepPosition): boolean {
   return next === undefined || compareStepPositions(next, destination) < 0;
 }
 
-/** Returns the motion from the event `from` to `frame`, at which the cursor is. Without `from`, the motion is empty. */
-function scheduleArrival(cursor: RunCursor, from: number | undefined, frame: Frame): MotionSchedule {
-  const motion = from === undefined || frame.board === undefined ? undefined : cursor.motion(from, frame.board);
-  return scheduleMotion(motion ?? { from: frame.event, to: frame.event, frames: [] }, frame);
+/** Returns the motion from `origin` to `frame`, at which the cursor is. Without `origin`, the motion is empty. */
+function scheduleArrival(cursor: RunCursor, origin: Frame | undefined, frame: Frame): MotionSchedule {
+  const motion = origin === undefined || frame.board === undefined ? undefined : cursor.motion(origin.event, frame.board);
+  return scheduleMotion(motion ?? { from: frame.event, to: frame.event, frames: [] }, origin ?? frame, frame);
 }

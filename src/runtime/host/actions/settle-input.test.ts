@@ -22,9 +22,10 @@ describe.each(['multi-paxos', 'raft'])('a delivery in %s', (protocol) => {
 
   it('continues through the fsync until the reply waits, and one undo reverts it', async () => {
     const page = await open(election);
+    const origin = page.frame.frame;
     const flight = await deliver(page, 1, 2);
     expect(listWaiting(page)).toEqual(['1>3', '2>1']);
-    expect(scheduleMotion(page.frame.motion!, page.frame.frame).pictureAt(0.1)?.delivery?.flight).toBe(flight);
+    expect(scheduleMotion(page.frame.motion!, origin, page.frame.frame).pictureAt(0.1)?.delivery?.flight).toBe(flight);
     await page.request('undo');
     expect(listWaiting(page)).toEqual(['1>2', '1>3']);
   });

@@ -49,10 +49,10 @@ async function pressNext(page: HostTestPage): Promise<BoardScene[]> {
   const origin = page.frame.frame;
   if (!(await page.request('show-step', { to: 'next' })).moved) return [];
   const { frame, motion } = page.frame;
-  const scene = { frame, step: frame.board!.recentStep, timeMicros: frame.at, progress: 1, colors: THEME_COLORS.light };
+  const scene = { frame, step: frame.board!.recentStep, timeMicros: frame.at, colors: THEME_COLORS.light };
   if (motion === undefined) return [scene];
-  const schedule = scheduleMotion(motion, frame);
-  return [...[0.2, 0.5, 0.8].map((share) => sceneDuringMotion(schedule, origin, scene, share * schedule.seconds)), scene];
+  const schedule = scheduleMotion(motion, origin, frame);
+  return [...[0.2, 0.5, 0.8].map((share) => sceneDuringMotion(schedule, scene, share * schedule.seconds)), scene];
 }
 
 function drawInputs(stream: RandomStream, { nodes, flights, config }: Frame): SimulationInput[] {

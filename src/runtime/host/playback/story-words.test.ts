@@ -79,7 +79,7 @@ function readScreen(page: HostTestPage): Screen {
   // The brackets are a heading for a range of columns.
   const frame = { ...page.frame.frame, brackets: undefined };
   const step = stepOf(page);
-  const scene = { frame, step, timeMicros: frame.at, progress: 1, colors: THEME_COLORS.light };
+  const scene = { frame, step, timeMicros: frame.at, colors: THEME_COLORS.light };
   const board = listTexts(drawBoardView(scene, 'both', SCREENS['1366×650']!).shapes).map(({ text }) => text);
   return { headline: step.headline, explanation: step.sentences.join(' '), board };
 }

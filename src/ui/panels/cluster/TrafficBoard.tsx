@@ -39,7 +39,7 @@ export function TrafficBoard(props: TrafficBoardProps) {
   const { frame, timeMicros } = usePlayhead(published, playing && (showsCounts || view === 'log') ? null : source);
   const traffic = { showsCounts, command, isMotionReduced: useReducedMotion() };
   const renderer = useBoardRenderer();
-  const scene = { frame, timeMicros, step: null, progress: 1, highlight, traffic, pointedFlight, repairs, colors: CSS_THEME_COLORS };
+  const scene = { frame, timeMicros, step: null, highlight, traffic, pointedFlight, repairs, colors: CSS_THEME_COLORS };
   const drawing = size && renderer.drawBoardView(hidden === null ? scene : withoutAnswers(scene, hidden), view, size);
   const sentences = useMemo(() => {
     if (playing) return null;
@@ -47,7 +47,6 @@ export function TrafficBoard(props: TrafficBoardProps) {
       frame: published,
       timeMicros: published.at,
       step: null,
-      progress: 1,
       traffic: { showsCounts: false },
       colors: CSS_THEME_COLORS,
     };

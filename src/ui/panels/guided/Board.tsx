@@ -5,7 +5,7 @@ import type { Micros } from '../../../base/units.ts';
 import type { BoardView } from '../../../core/history/run-annotations.ts';
 import type { BoardArea, BoardHighlight, BoardScene } from '../../../core/view/board/board-scene.ts';
 import type { BoardDrawing } from '../../../core/view/board/draw-board.ts';
-import { ENTRY_SECONDS, sceneDuringMotion } from '../../../core/view/board/motion.ts';
+import { sceneDuringMotion } from '../../../core/view/board/motion.ts';
 import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { useHasPainted } from '../../kit/use-has-painted.ts';
@@ -25,6 +25,7 @@ import { placeSwitch, reserveCardControls } from './card-controls-room.ts';
 import { useBoardControls } from './use-board-controls.ts';
 import { useBoardRenderer } from './use-board-renderer.ts';
 import { useBoardSize } from './use-board-size.ts';
+import { usePlayedMoves } from './use-played-moves.ts';
 import { useStreamTime } from './use-stream-time.ts';
 import './board.css';
 import { withoutAnswers } from '../../../core/view/board/without-answers.ts';
@@ -113,7 +114,6 @@ function BoardPicture(props: BoardPictureProps) {
   const conceal = (scene: BoardScene): BoardScene => (hidden === null ? scene : withoutAnswers(scene, hidden));
   const options = {
     ...useBoardControls(),
-    progress: 1,
     hidesBallots,
     showsRatesOnly,
     canAsk,
@@ -184,7 +184,8 @@ function MovingPicture(props: MovingPictureProps) {
   const isPlaying = useRunState((s) => s.playing);
   const atPlayhead = sceneAt(usePlayhead(published, isTooFast ? null : frameSource));
   const { frame, showsRatesOnly = false } = atPlayhead;
-  const scene = { ...atPlayhead, streamTime: useStreamTime(isPlaying && !showsRatesOnly && frame.board?.load !== undefined) };
+  const moves = usePlayedMoves();
+  const scene = { ...atPlayhead, moves, streamTime: useStreamTime(isPlaying && !showsRatesOnly && frame.board?.load !== undefined) };
   const drawing = isHeld ? null : draw(scene);
   useSplitReport(drawing, props);
   const corner = size?.controls?.switchWidth ? (drawing?.switchCorner ?? drawing?.records ?? drawing?.log) : undefined;
@@ -243,15 +244,13 @@ function MotionShapes({ motion, destination, resting, draw }: MotionShapesProps)
       const now = performance.now();
       setTickAt(now);
       const seconds = (now - motion.startedAtMs) / 1000;
-      if (seconds < motion.seconds + ENTRY_SECONDS) request = requestAnimationFrame(tick);
+      if (seconds < motion.totalSeconds) request = requestAnimationFrame(tick);
       else if (useStepMotion.getState().motion === motion) finishMotion();
     });
     return () => cancelAnimationFrame(request);
   }, [motion]);
   const scene =
-    motion === null
-      ? destination
-      : sceneDuringMotion(motion, motion.origin, destination, Math.max(FRAME_MS, tickAt - motion.startedAtMs) / 1000);
+    motion === null ? destination : sceneDuringMotion(motion, destination, Math.max(FRAME_MS, tickAt - motion.startedAtMs) / 1000);
   return <SvgShapes shapes={(scene === destination && resting !== null ? resting : draw(scene)).shapes} />;
 }
 

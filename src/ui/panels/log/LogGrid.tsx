@@ -53,7 +53,7 @@ function useLogScene(): BoardScene | null {
   const highlight = highlightOf({ lessonHighlight, selection });
   const followsHighlight = highlight === lessonHighlight && (highlight?.slots.length ?? 0) > 0;
   const firstLogSlot = scrolledTo ?? (followsHighlight ? undefined : 'end');
-  return { frame, step: null, violation, timeMicros: frame.at, progress: 1, highlight, firstLogSlot, colors: CSS_THEME_COLORS };
+  return { frame, step: null, violation, timeMicros: frame.at, highlight, firstLogSlot, colors: CSS_THEME_COLORS };
 }
 
 function FullLog({ heading }: { readonly heading: ReactNode }) {

@@ -42,7 +42,6 @@ function RecordsPicture({ frame, area }: { readonly frame: Frame; readonly area:
     frame,
     step: frame.board?.step ?? null,
     timeMicros: frame.at,
-    progress: 1,
     highlight: highlightOf({ lessonHighlight, selection }),
     selectedRecord: useUiState((c) => c.selectedRecord ?? undefined),
     colors: CSS_THEME_COLORS,

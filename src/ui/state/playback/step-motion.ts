@@ -5,8 +5,6 @@ import type { Frame } from '../../../core/view/frame.ts';
 import { isMotionReduced } from '../../kit/reduced-motion.ts';
 
 export interface PlayingMotion extends MotionSchedule {
-  /** The frame that was shown before the move. */
-  readonly origin: Frame;
   /** Real time in ms. */
   readonly startedAtMs: number;
 }
@@ -32,8 +30,8 @@ export function updateMotion(origin: Frame | null, frame: Frame, motion: Motion 
     if (motion !== undefined || frame.event !== origin?.event || frame.at !== origin.at || frame.board === undefined) finishMotion();
     return;
   }
-  const schedule = scheduleMotion(motion, frame);
-  useStepMotion.setState({ motion: { ...schedule, origin, startedAtMs: performance.now() }, isCaptionEarly: schedule.seconds > 0 });
+  const schedule = scheduleMotion(motion, origin, frame);
+  useStepMotion.setState({ motion: { ...schedule, startedAtMs: performance.now() }, isCaptionEarly: schedule.seconds > 0 });
   clearTimeout(arrivalTimer);
   arrivalTimer = setTimeout(() => useStepMotion.setState({ isCaptionEarly: false }), 1000 * schedule.seconds);
 }
