@@ -3,7 +3,7 @@ import type { NodeId, Slot } from '../../../base/index.ts';
 import type { BallotViewModel } from '../frame.ts';
 import type { BoardScene } from './board-scene.ts';
 import { hides } from './conclusions.ts';
-import { boardLogOf, shownCellAt } from './log-content.ts';
+import { boardLogOf, shownCellAt, withoutOutdatedTakeover } from './log-content.ts';
 import { findLogSubject, MAX_RINGED_SLOTS } from './log-subject.ts';
 import { easeBetween, type ValueMove } from './value-moves.ts';
 
@@ -65,7 +65,8 @@ export function findLanding(scene: BoardScene, node: NodeId, slot: Slot): number
 }
 
 /** Returns at most one arrival for each node. */
-export function listArrivals(scene: BoardScene): Arrival[] {
+export function listArrivals(given: BoardScene): Arrival[] {
+  const scene = withoutOutdatedTakeover(given);
   const { slots, rows } = findLogSubject(scene);
   const isPointedAt = (scene.highlight?.nodes.length ?? 0) > 0;
   const moves = scene.frame.nodes.length > MAX_NODES_WITH_PASSING_RINGS ? [] : listCellMoves(scene);

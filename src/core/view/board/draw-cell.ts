@@ -2,7 +2,16 @@
 import { nodeName, pluralize } from '../../../base/index.ts';
 import type { DiskCell, StoredPromise } from '../disk-contents.ts';
 import { ballotColor, mixColors, type ThemeColors } from '../drawing/colors.ts';
-import { lineShape, makeGroupShape, pathShape, rectShape, textShape, type ImageShape, type ShapeStyle } from '../drawing/shapes.ts';
+import {
+  lineShape,
+  makeGroupShape,
+  pathShape,
+  rectShape,
+  textShape,
+  type ImageShape,
+  type ShapeStyle,
+  type TextShape,
+} from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth, truncateToWidth } from '../drawing/text-width.ts';
 import type { CheckpointContents, LogCellViewModel } from '../frame.ts';
 import { isKnownChosen, nameCellContent } from '../labels.ts';
@@ -196,16 +205,23 @@ export const drawEntryBox = (box: CellBox, color: string, isUnsynced: boolean, i
 /** A landing chip starts this much larger, and this many cell widths to the left of its place. */
 const LANDING = { growth: 0.4, offset: 0.3 } as const;
 
+const middleOf = ({ y, size }: TextShape): number => y - size * 0.36;
+
 /** Replaces the first label, which is the value, with its chip. In a cell that is too small for that, the chip would look like a chosen value. */
 function withChip(box: CellBox, labels: ImageShape[], color: string, landing: number): ImageShape[] {
   const [value, ...others] = labels;
+  const [ballot] = others;
   if (value?.kind !== 'text') return labels;
-  const room = hasTwoLines(box) || others.length === 0 ? box.w : 2 * value.x;
-  const height = others.length > 0 && hasTwoLines(box) ? box.h * 0.46 : box.h * 0.86;
-  const size = Math.min(value.size * 0.92, height / CHIP_HEIGHT, (room * 0.94) / measureChip(value.text, 1).w);
+  const isBesideBallot = ballot?.kind === 'text' && !hasTwoLines(box);
+  const y = middleOf(value);
+  // Beside its ballot, a chip may reach over the cell's left edge.
+  const room = isBesideBallot ? 2 * value.x + box.minFontSize * PADDING : box.w * 0.94;
+  const height = ballot?.kind === 'text' && !isBesideBallot ? 2 * (middleOf(ballot) - y - ballot.size * 0.36) : box.h * 0.86;
+  const size = Math.min(Math.max(box.minFontSize, value.size * 0.92), height / CHIP_HEIGHT, room / measureChip(value.text, 1).w);
   if (size < box.minFontSize) return labels;
+  const x = Math.min(value.x, 2 * value.x - measureChip(value.text, size).w / 2);
   const rest = 1 - landing;
-  const center = { x: value.x - rest * LANDING.offset * box.w, y: value.y - value.size * 0.36 };
+  const center = { x: x - rest * LANDING.offset * box.w, y };
   const chip = drawChip(center, value.text, size, box.colors.onNode, { fill: color });
   return [...others, rest === 0 ? chip : { ...chip, scale: 1 + rest * LANDING.growth }];
 }

@@ -20,7 +20,7 @@ import { drawBrackets } from './draw-brackets.ts';
 import { detailSize, drawLabel, type CellBox, type Label } from './draw-cell.ts';
 import { drawLogMoves } from './draw-log-moves.ts';
 import { cellBoxOf, drawChosenRow, drawNodeRow, drawProposalRow, drawRowFsync } from './draw-log-rows.ts';
-import { findSlotMarks, type SlotMark } from './log-content.ts';
+import { findSlotMarks, withoutOutdatedTakeover, type SlotMark } from './log-content.ts';
 import { countHiddenSlots, layOutLog, rowTop, slotColumn, type Column, type LogLayout } from './log-layout.ts';
 import { drawLogKey, wordLogNote } from './log-note.ts';
 import { findLogSubject } from './log-subject.ts';
@@ -38,14 +38,6 @@ interface CachedLogDrawing {
 
 /** While the clock runs, one frame is drawn many times, and only its fsyncs and its moving values change. */
 const stillLogs = new WeakMap<BoardScene['frame'], CachedLogDrawing>();
-
-/** The table of promises stays while the new leader's first messages travel. After that, it would hide what the nodes write. */
-function withoutOutdatedTakeover(scene: BoardScene): BoardScene {
-  if (scene.step?.takeover === undefined || scene.frame.at <= scene.step.at) return scene;
-  const { takeover: _, ...step } = scene.step;
-  const { at, config } = scene.frame;
-  return at < step.at + config.delayMicros - config.jitterMicros ? scene : { ...scene, step };
-}
 
 /** Draws the log in an area whose top left corner is at `x` and `y`. */
 export function drawBoardLog(given: BoardScene, area: BoardArea, x = 0, y = 0): { readonly shapes: GroupShape[]; readonly log: PlacedLog } {

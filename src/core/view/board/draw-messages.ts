@@ -10,6 +10,7 @@ import { LABEL_LINE_HEIGHT } from './message-label.ts';
 import { listLabels, MARK_SIZES, type MessageToken, type PlacedLabel } from './message-tokens.ts';
 import { pointOnTrack, sliceTrack, trackPointIndexAt } from './message-track.ts';
 import type { StepMessage } from './step.ts';
+import { mayBeBackground } from './visible-messages.ts';
 
 export interface MessageDrawing {
   /** Drawn under the nodes and the texts. */
@@ -66,7 +67,8 @@ function drawDot(scene: BoardScene, layout: ClusterLayout, token: MessageToken):
   const { message, flight, box } = token;
   const command = scene.traffic?.command;
   const isPointed = message.id === scene.pointedFlight || (Boolean(command) && flight?.command === command);
-  const isGray = token.role === 'routine' && !isPointed;
+  const isRoutine = token.role === 'routine' || (scene.step === null && flight !== undefined && mayBeBackground(scene.frame, flight));
+  const isGray = isRoutine && !isPointed;
   const color = isGray ? scene.colors.lineStrong : colorOf(scene, message);
   const radius = box.w * (isGray ? 0.4 : 0.55);
   const dot = message.fate === 'lost' ? drawCross(scene, layout, box) : circleShape(box, radius, styleOf(scene, layout, message, color));

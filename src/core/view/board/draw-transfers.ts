@@ -21,6 +21,8 @@ export interface Transfer {
 const DEPARTS = 0.12;
 const ARRIVES = 0.78;
 const TRAIL_SEGMENTS = 24;
+/** More chips would cover each other, so only the outer sources get one. */
+const MAX_CHIPS = 3;
 
 export const opacityOfTarget = (progress: number): number => easeBetween(ARRIVES, 1, progress);
 
@@ -59,9 +61,10 @@ function drawMovingChip(box: CellBox, { cell }: Transfer, center: Point): ImageS
 /** `box` has the size of a source. */
 export function drawTransfers(box: CellBox, transfers: readonly Transfer[], target: CenteredBox, progress: number): ImageShape[] {
   const share = easeBetween(DEPARTS, ARRIVES, progress);
+  const withChips = transfers.length > MAX_CHIPS ? [transfers[0]!, transfers.at(-1)!] : transfers;
   const shapes = [
     ...transfers.flatMap((transfer) => drawTrail(box, transfer, target, share)),
-    ...transfers.map((transfer) => drawMovingChip(box, transfer, pointOnWay(transfer, target, share))),
+    ...withChips.map((transfer) => drawMovingChip(box, transfer, pointOnWay(transfer, target, share))),
   ];
   return [makeGroupShape(0, 0, shapes, { opacity: 1 - opacityOfTarget(progress) })];
 }

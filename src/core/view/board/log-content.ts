@@ -17,6 +17,14 @@ export function foldedLogOf(scene: Pick<BoardScene, 'frame' | 'step' | 'highligh
   return (needsSingleSlots ? undefined : scene.frame.board?.foldedLog) ?? boardLogOf(scene);
 }
 
+/** The table of promises stays while the new leader's first messages travel. After that, it would hide what the nodes write. */
+export function withoutOutdatedTakeover(scene: BoardScene): BoardScene {
+  if (scene.step?.takeover === undefined || scene.frame.at <= scene.step.at) return scene;
+  const { takeover: _, ...step } = scene.step;
+  const { at, config } = scene.frame;
+  return at < step.at + config.delayMicros - config.jitterMicros ? scene : { ...scene, step };
+}
+
 /** Returns a node's cell, or the global view's for a `node` of null. At a takeover, a node that has promised shows what it reported. */
 export function cellAt(log: LogViewModel, node: NodeId | null, slot: Slot, takeover?: Takeover): LogCellViewModel {
   const current = (node === null ? log.truth : log.rows.find((row) => row.node === node)?.cells)?.[slot - log.first] ?? EMPTY_CELL;

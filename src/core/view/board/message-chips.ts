@@ -4,8 +4,8 @@ import type { CenteredBox, Point } from '../drawing/shapes.ts';
 import type { BallotViewModel } from '../frame.ts';
 import { toBallotViewModel } from '../labels.ts';
 import { measureChip } from './chip.ts';
-import { directionOf, type ClusterLayout } from './cluster-layout.ts';
-import { pointOnTrack, type Track } from './message-track.ts';
+import { directionOf, distanceToBox, overlapsAny, padBox, type ClusterLayout } from './cluster-layout.ts';
+import { measureTrack, pointOnTrack, type Track } from './message-track.ts';
 import type { StepMessage } from './step.ts';
 import type { VisibleMessage } from './visible-messages.ts';
 
@@ -25,10 +25,12 @@ export interface MessageChips extends Pick<CenteredBox, 'w' | 'h'> {
 /** Sizes in multiples of the text size. */
 export const CHIP_SPACING = 0.1;
 /** The room on a link for the arrowhead before a chip, and for the gap after it. */
-const HEAD_ROOM = 1;
+const HEAD_ROOM = 1.2;
 const MAX_WIDTH = { full: 10, compact: 5.5 } as const;
 /** In a larger cluster, the chips of a broadcast would fill the ring, so only one of its links has them. */
 const MAX_NODES_WITH_COPIES = { full: 5, compact: 3 } as const;
+
+const WAY_SAMPLES = 12;
 
 export const hasRoomForCopies = ({ nodes, isCompact }: ClusterLayout): boolean =>
   nodes.size <= MAX_NODES_WITH_COPIES[isCompact ? 'compact' : 'full'];
@@ -66,20 +68,32 @@ export function measureAlongTrack({ w, h }: Pick<CenteredBox, 'w' | 'h'>, track:
   return Math.min(h + (w - h) * Math.abs(x), h / Math.max(Math.abs(y), 0.01));
 }
 
-/** The part of a link that one message may cover. */
+/** The part of a link that one message may cover, and the texts that its chips must not pass over. */
 export interface ChipRoom {
   readonly track: Track;
   readonly length: number;
+  readonly texts: readonly CenteredBox[];
+}
+
+/** Whether the chips pass every node and text. This does not depend on how far they have come, so they are chips all the way. */
+function isWayClear({ nodes, radius, fontSize }: ClusterLayout, chips: MessageChips, { track, texts }: ChipRoom): boolean {
+  const half = measureAlongTrack(chips, track) / 2 / measureTrack(track);
+  const [first, last] = [half, 1 - half - (fontSize * HEAD_ROOM) / measureTrack(track)];
+  const longNames = [...nodes.values()].filter(({ w, h }) => w > h).map((node) => ({ ...node, h: radius }));
+  return Array.from({ length: WAY_SAMPLES + 1 }, (_, i) => first + ((last - first) * i) / WAY_SAMPLES).every((share) => {
+    // The rounded ends leave the corners free.
+    const box = padBox({ ...pointOnTrack(track, share), w: chips.w, h: chips.h }, -chips.h * 0.15);
+    return !overlapsAny(box, texts) && !overlapsAny(box, longNames) && nodes.values().every((node) => distanceToBox(node, box) >= radius);
+  });
 }
 
 /** Returns the chips of each of a link's messages, or null if they do not all fit. */
-function fitChips(layout: ClusterLayout, messages: readonly VisibleMessage[], { track, length }: ChipRoom): MessageChips[] | null {
+function fitChips(layout: ClusterLayout, messages: readonly VisibleMessage[], room: ChipRoom): MessageChips[] | null {
   const { fontSize, isCompact, messageArea } = layout;
-  const room = length - fontSize * HEAD_ROOM;
   const maxWidth = Math.min(fontSize * MAX_WIDTH[isCompact ? 'compact' : 'full'], (messageArea?.w ?? Infinity) / 2);
-  const chips = messages.flatMap(
-    ({ message }) => listChipVariants(layout, message).find((each) => each.w <= maxWidth && measureAlongTrack(each, track) <= room) ?? [],
-  );
+  const fits = (chips: MessageChips): boolean =>
+    chips.w <= maxWidth && measureAlongTrack(chips, room.track) + fontSize * HEAD_ROOM <= room.length && isWayClear(layout, chips, room);
+  const chips = messages.flatMap(({ message }) => listChipVariants(layout, message).find(fits) ?? []);
   return chips.length === messages.length ? chips : null;
 }
 

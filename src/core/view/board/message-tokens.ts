@@ -39,6 +39,8 @@ export interface MessageToken extends VisibleMessage {
 /** Sizes in multiples of the text size. */
 export const MARK_SIZES = { arrow: 1.05, arrowWithChips: 0.8, dot: 0.55 } as const;
 const MARK_GAP = 0.2;
+/** The shaft between an arrowhead and its chips. */
+const NECK = 0.3;
 /** A message that has just been sent is drawn this far along its link, so that it is an arrow and apart from its broadcast. */
 const START_SHARE = 0.4;
 /** A message that will be lost stops just before the middle of its link, where a cut has its cross. */
@@ -99,15 +101,15 @@ const listLanes = (layout: ClusterLayout, all: readonly VisibleMessage[], mark: 
   });
 
 /** The messages of a lane share its length. One that stops before the middle has only that part. */
-function findChipRoom(lanes: readonly Lane[], item: VisibleMessage): ChipRoom {
+function findChipRoom(lanes: readonly Lane[], { lines, captions }: ClusterTexts, item: VisibleMessage): ChipRoom {
   const { items, track } = lanes.find((lane) => lane.items.includes(item))!;
   const share = item.isDoomed || item.isDeferred === true ? DOOMED_SHARE : 1;
-  return { track, length: (share * measureTrack(track)) / items.length };
+  return { track, length: (share * measureTrack(track)) / items.length, texts: boxesOf([...lines.filter(isEssentialStatus), ...captions]) };
 }
 
-/** Returns the box of the chips whose arrowhead is at `share`. They touch its base. */
+/** Returns the box of the chips whose arrowhead is at `share`. */
 export function placeChips({ fontSize }: ClusterLayout, track: Track, share: number, chips: MessageChips): CenteredBox {
-  const behind = measureAlongTrack(chips, track) / 2 + fontSize * MARK_SIZES.arrowWithChips * 0.5;
+  const behind = measureAlongTrack(chips, track) / 2 + fontSize * (MARK_SIZES.arrowWithChips / 2 + NECK);
   return { ...pointOnTrack(track, share - behind / measureTrack(track)), w: chips.w, h: chips.h };
 }
 
@@ -123,7 +125,8 @@ function placeInLane(
   const pitch = Math.min((size + fontSize * MARK_GAP) / length, 1 / items.length);
   // An arrow ends at its tip, and a dot stays outside both nodes.
   const margin = Math.min(0.5, size / 2 / length);
-  const tailOf = (item: VisibleMessage): number => (chipsOf.has(item) ? measureAlongTrack(chipsOf.get(item)!, track) / (length - size) : 0);
+  const tailOf = (item: VisibleMessage): number =>
+    chipsOf.has(item) ? (measureAlongTrack(chipsOf.get(item)!, track) + fontSize * NECK) / (length - size) : 0;
   let limit = 1;
   let earliest = items.reduce((sum, item) => sum + tailOf(item) + pitch, -pitch);
   const hasChips = items.some((item) => chipsOf.has(item));
@@ -249,7 +252,9 @@ export function placeTokens(scene: BoardScene, layout: ClusterLayout, isCrowded:
   const lanes = (['dot', 'arrow'] as const).flatMap((mark) => listLanes(layout, marks.get(mark) ?? [], mark));
   const carriers = [...broadcasts.map(({ links }) => links), ...listPassingCarriers(scene, layout, marks.get('dot') ?? [])];
   // Paper has no colors and no motion, so its labels keep the values.
-  const chips = new Map(isPrinted ? [] : carriers.flatMap((links) => chooseChips(layout, links, (item) => findChipRoom(lanes, item))));
+  const chips = new Map(
+    isPrinted ? [] : carriers.flatMap((links) => chooseChips(layout, links, (item) => findChipRoom(lanes, texts, item))),
+  );
   const tokens = [...lanes.flatMap((lane) => placeInLane(layout, lane, chips)), ...waiting];
   const worded = broadcasts.map((broadcast) => withoutValuesOfChips(scene, layout, broadcast, chips));
   const labels = placeLabels(scene, layout, worded, tokens, texts);
@@ -258,10 +263,10 @@ export function placeTokens(scene: BoardScene, layout: ClusterLayout, isCrowded:
 
 export const listLabels = (tokens: readonly MessageToken[]): PlacedLabel[] => [...new Set(tokens.flatMap(({ label }) => label ?? []))];
 
-/** Leaves out the status lines that a label had to cover. */
+/** Leaves out the status lines that a label or a chip has to cover. */
 export function withoutCoveredLines(texts: ClusterTexts, tokens: readonly MessageToken[]): ClusterTexts {
-  const labels = boxesOf(listLabels(tokens));
-  const lines = texts.lines.filter((line) => line.parts.some(({ note }) => note.repair) || !overlapsAny(line.box, labels));
+  const covering = boxesOf([...listLabels(tokens), ...tokens.filter(({ chips }) => chips !== undefined)]);
+  const lines = texts.lines.filter((line) => line.parts.some(({ note }) => note.repair) || !overlapsAny(line.box, covering));
   return { ...texts, lines };
 }
 

@@ -8,7 +8,7 @@ import { focusOfStep } from './board-frame.ts';
 import type { BoardScene } from './board-scene.ts';
 import { boardLogOf, cellAt, shownCellAt } from './log-content.ts';
 import { listCarriedValues } from './message-chips.ts';
-import { listVisibleMessages } from './visible-messages.ts';
+import { hasBackgroundClients, listVisibleMessages } from './visible-messages.ts';
 
 export type ValueChange =
   | { readonly kind: 'sent'; readonly flight: number }
@@ -43,7 +43,7 @@ const isKnownToANode = (log: LogViewModel, slot: Slot): boolean => log.rows.some
 /** Returns the slots that both pictures have. Among background clients, only the step's are followed. */
 function listFollowedSlots(before: LogViewModel, after: Picture): Slot[] {
   const { first, count } = boardLogOf(after);
-  const slots = after.frame.config.clients > 0 ? focusOfStep(after.step) : Array.from({ length: count }, (_, i) => first + i);
+  const slots = hasBackgroundClients(after.frame) ? focusOfStep(after.step) : Array.from({ length: count }, (_, i) => first + i);
   return slots.filter((slot) => slot >= before.first && slot < before.first + before.count);
 }
 

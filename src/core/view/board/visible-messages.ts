@@ -2,6 +2,7 @@
 import { isClient, USER_CLIENT_ID, type Address } from '../../../base/index.ts';
 import { entryValue } from '../../sim/messages/content.ts';
 import { maxLinkDelay } from '../../sim/cluster/regions.ts';
+import { modeOf } from '../../sim/protocol/protocol-catalog.ts';
 import { elapsedFraction, messageOpacity, messageProgress, snapMessageProgress } from '../flight-motion.ts';
 import type { Frame, MessageViewModel } from '../frame.ts';
 import { isNodeDown, toStepMessage, type BoardScene } from './board-scene.ts';
@@ -47,11 +48,18 @@ const isLinkCut = ({ cuts }: Frame, { from, to }: Pick<StepMessage, 'from' | 'to
 
 const isPaused = ({ nodes }: Frame, node: Address): boolean => nodes[node - 1]?.status === 'paused';
 
+/** Paxos for one value has no clients, whatever their number is set to. */
+export const hasBackgroundClients = ({ config }: Frame): boolean => config.clients > 0 && modeOf(config).hasClients;
+
+/** Whether a message is of a kind that background clients cause. */
+export const mayBeBackground = (frame: Frame, { shape }: MessageViewModel): boolean =>
+  hasBackgroundClients(frame) && (shape === 'client' || shape === 'phase2');
+
 /** Among background clients, a message that carries several entries shows only those that the step is about. */
 function narrowToStep({ frame, step }: MessageScene, message: StepMessage): StepMessage {
   const { detail } = message;
   const claim = step?.claims[0];
-  if (frame.config.clients === 0 || claim === undefined || detail?.kind !== 'entries' || detail.count === 1) return message;
+  if (!hasBackgroundClients(frame) || claim === undefined || detail?.kind !== 'entries' || detail.count === 1) return message;
   const claimed = (claim.kind === 'propose' ? claim.entries : []).concat(claim.kind === 'vote' ? [claim] : []);
   const known = [...detail.listed, ...claimed.map(({ slot, entry }) => ({ slot, value: entryValue(entry) }))];
   const [slot, ...others] = (step!.slots ?? []).filter((own) => own >= detail.listed[0]!.slot && own <= detail.lastSlot);
@@ -70,7 +78,7 @@ function roleOfFlight({ frame, step }: MessageScene, flight: MessageViewModel): 
   if (shape === 'heartbeat') return 'routine';
   if (step === null) return 'named';
   const isOfStep = shape === 'client' ? isOfUser(flight) : step.slots?.includes(slot) === true;
-  if (frame.config.clients > 0 && (shape === 'client' || shape === 'phase2') && !isOfStep) return 'routine';
+  if (mayBeBackground(frame, flight) && !isOfStep) return 'routine';
   if (step.event !== frame.event) return 'named';
   const isNew = shape === 'phase2' && flight.sentBy === frame.event - 1;
   if (isNew && from === step.takeover?.leader) return 'named';

@@ -1,7 +1,6 @@
 // Draws each acceptor's promise and vote as its disk stores them, and below them the chosen values.
 import { byVocabulary, nodeName } from '../../../base/index.ts';
-import { isPlaceholderValue } from '../../../consensus/index.ts';
-import { ONE_VALUE_SLOT } from '../../../consensus/index.ts';
+import { isPlaceholderValue, ONE_VALUE_SLOT } from '../../../consensus/index.ts';
 import { findLanding, listArrivals, listCellMoves } from '../board/arrivals.ts';
 import { isNodeDown, type BoardScene } from '../board/board-scene.ts';
 import { boxShape, fittedText } from '../board/cluster-layout.ts';
