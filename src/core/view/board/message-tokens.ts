@@ -101,10 +101,14 @@ const listLanes = (layout: ClusterLayout, all: readonly VisibleMessage[], mark: 
   });
 
 /** The messages of a lane share its length. One that stops before the middle has only that part. */
-function findChipRoom(lanes: readonly Lane[], { lines, captions }: ClusterTexts, item: VisibleMessage): ChipRoom {
+function findChipRoom(lanes: readonly Lane[], { lines, captions, queues }: ClusterTexts, item: VisibleMessage): ChipRoom {
   const { items, track } = lanes.find((lane) => lane.items.includes(item))!;
   const share = item.isDoomed || item.isDeferred === true ? DOOMED_SHARE : 1;
-  return { track, length: (share * measureTrack(track)) / items.length, texts: boxesOf([...lines.filter(isEssentialStatus), ...captions]) };
+  return {
+    track,
+    length: (share * measureTrack(track)) / items.length,
+    texts: boxesOf([...lines.filter(isEssentialStatus), ...captions, ...queues]),
+  };
 }
 
 /** Returns the box of the chips whose arrowhead is at `share`. */
