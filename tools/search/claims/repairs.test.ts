@@ -6,8 +6,16 @@ import { describeEvent } from '../../../src/core/narration/describe.ts';
 import { PROTOCOL_NAMES } from '../../../src/core/sim/protocol/protocol-registry.ts';
 import { isRepairBlocked } from './backtrack-checks.ts';
 import { findFault } from './check-claims.ts';
-import { checkPlantedErrors, checkRun, listAnswerClaims, listFalseCaptions, listScenarios, listSteps, scenarioToRun } from './check-run.ts';
-import type { RunResult } from './check-run.ts';
+import {
+  checkPlantedErrors,
+  checkRun,
+  listAnswerClaims,
+  listFalseCaptions,
+  listScenarios,
+  listSteps,
+  scenarioToRun,
+  type RunResult,
+} from './check-run.ts';
 import type { RunToCheck } from './random-runs.ts';
 import { makeRepairRun } from './repair-runs.ts';
 import { Scene } from './scene.ts';
