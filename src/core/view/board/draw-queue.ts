@@ -12,6 +12,7 @@ import {
   isOutsideRing,
   keepInArea,
   overlapsAny,
+  padBox,
   type ClusterLayout,
 } from './cluster-layout.ts';
 
@@ -96,9 +97,11 @@ function placeQueue(layout: ClusterLayout, leader: NodeViewModel, taken: readonl
 export function placeQueues({ frame, traffic }: BoardScene, layout: ClusterLayout, occupied: readonly CenteredBox[]): PlacedQueue[] {
   if (traffic !== undefined) return [];
   const queues: PlacedQueue[] = [];
+  // A queue right beside the clients' list would seem to continue it.
+  const taken = [...occupied, padBox(layout.clients, layout.fontSize)];
   for (const node of frame.nodes) {
     if (node.firstQueued === undefined || isNodeDown(node)) continue;
-    const queue = placeQueue(layout, node, [...occupied, ...queues.map(({ box }) => box)]);
+    const queue = placeQueue(layout, node, [...taken, ...queues.map(({ box }) => box)]);
     if (queue !== null) queues.push(queue);
   }
   return queues;
