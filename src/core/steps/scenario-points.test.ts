@@ -36,7 +36,6 @@ const POINTS: Readonly<Record<string, ClaimKind>> = {
   'checkpoints-coordinated': 'checkpoint-round-ended',
   'log-replay': 'restart',
   'members-queue': 'queued',
-  'members-pause': 'in-effect',
   'members-window': 'takes-effect',
   'leader-leaves': 'elected',
   'five-reads': 'stale-read',

@@ -47,6 +47,11 @@ it.each([3, 5, 9])('accounts for every request beside each of %i nodes, on every
   }
 });
 
+it('is drawn in All panels too', () => {
+  const scene = { ...sceneWithQueue(3, 1, 2), traffic: { showsCounts: false } };
+  expect(listQueueTexts(scene, '1366×650')).toEqual(['x=2', 'queued']);
+});
+
 it('is hidden by a question about waits or decisions', () => {
   const scene = sceneWithQueue(3, 1, 3);
   const isDrawn = (shown: BoardScene): boolean =>

@@ -3,7 +3,7 @@ import { mixColors } from '../drawing/colors.ts';
 import { textShape, type CenteredBox, type ImageShape, type Point } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/text-width.ts';
 import type { NodeViewModel } from '../frame.ts';
-import { isNodeDown, type BoardScene } from './board-scene.ts';
+import { isNodeDown, shownLoadOf, type BoardScene } from './board-scene.ts';
 import {
   boxShape,
   coversNodeOrClients,
@@ -93,13 +93,13 @@ function placeQueue(layout: ClusterLayout, leader: NodeViewModel, taken: readonl
   return box && arrangeItems(layout, node, count, box);
 }
 
-/** Under load, the chart has the leader's queue. */
-export function placeQueues({ frame, traffic }: BoardScene, layout: ClusterLayout, occupied: readonly CenteredBox[]): PlacedQueue[] {
-  if (traffic !== undefined) return [];
+/** The zoomed-out board has the leader's queue in its chart. */
+export function placeQueues(scene: BoardScene, layout: ClusterLayout, occupied: readonly CenteredBox[]): PlacedQueue[] {
+  if (shownLoadOf(scene) !== undefined) return [];
   const queues: PlacedQueue[] = [];
   // A queue right beside the clients' list would seem to continue it.
   const taken = [...occupied, padBox(layout.clients, layout.fontSize)];
-  for (const node of frame.nodes) {
+  for (const node of scene.frame.nodes) {
     if (node.firstQueued === undefined || isNodeDown(node)) continue;
     const queue = placeQueue(layout, node, [...taken, ...queues.map(({ box }) => box)]);
     if (queue !== null) queues.push(queue);
