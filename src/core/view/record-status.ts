@@ -5,7 +5,7 @@ import type { VoidCause } from '../claims/void-cause.ts';
 import type { AnySimNode, AnyWorld } from '../sim/index.ts';
 import { frameBuilderOf, type RecordContents, type StoredEntry } from './protocol-view.ts';
 
-export interface VoidRecord extends StoredEntry {
+interface VoidRecord extends StoredEntry {
   readonly lsn: Lsn;
   readonly cause: VoidCause;
 }
