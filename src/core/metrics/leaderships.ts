@@ -33,7 +33,8 @@ export function updateLeaderships(list: readonly Leadership[], record: Normalize
 }
 
 function addElection(list: readonly Leadership[], node: NodeId, ballot: Ballot, world: AnyWorld): readonly Leadership[] {
-  const first = nodeStateReaderOf(world).nextSlot(world.nodes[node - 1]!.node);
+  const leader = world.nodes[node - 1]!.node;
+  const first = nodeStateReaderOf(world).nextSlot?.(leader) ?? leader.log.last() + 1;
   return [...joinUnused(list, world), { node, ballot, first, last: null, count: 1 }].slice(-MAX_LEADERSHIPS);
 }
 

@@ -63,8 +63,8 @@ export interface NodeStateReader<P extends AnyProtocol> {
   voteIn(record: P['record']): (Vote & { readonly slot: Slot }) | null;
   /** The open slots that the leader has passed without a proposal, in order. Only a rule switch causes them. */
   skippedSlots?(node: P['node']): readonly Slot[];
-  /** The slot of a leader's next proposal. */
-  nextSlot(node: P['node']): Slot;
+  /** The slot of a leader's next proposal. Defined only if it need not follow the end of the node's log. */
+  nextSlot?(node: P['node']): Slot;
   /** Number of slots that the leader has proposed but does not yet know to be chosen. */
   openSlotCount(node: P['node']): number;
   /** On a leader, the last slot that it must get chosen to complete the log of earlier leaders. */

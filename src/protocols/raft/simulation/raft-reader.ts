@@ -32,7 +32,6 @@ export const RAFT_STATE_READER: NodeStateReader<Raft> = {
     return committed === undefined ? null : { ballot: raftTermToBallot(committed.term!), entry: committed.entry };
   },
   voteIn: (r) => (r.type === 'append' ? { slot: r.index, ballot: raftTermToBallot(r.term), entry: r.entry } : null),
-  nextSlot: (s) => s.log.last() + 1,
   openSlotCount: (s) => (s.leadership === null ? 0 : s.log.last() - s.commitIndex),
   lastRecoveredSlot: (s) => s.leadership?.first,
   queuedRequestCount: (s) => s.leadership?.queue.length ?? 0,
