@@ -203,7 +203,7 @@ export const drawEntryBox = (box: CellBox, color: string, isUnsynced: boolean, i
   drawBox(box, isUnsynced ? outlineStyle(box, color, true) : { fill: tintOf(box.colors, color, isFaded ? 'faded' : 'synced') });
 
 /** A landing chip starts this much larger, and this many cell widths to the left of its place. */
-const LANDING = { growth: 0.4, offset: 0.3 } as const;
+const LANDING = { growth: 0.35, offset: 0.12 } as const;
 
 const middleOf = ({ y, size }: TextShape): number => y - size * 0.36;
 

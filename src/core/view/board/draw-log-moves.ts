@@ -57,7 +57,7 @@ function drawMoveToLastRow(scene: BoardScene, layout: LogLayout, move: Extract<C
     from: centerOfCell(layout, node, slot),
     swing: node === layout.disks.length ? 0 : layout.slotWidth * SWING,
   }));
-  return [placeCell(box, target, cell, opacityOfTarget(progress)), ...drawTransfers(box, transfers, target, progress)];
+  return [placeCell(box, target, cell, opacityOfTarget(transfers, progress)), ...drawTransfers(box, transfers, target, progress)];
 }
 
 export function drawLogMoves(scene: BoardScene, layout: LogLayout): ImageShape[] {

@@ -20,11 +20,15 @@ export interface Transfer {
 /** Shares of a move's time. A chip appears on each source and travels, and then the target takes its place. */
 const DEPARTS = 0.12;
 const ARRIVES = 0.78;
+const TRAILS_FADE = 0.9;
 const TRAIL_SEGMENTS = 24;
 /** More chips would cover each other, so only the outer sources get one. */
 const MAX_CHIPS = 3;
 
-export const opacityOfTarget = (progress: number): number => easeBetween(ARRIVES, 1, progress);
+/** A value without a source, which is a proposed no-op, fades in. */
+export function opacityOfTarget(transfers: readonly Transfer[], progress: number): number {
+  return transfers.length === 0 ? easeBetween(DEPARTS, ARRIVES, progress) : Number(progress >= ARRIVES);
+}
 
 /** It has the style of the ring around its node. */
 export function drawRowRing(colors: ThemeColors, row: CenteredBox, fontSize: number, { ballot, opacity }: Arrival): ImageShape {
@@ -62,9 +66,7 @@ function drawMovingChip(box: CellBox, { cell }: Transfer, center: Point): ImageS
 export function drawTransfers(box: CellBox, transfers: readonly Transfer[], target: CenteredBox, progress: number): ImageShape[] {
   const share = easeBetween(DEPARTS, ARRIVES, progress);
   const withChips = transfers.length > MAX_CHIPS ? [transfers[0]!, transfers.at(-1)!] : transfers;
-  const shapes = [
-    ...transfers.flatMap((transfer) => drawTrail(box, transfer, target, share)),
-    ...withChips.map((transfer) => drawMovingChip(box, transfer, pointOnWay(transfer, target, share))),
-  ];
-  return [makeGroupShape(0, 0, shapes, { opacity: 1 - opacityOfTarget(progress) })];
+  const trails = transfers.flatMap((transfer) => drawTrail(box, transfer, target, share));
+  const chips = progress < ARRIVES ? withChips.map((transfer) => drawMovingChip(box, transfer, pointOnWay(transfer, target, share))) : [];
+  return [makeGroupShape(0, 0, trails, { opacity: 1 - easeBetween(TRAILS_FADE, 1, progress) }), ...chips];
 }

@@ -75,15 +75,18 @@ export interface ChipRoom {
   readonly texts: readonly CenteredBox[];
 }
 
-/** Whether the chips pass every node and text. This does not depend on how far they have come, so they are chips all the way. */
+/** Whether the chips pass the other nodes and the texts. This does not depend on how far they have come, so they are chips all the way. */
 function isWayClear({ nodes, radius, fontSize }: ClusterLayout, chips: MessageChips, { track, texts }: ChipRoom): boolean {
   const half = measureAlongTrack(chips, track) / 2 / measureTrack(track);
   const [first, last] = [half, 1 - half - (fontSize * HEAD_ROOM) / measureTrack(track)];
+  // The ends of the track already keep the chips outside its own nodes.
+  const ends = [track.points[0]!, track.points.at(-1)!];
+  const others = [...nodes.values()].filter((node) => ends.every((end) => distanceToBox(end, node) > 0));
   const longNames = [...nodes.values()].filter(({ w, h }) => w > h).map((node) => ({ ...node, h: radius }));
   return Array.from({ length: WAY_SAMPLES + 1 }, (_, i) => first + ((last - first) * i) / WAY_SAMPLES).every((share) => {
     // The rounded ends leave the corners free.
     const box = padBox({ ...pointOnTrack(track, share), w: chips.w, h: chips.h }, -chips.h * 0.15);
-    return !overlapsAny(box, texts) && !overlapsAny(box, longNames) && nodes.values().every((node) => distanceToBox(node, box) >= radius);
+    return !overlapsAny(box, texts) && !overlapsAny(box, longNames) && others.every((node) => distanceToBox(node, box) >= radius);
   });
 }
 

@@ -154,7 +154,9 @@ function applyDeparture({ moves = [] }: BoardScene, layout: ClusterLayout, token
   const { track, chips } = token;
   const share = token.share - START_SHARE * (1 - easeBetween(0, 1, move.progress));
   const box = chips === undefined ? { ...token.box, ...pointOnTrack(track, share) } : placeChips(layout, track, share, chips);
-  return { ...token, share, box, opacity: token.opacity * easeBetween(0, 0.5, move.progress) };
+  // Chips are drawn over the nodes, so they appear only as they leave the sender.
+  const emerged = chips === undefined ? 1 : easeBetween(0.5, 1, (share * measureTrack(track)) / measureAlongTrack(chips, track));
+  return { ...token, share, box, opacity: token.opacity * Math.min(emerged, easeBetween(0, 0.5, move.progress)) };
 }
 
 /** A value in one of the step's slots stays a chip while the step is about another message. Each such dot is a broadcast of its own. */

@@ -46,6 +46,10 @@ describe('the chips of a message', () => {
     expect([chipsOf(tokens), labelsOf(tokens)]).toEqual([['x=1'], ['Accept 1.n1 / slot 1']]);
   });
 
+  it('stay on a slanted link, however wide they are', () => {
+    expect(chipsOf(tokensOf(write(3, 'color=blue')))).toEqual(['color=blue', 'color=blue']);
+  });
+
   it('leave a value that is too long in the label', () => {
     const tokens = tokensOf(write(3, 'weather=thunderstorm'), SCREENS['390×664']);
     expect([chipsOf(tokens), labelsOf(tokens)]).toEqual([[], [expect.stringContaining('weather')]]);
@@ -138,13 +142,14 @@ describe('a vote that a new leader adopts', () => {
 
   it('moves down from the reports into the row of proposals', () => {
     const { log } = drawBoardLog(adopt, LAPTOP);
-    const lowest = pictures.map((scene) => {
+    const traveling = pictures.filter(({ moves }) => moves?.some(({ kind, progress }) => kind === 'proposed' && progress < 0.75));
+    const lowest = traveling.map((scene) => {
       const moving = listTexts([drawBoardLog(scene, LAPTOP).shapes.at(-1)!]).filter(({ text }) => text === 'z=3');
-      return moving.at(-1)?.y ?? Infinity;
+      return moving.at(-1)!.y;
     });
     expect(lowest).toEqual(lowest.toSorted((a, b) => a - b));
     expect(lowest[0]).toBeLessThan(rowTop(log, 3));
-    expect(lowest.findLast(Number.isFinite)).toBeGreaterThan(rowTop(log, 3));
+    expect(lowest.at(-1)).toBeGreaterThan(rowTop(log, 3));
   });
 
   it('does not redraw the rest of the log while it moves', () => {
