@@ -168,7 +168,7 @@ function randomUserActions(s: RandomStream, world: AnyWorld): SimulationInput[] 
  * A third of the seeds break a rule from the start, and one in nineteen breaks one later. One in thirteen
  * has a blocking fsync, and one in seventeen spans two blocks of steps.
  */
-export function makeRandomRun(seed: number, protocol: ProtocolName): RunToCheck {
+export function makeRandomRun(seed: number, protocol: ProtocolName, settings: Partial<WorldConfig> = {}): RunToCheck {
   const s = makeRandomStream(seed, `claims ${protocol}`);
   const switches = seed % 3 === 0 ? [pickRandom(s, ruleSwitchesOf(protocol).filter(breaksSafety))] : [];
   const { inputsUntil, events } = seed % 17 === 0 ? LONG_RUN : SHORT_RUN;
@@ -176,7 +176,7 @@ export function makeRandomRun(seed: number, protocol: ProtocolName): RunToCheck 
   const isHarsh = seed % 2 === 1;
   const initial = { ...(isHarsh ? randomSearchConfig(seed, switches) : randomUserConfig(s, protocol)), ...base };
   const plan = isHarsh ? bugSearchAdapterOf(initial).planSeed(initial) : null;
-  const header = { config: { ...initial, ...plan?.config, ...base, blockingSync: seed % 13 === 0 } };
+  const header = { config: { ...initial, ...plan?.config, ...base, blockingSync: seed % 13 === 0, ...settings } };
   const moment = Moment.first(header);
   const journal: InputJournalEntry[] = [];
   const meanGap = pickRandom(s, [8, 25, 60]);

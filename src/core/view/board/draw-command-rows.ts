@@ -111,8 +111,10 @@ function drawKey({ colors }: BoardScene, rows: readonly PlacedRow[], area: ListA
   const swatch = size * 0.7;
   const measure = (kind: string): number => swatch + estimateTextWidth(kind, size) + size * 0.9;
   const measureAll = (kinds: readonly string[]): number => kinds.reduce((sum, kind) => sum + measure(kind), 0);
-  const isNoticeable = ({ width }: SizedPart): boolean => width >= size * MIN_SYNC_WIDTH;
-  const kinds = TIME_KINDS.filter((kind) => rows.some(({ bar }) => bar.some((part) => part.kind === kind && isNoticeable(part))));
+  const noticeable = rows.flatMap(({ bar }) => bar).filter(({ width }) => width >= size * MIN_SYNC_WIDTH);
+  // Only a long wait for a reply adds to the key, so that the key stays still during an ordinary write.
+  const drawn = new Set(noticeable.map(({ kind, isBroken }) => (kind === 'pending' && isBroken ? 'waiting' : kind)));
+  const kinds = TIME_KINDS.filter((kind) => drawn.has(kind));
   while (measureAll(kinds) - size * 0.6 > area.width) kinds.shift();
   if (kinds.length === 0) return null;
   const y = area.top + (rows.length + 0.5) * area.pitch;

@@ -66,7 +66,7 @@ function drawHatching(x: number, top: number, width: number, height: number, col
 function drawPart(c: ThemeColors, kind: BarPart['kind'], x: number, top: number, width: number, height: number): ImageShape[] {
   switch (kind) {
     case 'network':
-      return [rectShape(x, top, width, height, 0, { fill: mixColors(c.lineStrong, 0.75, c.surface) })];
+      return [rectShape(x, top, width, height, 0, { fill: mixColors(c.lineStrong, 0.85, c.surface) })];
     case 'fsync':
       return [rectShape(x, top - height * SYNC_OVERHANG, width, height * (1 + 2 * SYNC_OVERHANG), 0, { fill: c.warn })];
     case 'waiting':
