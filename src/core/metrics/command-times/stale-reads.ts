@@ -55,13 +55,13 @@ export class StaleReads {
   /** Under heavy load, only the user's reads are followed. */
   observe(record: NormalizedEventRecord, world: AnyWorld, isHeavyLoad: boolean): void {
     if (this.reads.size > 0) for (const flight of record.sent) this.observeMessage(flight, record, world);
-    if (record.worldNotes.length === 0) return;
     for (const note of record.worldNotes) {
-      if (note.kind !== 'answered') continue;
-      if (note.operation.op === 'get') this.observeRead(note, record.at);
-      else this.observeWrite(note, record.at);
+      if (note.kind === 'answered') {
+        if (note.operation.op === 'get') this.observeRead(note, record.at);
+        else this.observeWrite(note, record.at);
+      } else if (note.kind === 'invoke' && note.operation.op === 'get' && (!isHeavyLoad || note.client === USER_CLIENT_ID))
+        this.observeNewReads(record);
     }
-    if (!isHeavyLoad || record.actor === USER_CLIENT_ID) this.observeNewReads(record);
   }
 
   clone(): StaleReads {

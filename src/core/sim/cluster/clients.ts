@@ -58,7 +58,7 @@ export interface SimClientSession {
   /** Time when the outstanding request was first sent. */
   since: Micros;
   last: ClientAnswer | null;
-  /** The user's latest answers, oldest first. Only the board reads them. */
+  /** The user's latest answers, oldest first. They do not affect the run. */
   answers: readonly DatedAnswer[];
   acknowledged: number;
   /** Queue sequence number of the session's current timer. Other timer entries are stale. */

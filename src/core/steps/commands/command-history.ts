@@ -29,6 +29,9 @@ import {
 import { contentsOf, LogTracker, type DiskLoss, type Replacement } from './log-tracker.ts';
 import { entriesInMessage } from './message-entries.ts';
 
+/** How many of a session's replies from before the history are known. Another number would change the steps of stored runs. */
+const RECALLED_ANSWERS = 3;
+
 export class CommandHistory {
   /** The first event that the history has observed. */
   readonly start: EventNumber;
@@ -124,7 +127,8 @@ export class CommandHistory {
   private readSession(state: SimClientSession): void {
     const { id: session, sequence, operation, last, since } = state;
     // Only the user's sessions keep several replies. The others have the time of the last one only while they are idle.
-    const answers = state.answers.length === 0 && last !== null && operation === null ? [{ ...last, since }] : state.answers;
+    const answers =
+      state.answers.length === 0 && last !== null && operation === null ? [{ ...last, since }] : state.answers.slice(-RECALLED_ANSWERS);
     const firstSequence = lastAcknowledgedSequence(state) - answers.length + 1;
     for (const [i, { since: sentAt, afterMicros, result, ...answer }] of answers.entries()) {
       const command = { session, sequence: firstSequence + i, operation: answer.operation };

@@ -49,7 +49,7 @@ it('grows the bar of an unanswered command with the time of the scene', () => {
 });
 
 it('marks a failed compare-and-set', () => {
-  expect(textOf(drawList(sceneAfter('command x=5 if 7 to n1\nrun 60ms')))).toContain('failed');
+  expect(textOf(drawList(sceneAfter('command x=5 if v7 to n1\nrun 60ms')))).toContain('failed');
 });
 
 it('draws the same list during a question, whatever has become of the command', () => {
