@@ -7,7 +7,7 @@ const captionOf = (lab: LabPage) => lab.page.locator('.explanation-text');
 
 async function chooseOnNode(lab: LabPage, node: number, action: string, headline: string): Promise<void> {
   await lab.card(node).click();
-  await lab.page.getByRole('menuitem', { name: new RegExp(`^${action}`) }).click();
+  await lab.page.getByRole('menuitem', { name: new RegExp(`^${action}(?! during)`) }).click();
   await expect(lab.headline()).toContainText(headline);
 }
 

@@ -95,7 +95,7 @@ const CHOOSERS: Readonly<Record<string, readonly string[]>> = {
   Homework: ['Make an assignment', 'Grade submissions', 'Exams and handouts'],
 };
 
-const MAX_NEXT_PRESSES = 50;
+const MAX_NEXT_PRESSES = 60;
 
 export interface DownloadedFile {
   readonly name: string;

@@ -5,7 +5,7 @@ import { nameOperation } from './entry-names.ts';
 import type { ClientCommand } from './parts.ts';
 
 /** The parts of a command's latency, in order. */
-export interface FailoverParts {
+interface FailoverParts {
   /** From the first request to the last election of the node that has replied. */
   readonly electionMicros: Micros;
   /**
