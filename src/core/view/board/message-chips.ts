@@ -76,7 +76,7 @@ export interface ChipRoom {
 }
 
 /** Whether the chips pass the other nodes and the texts. This does not depend on how far they have come, so they are chips all the way. */
-function isWayClear({ nodes, radius, fontSize }: ClusterLayout, chips: MessageChips, { track, texts }: ChipRoom): boolean {
+function isWayClear({ nodes, radius, fontSize, messageArea }: ClusterLayout, chips: MessageChips, { track, texts }: ChipRoom): boolean {
   const half = measureAlongTrack(chips, track) / 2 / measureTrack(track);
   const [first, last] = [half, 1 - half - (fontSize * HEAD_ROOM) / measureTrack(track)];
   // The ends of the track already keep the chips outside its own nodes.
@@ -86,6 +86,8 @@ function isWayClear({ nodes, radius, fontSize }: ClusterLayout, chips: MessageCh
   return Array.from({ length: WAY_SAMPLES + 1 }, (_, i) => first + ((last - first) * i) / WAY_SAMPLES).every((share) => {
     // The rounded ends leave the corners free.
     const box = padBox({ ...pointOnTrack(track, share), w: chips.w, h: chips.h }, -chips.h * 0.15);
+    // A link within one of two columns passes the notes of its nodes.
+    if (messageArea !== undefined && !overlapsAny(box, [messageArea])) return false;
     return !overlapsAny(box, texts) && !overlapsAny(box, longNames) && others.every((node) => distanceToBox(node, box) >= radius);
   });
 }

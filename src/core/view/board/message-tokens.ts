@@ -147,6 +147,25 @@ function placeInLane(
     });
 }
 
+/** Moving chips may pass each other. Where they would stand on each other, only the first keep their place. */
+function withoutCoveredChips(
+  layout: ClusterLayout,
+  lanes: readonly Lane[],
+  chips: ReadonlyMap<VisibleMessage, MessageChips>,
+): Map<VisibleMessage, MessageChips> {
+  const boxes = new Map(lanes.flatMap((lane) => placeInLane(layout, lane, chips)).map(({ message, box }) => [message.id, box]));
+  const kept = new Map<VisibleMessage, MessageChips>();
+  const taken: CenteredBox[] = [];
+  for (const [item, own] of chips) {
+    // The texts stay apart if only the rounded ends touch.
+    const box = padBox(boxes.get(item.message.id)!, -own.h * 0.15);
+    if (overlapsAny(box, taken)) continue;
+    kept.set(item, own);
+    taken.push(box);
+  }
+  return kept;
+}
+
 /** A message that has just been sent slides from its sender to its place. It is invisible while it waits for its cause. */
 function applyDeparture({ moves = [] }: BoardScene, layout: ClusterLayout, token: MessageToken): MessageToken {
   const move = moves.find((each) => each.kind === 'sent' && each.flight === token.message.id);
@@ -258,9 +277,10 @@ export function placeTokens(scene: BoardScene, layout: ClusterLayout, isCrowded:
   const lanes = (['dot', 'arrow'] as const).flatMap((mark) => listLanes(layout, marks.get(mark) ?? [], mark));
   const carriers = [...broadcasts.map(({ links }) => links), ...listPassingCarriers(scene, layout, marks.get('dot') ?? [])];
   // Paper has no colors and no motion, so its labels keep the values.
-  const chips = new Map(
+  const fitting = new Map(
     isPrinted ? [] : carriers.flatMap((links) => chooseChips(layout, links, (item) => findChipRoom(lanes, texts, item))),
   );
+  const chips = scene.timeMicros === scene.frame.at ? withoutCoveredChips(layout, lanes, fitting) : fitting;
   const tokens = [...lanes.flatMap((lane) => placeInLane(layout, lane, chips)), ...waiting];
   const worded = broadcasts.map((broadcast) => withoutValuesOfChips(scene, layout, broadcast, chips));
   const labels = placeLabels(scene, layout, worded, tokens, texts);
