@@ -1,6 +1,7 @@
 // Decides what is chosen and when, from the records that reach the disks. It reads no decision of a node.
 import type { EventNumber, NodeId, Slot } from '../../../src/base/units.ts';
 import type { SlotVote } from '../../../src/core/claims/parts.ts';
+import { isUnsafeConfig } from '../../../src/core/sim/index.ts';
 import type { DiskRow } from '../../../src/core/sim/inputs.ts';
 import type { AnyWorld } from '../../../src/core/sim/world.ts';
 import type { Ballot } from '../../../src/consensus/ballot.ts';
@@ -85,6 +86,8 @@ export class Choices {
       const vote = voteInRecord(record);
       if (vote === null) continue;
       const node = viewNode(this.world, id);
+      // Nodes that reply before fsync can use a configuration that no quorum has on disk. It still decides the votes cast under it.
+      if (isUnsafeConfig(this.world.config)) this.adoptConfigurations(node, event);
       const proposal = this.find(vote) ?? this.add(vote, node, event);
       if (node.raft === null || node.raft.term === vote.ballot.round) unsynced.set(lsn, proposal);
     }
@@ -103,8 +106,13 @@ export class Choices {
     for (const lsn of unsynced.keys()) if (lsn < firstUnsynced) unsynced.delete(lsn);
   }
 
+  private adoptConfigurations(node: NodeView, since: EventNumber): void {
+    for (const { from, members } of node.paxos?.configurations ?? [])
+      if (!this.configurations.some((known) => known.from === from)) this.configurations.push({ from, members, since });
+  }
+
   private readInitialDisk(node: NodeView): void {
-    for (const { from, members } of node.paxos?.configurations ?? []) this.configurations.push({ from, members, since: BEFORE_START });
+    this.adoptConfigurations(node, BEFORE_START);
     for (const slot of range(node.state.log.floor + 1, node.state.log.last())) {
       const vote = voteOf(node, slot);
       const known = knownEntryOf(node, slot);

@@ -32,7 +32,6 @@ function randomEpisode(s: RandomStream, world: AnyWorld): SimulationInput[][] {
   const restart: SimulationInput = { kind: 'restart', node };
   const checkpoint: SimulationInput = { kind: 'checkpoint', node: leader };
   const loss = [[write(), write()], [crash], [restart]];
-  // Not for Multi-Paxos, whose leader would count new members before their configuration is chosen. The checker counts the old ones there.
   const join: SimulationInput[] = [
     { kind: 'add-node' },
     { kind: 'reconfigure', members: [...ids, ids.length + 1], policy: 'alpha-window' },
@@ -43,7 +42,7 @@ function randomEpisode(s: RandomStream, world: AnyWorld): SimulationInput[][] {
     [[write()], [crash], [checkpoint], [restart]],
     [[crash, write()], [checkpoint], [restart], [crash, restart]],
     [[crash, { kind: 'lose-disk', node }, restart], [write()]],
-    world.config.protocol === 'raft' ? [join, ...loss] : loss,
+    [join, ...loss],
     [[{ kind: 'isolate', node: leader }, write(), write()], [{ kind: 'campaign', node: other }], [], [{ kind: 'heal' }]],
     [[crash, write(), write()], [{ kind: 'campaign', node: other }], [restart]],
   ]);
