@@ -28,3 +28,10 @@ it('a program can change a snapshot without changing the next one', () => {
   Object.assign(values, { x: 'changed' });
   expect(JSON.stringify(world.read())).toBe(expected);
 });
+
+it.each(['multi-paxos', 'raft'])('reports no leader of %s once a full disk has stopped it', (protocol) => {
+  const world = makeWorld(`cluster 3 clients=0 protocol=${protocol}\ntimeout n1\nrun until leader n1\nrun 50ms`);
+  expect(world.read().leader).toBe('n1');
+  world.do('fill-disk n1\ncommand x=1 to n1\nrun 30ms');
+  expect(world.read().leader).toBeNull();
+});

@@ -88,12 +88,12 @@ export interface NodeStateReader<P extends AnyProtocol> {
 export const nodeStateReaderOf = ({ config }: { readonly config: WorldConfig }): NodeStateReader<AnyProtocol> =>
   protocolSimulationOf(config).reader;
 
-/** Returns the leader with the highest ballot, or null. */
+/** Returns the running or paused leader with the highest ballot, or null. */
 export function findCurrentLeader<P extends AnyProtocol>(world: World<P>): SimNode<P> | null {
   const reader = nodeStateReaderOf(world);
   let best: SimNode<P> | null = null;
   for (const n of world.nodes) {
-    if (n.status === 'crashed' || n.node.role !== 'leader') continue;
+    if (n.status === 'crashed' || n.status === 'damaged' || n.node.role !== 'leader') continue;
     if (best === null || compareBallots(reader.ballot(n.node), reader.ballot(best.node)) > 0) best = n;
   }
   return best;

@@ -5,7 +5,7 @@ import type { SimulationInput } from '../../../core/sim/types.ts';
 import type { Step } from '../../../core/view/board/step.ts';
 import type { EngineReplies, WriteTimeReport } from '../protocol.ts';
 import { HostTestPage } from '../testing.ts';
-import { countStorySteps, finishStory, openStory, pressNextUntil, storyOf } from './story-testing.ts';
+import { countStorySteps, finishStory, openStory, storyOf } from './story-testing.ts';
 
 async function open(scenario: string, title = 'A write'): Promise<HostTestPage> {
   const page = await HostTestPage.open(undefined, { fallback: { title, scenario } });
