@@ -113,11 +113,17 @@ export function checkRun({ header, journal, events }: RunToCheck): RunResult {
   return { record, explanations, rejected };
 }
 
+/** Returns the steps as the page shows them, with the captions of the run's story. */
+export function listShownSteps({ header, journal, events }: RunRecord): Step[] {
+  const { source } = makeSteppedRun(header, journal);
+  return [...new StepIndex(source, findBranchStory(header, journal)).between(0, events.length, 'all')];
+}
+
 /** Returns a line for each false caption. `holds` decides which states have an undimmed caption. */
 export function listFalseCaptions(record: RunRecord, holds = isCaptionStillTrue): string[] {
   const { header, journal, events } = record;
   const { source } = makeSteppedRun(header, journal);
-  const steps = [...new StepIndex(source, findBranchStory(header, journal)).between(0, events.length, 'all')];
+  const steps = listShownSteps(record);
   const moment = source.momentAt(0);
   return steps.flatMap((step, i) => {
     while (moment.event < step.event) moment.step(journal);

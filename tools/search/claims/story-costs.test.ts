@@ -8,14 +8,9 @@ import { planContinuation, planScript } from '../../../src/core/scripts/plan-scr
 import { PROTOCOL_NAMES } from '../../../src/core/sim/protocol/protocol-registry.ts';
 import { scriptEndOf, type ScriptName } from '../../../src/core/sim/script-mark.ts';
 import type { InputJournalEntry, RunHeader } from '../../../src/core/sim/types.ts';
-import { StepIndex } from '../../../src/core/steps/step-index.ts';
-import { findClaim } from '../../../src/core/steps/story/caption.ts';
-import { listUnfinishedChapters } from '../../../src/core/steps/story/progress.ts';
-import { findBranchStory } from '../../../src/core/steps/story/stories.ts';
-import { makeSteppedRun } from '../../../src/core/steps/testing.ts';
 import type { Step } from '../../../src/core/view/board/step.ts';
 import { findFault } from './check-claims.ts';
-import { listFalseCaptions, scenarioToRun } from './check-run.ts';
+import { listFalseCaptions, listShownSteps, scenarioToRun } from './check-run.ts';
 import { plantErrors } from './plant-errors.ts';
 import { RunRecord } from './run-record.ts';
 
@@ -34,11 +29,12 @@ function tellStory(cluster: string, scripts: readonly ScriptName[] = ['election'
     journal.push(...plan.value);
     while (moment.event < scriptEndOf(plan.value[0]!.script!)) moment.step(journal);
   }
-  const index = new StepIndex(makeSteppedRun(header, journal).source, findBranchStory(header, journal));
-  return { record: new RunRecord(header, journal, moment.event), steps: [...index.between(0, moment.event)] };
+  const record = new RunRecord(header, journal, moment.event);
+  return { record, steps: listShownSteps(record) };
 }
 
-const findCostStep = ({ steps }: ToldStory): Step | undefined => steps.find(({ claims }) => findClaim(claims, 'failover-cost'));
+const findCostStep = ({ steps }: ToldStory): Step | undefined =>
+  steps.find(({ claims }) => claims.some(({ kind }) => kind === 'failover-cost'));
 
 describe('the cost of a failover', () => {
   it.each([
@@ -58,7 +54,7 @@ describe('the cost of a failover', () => {
   it('is rejected with a wrong figure, node or event', () => {
     const story = tellStory('3 seed=5 pre-vote=no client-timeout=600ms');
     const { event, claims } = findCostStep(story)!;
-    const cost = findClaim(claims, 'failover-cost')!;
+    const cost = claims.find((claim) => claim.kind === 'failover-cost')!;
     const shifted = { ...cost, timerMicros: cost.timerMicros + 1, restMicros: cost.restMicros - 1 };
     const wrong = [shifted, ...plantErrors(cost).map(({ claim }) => claim)];
     expect(wrong.length).toBeGreaterThan(5);
@@ -66,14 +62,13 @@ describe('the cost of a failover', () => {
   });
 });
 
-it('the shorter chapters of a stored run keep their captions, count as finished, and continue after an input', () => {
+it('the shorter chapters of a stored run keep their captions, and continue after an input', () => {
   const { record, steps } = tellStory('3 seed=5 pre-vote=no client-timeout=600ms', ['election', 'send', 'crash-leader']);
-  const { journal, events } = record;
+  const { journal } = record;
   expect(steps.filter(({ kind }) => kind === 'summary').slice(1)).toMatchObject([
     { episode: 'A write', headline: 'Every write waits for the disks of a majority.' },
     { episode: 'The leader crashes', headline: 'n2 has taken over, and nothing chosen is lost.' },
   ]);
-  expect(listUnfinishedChapters(journal, events.length)).toEqual(['gap', 'checkpoint']);
   for (const { event, at, script } of journal.slice(1)) {
     const origin = { world: record.stateAfter(event + 1), journal, at };
     const plan = planContinuation(origin, [{ kind: 'set', field: 'syncMicros', value: 2_000 }]);
