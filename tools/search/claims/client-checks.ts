@@ -22,7 +22,7 @@ import { concernsExchange, ensureMissingReply, type Exchange } from './rounds.ts
 import type { Message } from './run-record.ts';
 import { ballotOf, supportsChoice, typeOf, votesWrittenIn, type Checks, type Scene } from './scene.ts';
 import { proposalsOf } from './takeover-checks.ts';
-import { ensureStaleRead } from './loss-checks.ts';
+import { ensureStaleRead } from './missed-writes.ts';
 import { ensureSegments } from './segment-checks.ts';
 import { ensureChosenState } from './state-checks.ts';
 

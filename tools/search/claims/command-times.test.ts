@@ -7,7 +7,7 @@ import type { WorldConfig } from '../../../src/core/sim/config/config.ts';
 import { PROTOCOL_NAMES } from '../../../src/core/sim/protocol/protocol-registry.ts';
 import { checkPlantedErrors, checkRun, scenarioToRun } from './check-run.ts';
 import { Rejection } from './ensure.ts';
-import { ensureStaleRead } from './loss-checks.ts';
+import { ensureStaleRead } from './missed-writes.ts';
 import { makeRandomRun, type RunToCheck } from './random-runs.ts';
 import { RunRecord } from './run-record.ts';
 import { Scene } from './scene.ts';

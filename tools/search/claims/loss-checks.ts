@@ -8,7 +8,8 @@ import { voteInRecord } from './choices.ts';
 import { hasCommand, isSameCommand } from './client-checks.ts';
 import { entryInRecord, rowsErasedIn } from './disk-checks.ts';
 import { ensure, ensureEqual, ensureList } from './ensure.ts';
-import { checkpointIn, type Execution } from './executions.ts';
+import { checkpointIn } from './executions.ts';
+import { isAcknowledgedWrite, lastWriteTo, missesWrite, precedes } from './missed-writes.ts';
 import { diskRowsOf, isAlive, type NodeView } from './nodes.ts';
 import { violationOf } from './run-checks.ts';
 import type { CommandRecord } from './run-record.ts';
@@ -19,9 +20,6 @@ const REPLY_INVARIANTS: readonly string[] = ['I8', 'I9', 'I10', 'I11'];
 
 const includes = (commands: readonly CommandId[], command: CommandId): boolean => commands.some((c) => isSameCommand(c, command));
 const commandsIn = (entry: Entry | undefined): readonly CommandId[] => (entry?.type === 'commands' ? entry.commands : []);
-
-const isAcknowledgedWrite = (command: CommandRecord, scene: Scene): boolean =>
-  scene.isAnswered(command) && command.operation.op !== 'get' && (command.operation.op !== 'cas' || command.answer!.result.ok === true);
 
 const acknowledgedWrites = (scene: Scene): CommandRecord[] => [...scene.run.commands.values()].filter((c) => isAcknowledgedWrite(c, scene));
 
@@ -81,12 +79,6 @@ function ensureAtRisk(claim: Claim<'acknowledged-at-risk' | 'reply-at-risk'>, sc
   ensure(isInSlot || isErased || includes(unstoredWrites(scene), claim), 'the violation does not concern the write');
 }
 
-const lastWriteTo = (key: string, state: readonly Execution[]): Execution | undefined =>
-  state.findLast(({ operation, result }) => operation.op !== 'get' && operation.key === key && result.ok !== false);
-
-export const precedes = (earlier: CommandRecord | undefined, later: CommandRecord): boolean =>
-  (earlier?.answer?.event ?? Infinity) < later.requests[0]!.sentIn;
-
 /** Returns the slot up to which the replying node had applied the log. */
 function ensureMissed(claim: Claim<'missed-write' | 'stale-read'>, observerRef: ClientCommand, scene: Scene): Slot {
   const [observer, write] = [scene.command(observerRef), scene.command(claim.write)];
@@ -98,27 +90,6 @@ function ensureMissed(claim: Claim<'missed-write' | 'stale-read'>, observerRef: 
   ensure(message.type === 'Reply', 'the answer is no Reply');
   ensure(missesWrite(observer, write, scene), 'the result reflects the write');
   return message.appliedIndex;
-}
-
-function missesWrite(observer: CommandRecord, write: CommandRecord, scene: Scene): boolean {
-  const { from, message, id, copyOf } = observer.answer!.reply;
-  ensure(message.type === 'Reply', 'the answer is no Reply');
-  const { sentIn } = scene.run.messages.get(copyOf ?? id)!;
-  const applied = scene.run.executions.onNode(from, sentIn + 1).filter(({ slot }) => slot <= message.appliedIndex);
-  const own = applied.findLastIndex((execution) => isSameCommand(execution, observer));
-  const state = own < 0 ? applied : applied.slice(0, own);
-  const source = lastWriteTo(observer.operation.key, state);
-  return !includes(state, write) || precedes(source && scene.run.command(source), write);
-}
-
-export function ensureStaleRead(read: CommandRecord, scene: Scene): void {
-  ensure(read.operation.op === 'get', 'the command is no read');
-  const isEarlierWrite = (write: CommandRecord): boolean =>
-    write.operation.key === read.operation.key && isAcknowledgedWrite(write, scene) && precedes(write, read);
-  ensure(
-    [...scene.run.commands.values()].some((write) => isEarlierWrite(write) && missesWrite(read, write, scene)),
-    'the result reflects every earlier write',
-  );
 }
 
 export const LOSS_CHECKS: Checks<keyof LossClaims> = {

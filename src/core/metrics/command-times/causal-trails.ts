@@ -5,7 +5,7 @@ import { isEventDeferred } from '../../sim/event-facts.ts';
 import type { AnyWorld, NormalizedEventRecord } from '../../sim/types.ts';
 
 /** A message's time on the network, or an fsync. */
-export interface Leg {
+interface Leg {
   readonly kind: 'network' | 'fsync';
   readonly start: Micros;
   readonly end: Micros;

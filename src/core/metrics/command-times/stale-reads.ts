@@ -52,8 +52,9 @@ export class StaleReads {
     return this.ofOthers.get(command.session) === command.sequence || this.ofUser.some((read) => isSameCommand(read, command));
   }
 
-  /** Under heavy load, only the user's reads are followed. */
+  /** Under heavy load, only the user's commands are followed. */
   observe(record: NormalizedEventRecord, world: AnyWorld, isHeavyLoad: boolean): void {
+    if (isHeavyLoad && record.actor !== USER_CLIENT_ID && this.reads.size === 0) return;
     if (this.reads.size > 0) for (const flight of record.sent) this.observeMessage(flight, record, world);
     for (const note of record.worldNotes) {
       if (note.kind === 'answered') {

@@ -22,7 +22,7 @@ import {
 } from '../../../consensus/index.ts';
 import type { WorldConfig, AnyWorld } from '../types.ts';
 
-export interface ClientAnswer {
+interface ClientAnswer {
   readonly operation: Operation;
   readonly result: OperationResult;
   readonly afterMicros: Micros;
@@ -31,7 +31,7 @@ export interface ClientAnswer {
 /** An answer with the command's ID, the time at which it was first sent, and its number of timeouts. */
 export type DatedAnswer = ClientAnswer & CommandId & { readonly since: Micros; readonly retries: number };
 
-export const MAX_KEPT_ANSWERS = 4;
+const MAX_KEPT_ANSWERS = 4;
 
 /** Returns the items of the commands that were sent last, oldest first. */
 export const keepLatestAnswers = <T extends CommandId & { readonly since: Micros }>(items: readonly T[]): T[] =>
