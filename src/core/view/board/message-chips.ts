@@ -9,7 +9,7 @@ import { measureTrack, pointOnTrack, type Track } from './message-track.ts';
 import type { StepMessage } from './step.ts';
 import type { VisibleMessage } from './visible-messages.ts';
 
-export interface CarriedValue {
+interface CarriedValue {
   readonly text: string;
   /** Decides the color. A reported vote keeps the ballot in which it was cast. */
   readonly ballot: BallotViewModel | null;

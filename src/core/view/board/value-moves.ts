@@ -10,7 +10,7 @@ import { boardLogOf, cellAt, shownCellAt } from './log-content.ts';
 import { listCarriedValues } from './message-chips.ts';
 import { hasBackgroundClients, listVisibleMessages } from './visible-messages.ts';
 
-export type ValueChange =
+type ValueChange =
   | { readonly kind: 'sent'; readonly flight: number }
   | { readonly kind: 'written'; readonly node: NodeId; readonly slot: Slot }
   /** The value moves from the cells of `sources` into the last row. A proposed no-op has none. */
