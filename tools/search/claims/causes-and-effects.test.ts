@@ -45,6 +45,12 @@ const CASES: Readonly<Record<string, Case>> = {
     script: `${withLeader('3 exact heartbeat=2ms')}; reconfigure n1 n2 by stop-the-world; run until sent Accept n1 -> n2; stall n2 1s; stall n3 1s; run 1100ms; command x=1 to n1`,
     tells: ['The pause lasted 1.04 s'],
   },
+  'an old leader that still reaches a quorum of the new members': {
+    script:
+      'cluster 5 seed=9 clients=2 think=20ms loss=3%; timeout n1; run until leader n1; add-node; run 50ms; reconfigure n1 n2 n3 n4 n6 by stop-the-world; run 141ms; partition n1 n2 | n3 n4 n5 n6; run 500ms; heal',
+    tells: ['There are two leaders'],
+    omits: /n1 cannot get a new entry chosen/,
+  },
   'a membership pause whose leader crashes': {
     script: `${STOPS_THE_WORLD}; run 15ms; crash n1; restart n1; run 1s; command x=1`,
     tells: ['The change takes effect'],

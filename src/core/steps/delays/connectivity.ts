@@ -66,7 +66,9 @@ export function claimFenced(c: StepContext, old: NodeId, isSafe: boolean): Claim
   const reader = nodeStateReaderOf(c.world);
   const electorates = c.protocol.electorates(c, old, 'phase2');
   const isBound = (id: NodeId): boolean => compareBallots(reader.promised(c.world.node(id).node), ballotOf(c.world, old)) > 0;
-  return isQuorum(makeTally(electorates, (id) => !isBound(id)))
+  // During a membership change, a new entry can belong to the new members.
+  const forNewEntry = c.protocol.electorates(c, old, 'phase2', c.world.node(old).node.log.last() + 1);
+  return [electorates, forNewEntry].some((voters) => isQuorum(makeTally(voters, (id) => !isBound(id))))
     ? []
     : [claim(c, 'fenced', { old, tally: makeTally(electorates, isBound), isSafe })];
 }
