@@ -66,11 +66,12 @@ export function claimFenced(c: StepContext, old: NodeId, isSafe: boolean): Claim
   const reader = nodeStateReaderOf(c.world);
   const electorates = c.protocol.electorates(c, old, 'phase2');
   const isBound = (id: NodeId): boolean => compareBallots(reader.promised(c.world.node(id).node), ballotOf(c.world, old)) > 0;
+  const tally = makeTally(electorates, isBound);
   // During a membership change, a new entry can belong to the new members.
   const forNewEntry = c.protocol.electorates(c, old, 'phase2', c.world.node(old).node.log.last() + 1);
-  return [electorates, forNewEntry].some((voters) => isQuorum(makeTally(voters, (id) => !isBound(id))))
+  return [electorates, forNewEntry].some((voters) => isQuorum(makeTally(voters, (id) => !tally.nodes.includes(id))))
     ? []
-    : [claim(c, 'fenced', { old, tally: makeTally(electorates, isBound), isSafe })];
+    : [claim(c, 'fenced', { old, tally, isSafe })];
 }
 
 /** Returns a running node that reaches a quorum, preferably a leader, or null. */
