@@ -4,10 +4,8 @@ import type { Execution } from './executions.ts';
 import type { CommandRecord } from './run-record.ts';
 import type { Scene } from './scene.ts';
 
-const isExecutionOf =
-  ({ session, sequence }: CommandRecord) =>
-  (execution: Execution): boolean =>
-    execution.session === session && execution.sequence === sequence;
+const isExecutionOf = (execution: Execution, { session, sequence }: CommandRecord): boolean =>
+  execution.session === session && execution.sequence === sequence;
 
 export const isAcknowledgedWrite = (command: CommandRecord, scene: Scene): boolean =>
   scene.isAnswered(command) && command.operation.op !== 'get' && (command.operation.op !== 'cas' || command.answer!.result.ok === true);
@@ -23,10 +21,10 @@ export function missesWrite(observer: CommandRecord, write: CommandRecord, scene
   ensure(message.type === 'Reply', 'the answer is no Reply');
   const { sentIn } = scene.run.messages.get(copyOf ?? id)!;
   const applied = scene.run.executions.onNode(from, sentIn + 1).filter(({ slot }) => slot <= message.appliedIndex);
-  const own = applied.findLastIndex(isExecutionOf(observer));
+  const own = applied.findLastIndex((execution) => isExecutionOf(execution, observer));
   const state = own < 0 ? applied : applied.slice(0, own);
   const source = lastWriteTo(observer.operation.key, state);
-  return !state.some(isExecutionOf(write)) || precedes(source && scene.run.command(source), write);
+  return !state.some((execution) => isExecutionOf(execution, write)) || precedes(source && scene.run.command(source), write);
 }
 
 export function ensureStaleRead(read: CommandRecord, scene: Scene): void {
