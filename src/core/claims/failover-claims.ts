@@ -21,10 +21,10 @@ export interface FailoverClaims {
   /**
    * The user gets the reply to this command from `leader`, which was elected after the first request. At least one timeout precedes the
    * successful request, and `timeouts` of them end in `timerMicros`. With `endsWithPause`, that part ends with the pause after a Redirect
-   * that names no leader. `ordinaryMicros` is the time that `compareDisks` now finds for a write, or null if it finds none.
+   * that names no leader. `earlierMicros` is the latency of the user's last command that was answered before this one was sent, if any.
    */
   'failover-cost': ClientCommand &
-    FailoverParts & { leader: NodeId; timeouts: number; endsWithPause: boolean; ordinaryMicros: Micros | null };
+    FailoverParts & { leader: NodeId; timeouts: number; endsWithPause: boolean; earlierMicros: Micros | null };
 }
 
 type FailoverCost = FailoverClaims['failover-cost'];
@@ -47,11 +47,11 @@ function describeTimerEnd({ timeouts, endsWithPause }: FailoverCost): string {
 }
 
 export function describeFailoverCost(cost: FailoverCost): { readonly headline: string; readonly text: string } {
-  const { operation, leader, ordinaryMicros } = cost;
+  const { operation, leader, earlierMicros } = cost;
   const { electionMicros, timerMicros, restMicros } = roundParts(cost);
   const total = formatDuration(cost.electionMicros + cost.timerMicros + cost.restMicros);
-  const comparison = ordinaryMicros === null ? '' : ` instead of about ${formatDuration(ordinaryMicros)}`;
-  const headline = `Because of the failover, ${nameOperation(operation)} took ${total}${comparison}.`;
+  const comparison = earlierMicros === null ? '' : ` Your previous command took ${formatDuration(earlierMicros)}.`;
+  const headline = `Because of the failover, ${nameOperation(operation)} took ${total}.${comparison}`;
   const election = `${formatDuration(electionMicros)} passed until ${nodeName(leader)} was elected`;
   const rest = formatDuration(restMicros);
   if (timerMicros === 0) return { headline, text: `${election}. Your own timeout had ended by then, and your retry took ${rest} more.` };

@@ -1,6 +1,5 @@
-// Checks the parts of a write's latency during a failover. The time of an ordinary write is defined by `compareDisks`.
+// Checks the parts of a write's latency during a failover.
 import { USER_CLIENT_ID } from '../../../src/base/units.ts';
-import { compareDisks } from '../../../src/core/metrics/write-trial.ts';
 import { ensure, ensureEqual } from './ensure.ts';
 import { hasRole } from './nodes.ts';
 import type { Checks } from './scene.ts';
@@ -44,8 +43,11 @@ export const FAILOVER_CHECK: Checks<'failover-cost'> = {
     ensureEqual(claim.endsWithPause, lastTimer !== undefined && !timeouts.includes(lastTimer), 'pause');
     ensureEqual(claim.events, [start, election.number, ...timers, answer.event], 'events');
 
-    const { world, config } = scene.after(answer.event);
-    const trial = compareDisks(world, config, config);
-    ensureEqual(claim.ordinaryMicros, trial.outcome === 'timed' ? trial.after : null, 'time of an ordinary write');
+    const earlier = [...run.commands.values()]
+      .filter((other) => other.client === USER_CLIENT_ID && other.answer !== null && other.answer.event < start)
+      .toSorted((a, b) => a.answer!.event - b.answer!.event)
+      .at(-1);
+    const earlierMicros = earlier === undefined ? null : timeOf(earlier.answer!.event) - timeOf(earlier.requests[0]!.sentIn);
+    ensureEqual(claim.earlierMicros, earlierMicros, 'latency of the command before');
   },
 };

@@ -43,7 +43,7 @@ export const captionLaterWrites = ({ describeSecondWrite, request, reply, conclu
   ),
   defineCaption('answered', ({ operation }, context) => {
     if (countReplies(context) !== 2) return null;
-    const text = `A slower disk adds time before each ${reply}: the bar’s fsync part. ${suggestSlowDisks(context)}`;
+    const text = `A slower disk delays each ${reply}, and widens the bar’s fsync part. ${suggestSlowDisks(context)}`;
     if (countProposalsOfOneLeader(context) !== 3) return DEFAULT_STEP_CAPTION;
     return {
       headline: `A third write, ${nameOperation(operation)}, also needs only ${request} and ${reply}.`,
@@ -61,7 +61,7 @@ export const FAILOVER_WRITE_CAPTIONS: readonly Caption[] = [
   defineCaption('request', ({ commands }, { node }) =>
     commands[0]!.message.to === node
       ? {
-          text: `The nodes must replace ${nodeName(node)}, which is called a failover. A client does not know that, and waits until its timeout ends.`,
+          text: `Another node must take over, which is called a failover. A client does not know that, and waits until its timeout ends.`,
           asserts: 'node-down',
         }
       : null,

@@ -2,7 +2,6 @@
 import { USER_CLIENT_ID, type EventNumber, type Micros, type NodeId } from '../../../base/index.ts';
 import type { CommandId } from '../../../consensus/index.ts';
 import type { Claim } from '../../claims/claim.ts';
-import { compareDisks } from '../../metrics/write-trial.ts';
 import { nodeStateReaderOf, type AnyEventRecord, type AnyInFlightMessage, type AnyWorld } from '../../sim/index.ts';
 import { isSameCommand } from '../step-context.ts';
 import type { StepSource } from '../step-index.ts';
@@ -27,7 +26,12 @@ function findSuccessfulRequest(records: readonly AnyEventRecord[], node: NodeId,
 const isTimeout = ({ happening }: AnyEventRecord): boolean => happening.kind === 'client' && happening.what === 'timeout';
 
 /** `records` lead from the command's first request to the delivery of `reply`, and `world` is the state after them. */
-function divideLatency(records: readonly AnyEventRecord[], reply: AnyInFlightMessage, world: AnyWorld): FailoverCost | null {
+function divideLatency(
+  records: readonly AnyEventRecord[],
+  reply: AnyInFlightMessage,
+  world: AnyWorld,
+  earlierMicros: Micros | null,
+): FailoverCost | null {
   const [first, last] = [records[0]!, records.at(-1)!];
   const { client, session, sequence, operation } = last.worldNotes.find((note) => note.kind === 'answered')!;
   const command = { client, session, sequence, operation };
@@ -47,7 +51,6 @@ function divideLatency(records: readonly AnyEventRecord[], reply: AnyInFlightMes
   const laterTimers = timers.filter(({ at }) => at > election.at);
   const lastTimer = laterTimers.at(-1);
   const restStart = (lastTimer ?? election).at;
-  const trial = compareDisks(world, world.config, world.config);
   return {
     kind: 'failover-cost',
     ...command,
@@ -57,9 +60,14 @@ function divideLatency(records: readonly AnyEventRecord[], reply: AnyInFlightMes
     restMicros: last.at - restStart,
     timeouts: laterTimers.filter(isTimeout).length,
     endsWithPause: lastTimer !== undefined && !isTimeout(lastTimer),
-    ordinaryMicros: trial.outcome === 'timed' ? trial.after : null,
+    earlierMicros,
     events: [first, election, ...laterTimers, last].map(({ number }) => number),
   };
+}
+
+function findLastLatency({ sessions }: AnyWorld): Micros | null {
+  const answers = sessions.flatMap(({ answers }) => answers).toSorted((a, b) => a.since + a.afterMicros - (b.since + b.afterMicros));
+  return answers.at(-1)?.afterMicros ?? null;
 }
 
 /** Replays the user's command of the input at `start`. Returns null if it has no reply before `end`, or if no failover has delayed it. */
@@ -68,6 +76,7 @@ export function measureFailoverCost(source: StepSource, start: EventNumber, end:
   // The command can lie beyond the branch's last executed event.
   while (moment.event <= start) moment.step(source.journal);
   const records = [moment.record!];
+  const earlierMicros = findLastLatency(moment.world);
   const command = moment.record!.worldNotes.find((note) => note.kind === 'invoke');
   if (command?.client !== USER_CLIENT_ID) return null;
   while (moment.event < end) {
@@ -75,7 +84,8 @@ export function measureFailoverCost(source: StepSource, start: EventNumber, end:
     const record = moment.record!;
     records.push(record);
     const isAnswered = record.worldNotes.some((note) => note.kind === 'answered' && isSameCommand(note, command));
-    if (isAnswered && record.happening.kind === 'deliver') return divideLatency(records, record.happening.flight, moment.world);
+    if (isAnswered && record.happening.kind === 'deliver')
+      return divideLatency(records, record.happening.flight, moment.world, earlierMicros);
   }
   return null;
 }

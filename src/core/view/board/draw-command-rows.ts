@@ -64,7 +64,9 @@ function placeWithBars(scene: BoardScene, rows: readonly NamedRow[], width: numb
     const fullWidth = totalWidthOf(sizeParts(row.parts, scale));
     const wanted = Math.min(fullWidth, writeWidth * MIN_WRITES_PER_BAR.preferred);
     const label = row.labels.find((each) => roomBeside(each) >= wanted) ?? row.labels.at(-1)!;
-    return { row, label, limit: fullWidth > roomBeside(label) ? roomBeside(label) : Infinity };
+    // The room of the symbol stays free, so that a long bar does not shrink at its first retry.
+    const limit = roomBeside({ ...label, hasRetrySymbol: true });
+    return { row, label, limit: fullWidth > limit ? limit : Infinity };
   });
   const maxWidth = Math.min(...labeled.map(({ limit }) => limit));
   if (maxWidth < writeWidth * MIN_WRITES_PER_BAR.any) return null;
