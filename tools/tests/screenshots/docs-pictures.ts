@@ -72,7 +72,7 @@ async function takePicture(driver: PageDriver, state: string): Promise<Buffer> {
   return driver.page.locator(subject).first().screenshot({ animations: 'disabled', caret: 'hide' });
 }
 
-const FAILOVER_STEPS = 7;
+const FAILOVER_STEPS = 10;
 const FRAME_MS = 80;
 const READING_SECONDS = 2.2;
 
@@ -87,8 +87,8 @@ async function makeGif(): Promise<ReturnType<typeof Gif.makeGifWriter>> {
 async function recordFailover(driver: PageDriver): Promise<Uint8Array> {
   const { page, lab } = driver;
   await page.clock.install();
-  await driver.open('#world=story', { view: 'guided' });
-  await lab.nextUntil('proposes y=5');
+  await driver.open('#world=five-chapters', { view: 'guided' });
+  await lab.nextUntil('a second write');
   await waitForStablePage(page);
   await page.clock.pauseAt(await page.evaluate(() => Date.now() + 5000));
   const gif = await makeGif();

@@ -76,14 +76,19 @@ export const isViolationAhead = (frame: Pick<Frame, 'event' | 'board'> | null): 
   frame?.board?.later.some(({ event, kind }) => event === frame.event && kind === 'violation') === true;
 
 /** What decides the log's columns: the end of the log and the slots that must be in view, unless an export fixes the columns. */
-export type ColumnChoice = Pick<LogViewModel, 'last' | 'commitIndex'> & { readonly slots: readonly Slot[]; readonly fixed?: LogViewport };
+export type ColumnChoice = Pick<LogViewModel, 'last' | 'commitIndex'> & {
+  readonly slots: readonly Slot[];
+  /** Earlier slots do not matter here, so they scroll out of view even if they fit. */
+  readonly from?: Slot;
+  readonly fixed?: LogViewport;
+};
 
 export const MAX_BOARD_COLUMNS = 12;
 
 /** Returns the first of `count` columns. They show the end of the log, and shift only as far as the wanted slots or the first open slot need. */
-export function firstBoardSlot({ last, commitIndex, slots }: ColumnChoice, count: number): Slot {
+export function firstBoardSlot({ last, commitIndex, slots, from = 1 }: ColumnChoice, count: number): Slot {
   const lowest = slots.length > 0 ? Math.min(...slots) : commitIndex + 1;
-  return Math.max(1, Math.min(lowest, Math.max(last, ...slots) - count + 1));
+  return Math.max(1, Math.min(lowest, Math.max(from, Math.max(last, ...slots) - count + 1)));
 }
 
 /** Returns the slots that the board highlights for a step. A summary of many slots has none. */

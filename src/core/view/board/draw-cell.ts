@@ -9,6 +9,7 @@ import {
   rectShape,
   textShape,
   type ImageShape,
+  type Point,
   type ShapeStyle,
   type TextShape,
 } from '../drawing/shapes.ts';
@@ -202,10 +203,17 @@ function addCheckMark(box: CellBox, labels: readonly ImageShape[], color: string
 export const drawEntryBox = (box: CellBox, color: string, isUnsynced: boolean, isFaded = false): ImageShape =>
   drawBox(box, isUnsynced ? outlineStyle(box, color, true) : { fill: tintOf(box.colors, color, isFaded ? 'faded' : 'synced') });
 
-/** A landing chip starts this much larger, and this many cell widths to the left of its place. */
-const LANDING = { growth: 0.35, offset: 0.12 } as const;
+/** A landing chip starts this much smaller, and this many cell widths to the left of its place, so that it stays inside its cell. */
+const LANDING = { shrink: 0.5, offset: 0.2 } as const;
 
 const middleOf = ({ y, size }: TextShape): number => y - size * 0.36;
+
+/** Returns how far a vote's value is drawn from the center of its cell. */
+export function offsetOfValue(box: CellBox, cell: LogCellViewModel, hidesBallot: boolean): Point {
+  const inks = { value: box.colors.ink, ballot: box.colors.ink, isBold: true };
+  const [value] = drawValueAndBallot(box, cell, hidesBallot ? '' : (cell.ballot?.text ?? ''), inks);
+  return value?.kind === 'text' ? { x: value.x - box.w / 2, y: middleOf(value) - box.h / 2 } : { x: 0, y: 0 };
+}
 
 /** Replaces the first label, which is the value, with its chip. In a cell that is too small for that, the chip would look like a chosen value. */
 function withChip(box: CellBox, labels: ImageShape[], color: string, landing: number): ImageShape[] {
@@ -223,7 +231,7 @@ function withChip(box: CellBox, labels: ImageShape[], color: string, landing: nu
   const rest = 1 - landing;
   const center = { x: x - rest * LANDING.offset * box.w, y };
   const chip = drawChip(center, value.text, size, box.colors.onNode, { fill: color });
-  return [...others, rest === 0 ? chip : { ...chip, scale: 1 + rest * LANDING.growth }];
+  return [...others, rest === 0 ? chip : { ...chip, scale: 1 - rest * LANDING.shrink }];
 }
 
 /** The box depends only on the disk. What the node knows is a separate mark. */

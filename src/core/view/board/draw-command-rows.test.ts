@@ -3,7 +3,7 @@ import { THEME_COLORS } from '../drawing/colors.ts';
 import type { ImageShape } from '../drawing/shapes.ts';
 import type { BoardScene } from './board-scene.ts';
 import { isOutsideRing } from './cluster-layout.ts';
-import { listTexts, sceneAtEnd, SCREENS } from './cluster-testing.ts';
+import { listTexts, openFailover, sceneAtEnd, scenesOfSteps, SCREENS } from './cluster-testing.ts';
 import { drawBoard } from './draw-board.ts';
 import { sizeParts, totalWidthOf } from './time-bar.ts';
 import { withoutAnswers } from './without-answers.ts';
@@ -77,4 +77,11 @@ it('breaks the longest part of a long bar, which stays the longest', () => {
   expect(sized.map(({ isBroken }) => isBroken)).toEqual([true, false, false]);
   expect(sized[0]!.width).toBeGreaterThan(50);
   expect(sized[2]!.width).toBe(3);
+});
+
+it('fades the bars at a step about the log, but not at a reply or in print', () => {
+  const scenes = scenesOfSteps(openFailover('multi-paxos', 3));
+  const [vote, reply] = ['vote', 'answered'].map((kind) => scenes.find(({ step }) => step?.kind === kind)!);
+  const isFaded = (scene: BoardScene): boolean => drawList(scene).some((shape) => shape.kind === 'group' && (shape.opacity ?? 1) < 1);
+  expect([vote!, reply!, { ...vote!, isPrinted: true }].map(isFaded)).toEqual([true, false, false]);
 });

@@ -1,7 +1,9 @@
 // Draws the rows of the clients' list: each command's name, its bar and a label, and below them the key to the bars.
+import { isClient } from '../../../base/index.ts';
 import { TIME_KINDS } from '../../metrics/command-times/time-segments.ts';
 import { makeGroupShape, pathShape, textShape, type ImageShape } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/text-width.ts';
+import { focusOfStep } from './board-frame.ts';
 import type { BoardScene } from './board-scene.ts';
 import { fittedText, type ClusterLayout } from './cluster-layout.ts';
 import type { CommandRow, RowLabel } from './command-rows.ts';
@@ -42,6 +44,8 @@ const USUAL_TEXT_WIDTH = 6.5;
 const WRITES_PER_BAR = 3.8;
 /** A label is shortened before its bar has less room than `preferred`. With less than `any`, a long bar would not look long. */
 const MIN_WRITES_PER_BAR = { preferred: 2.8, any: 1.5 } as const;
+
+const FADED_OPACITY = 0.35;
 
 const textSizeOf = ({ minFontSize, fontSize }: ClusterLayout): number => Math.max(minFontSize, fontSize * 0.88);
 
@@ -94,14 +98,22 @@ export const drawRetrySymbol = (x: number, y: number, size: number, stroke: stri
     scale: size / 20,
   });
 
-function drawRow({ colors }: BoardScene, layout: ClusterLayout, placed: PlacedRow, left: number, y: number, size: number): Drawing {
+/** A step has one subject. If that is a part of the log, and no message of a client, the bars are faded. */
+function areBarsFaded({ step, highlight, isPrinted }: BoardScene): boolean {
+  if (step === null || isPrinted === true || (highlight?.clients.length ?? 0) > 0) return false;
+  return focusOfStep(step).length > 0 && !(step.messages ?? []).some(({ from, to }) => isClient(from) || isClient(to));
+}
+
+function drawRow(scene: BoardScene, layout: ClusterLayout, placed: PlacedRow, left: number, y: number, size: number): Drawing {
+  const { colors } = scene;
   const { row, nameWidth, bar, label } = placed;
   const barLeft = left + nameWidth + size * GAP;
   const labelLeft = bar.length === 0 ? barLeft : barLeft + totalWidthOf(bar) + size * GAP;
   const right = labelLeft + measureLabel(label, size);
+  const barShapes = drawBar(colors, bar, barLeft, y, size * BAR_HEIGHT);
   const shapes = [
     fittedText(layout, { x: left + nameWidth / 2, y, w: nameWidth }, row.name, size, colors.ink, { weight: 600, anchor: 'start' }),
-    ...drawBar(colors, bar, barLeft, y, size * BAR_HEIGHT),
+    ...(areBarsFaded(scene) ? [makeGroupShape(0, 0, barShapes, { opacity: FADED_OPACITY })] : barShapes),
     textShape(labelLeft, y + size * 0.35, label.text, size, colors[row.tone], { weight: 400 }),
     ...(label.hasRetrySymbol === true ? [drawRetrySymbol(right - size, y - size / 2, size, colors[row.tone])] : []),
   ];

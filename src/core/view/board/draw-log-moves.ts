@@ -12,7 +12,7 @@ import { rowTop, slotColumn, type LogLayout } from './log-layout.ts';
 import { findLogSubject, isFadedSlot, isRingedCell } from './log-subject.ts';
 
 /** In slot widths. */
-const SWING = 0.7;
+const SWING = 0.45;
 
 const boxOfCell = (scene: BoardScene, layout: LogLayout): CellBox => cellBoxOf(scene, layout, layout.slotWidth - layout.cellGap);
 
@@ -51,13 +51,16 @@ function drawMoveToLastRow(scene: BoardScene, layout: LogLayout, move: Extract<C
     kind === 'chosen'
       ? drawGlobalCell(box, chosenCellAt(scene, layout.log, slot), { ...options, isFaded: isFadedSlot(subject, slot) })
       : drawCell(box, proposal(), options);
-  const target = { ...centerOfCell(layout, null, slot), w: box.w, h: box.h };
+  const target = centerOfCell(layout, null, slot);
   const transfers = sources.map((node) => ({
     cell: shownCellAt(scene, layout.log, node, slot),
     from: centerOfCell(layout, node, slot),
     swing: node === layout.disks.length ? 0 : layout.slotWidth * SWING,
   }));
-  return [placeCell(box, target, cell, opacityOfTarget(transfers, progress)), ...drawTransfers(box, transfers, target, progress)];
+  return [
+    placeCell(box, target, cell, opacityOfTarget(transfers, progress)),
+    ...drawTransfers(box, transfers, target, progress, scene.hidesBallots === true),
+  ];
 }
 
 export function drawLogMoves(scene: BoardScene, layout: LogLayout): ImageShape[] {

@@ -1,11 +1,11 @@
 // Draws a value's way from the cells of several nodes into one box, and the ring of a row. The log and the table of acceptors share these.
 import { ballotColor, type ThemeColors } from '../drawing/colors.ts';
-import { makeGroupShape, pathShape, type CenteredBox, type ImageShape, type Point } from '../drawing/shapes.ts';
+import { makeGroupShape, type CenteredBox, type ImageShape, type Point } from '../drawing/shapes.ts';
 import type { LogCellViewModel } from '../frame.ts';
 import type { Arrival } from './arrivals.ts';
 import { drawChip } from './chip.ts';
-import { boxShape, distanceToBox, pointBetween, toPath } from './cluster-layout.ts';
-import { drawRing, fitsBox, listCellWordings, type CellBox } from './draw-cell.ts';
+import { boxShape, pointBetween } from './cluster-layout.ts';
+import { drawRing, fitsBox, listCellWordings, offsetOfValue, type CellBox } from './draw-cell.ts';
 import { HIGHLIGHT_OPACITY } from './draw-node.ts';
 import { easeBetween } from './value-moves.ts';
 
@@ -20,8 +20,7 @@ export interface Transfer {
 /** Shares of a move's time. A chip appears on each source and travels, and then the target takes its place. */
 const DEPARTS = 0.12;
 const ARRIVES = 0.78;
-const TRAILS_FADE = 0.9;
-const TRAIL_SEGMENTS = 24;
+const RINGS_FADE = 0.9;
 /** More chips would cover each other, so only the outer sources get one. */
 const MAX_CHIPS = 3;
 
@@ -36,23 +35,15 @@ export function drawRowRing(colors: ThemeColors, row: CenteredBox, fontSize: num
   return boxShape(row, Math.min(fontSize, row.h * 0.3), style);
 }
 
-function pointOnWay({ from, swing }: Transfer, to: Point, share: number): Point {
+/** The chip starts on the value of its source, and so covers it. */
+function pointOnWay(box: CellBox, { from, swing, cell }: Transfer, to: Point, share: number, hidesBallots: boolean): Point {
   const { x, y } = pointBetween(from, to, share);
-  return { x: x + swing * 4 * share * (1 - share), y };
+  const offset = offsetOfValue(box, cell, hidesBallots);
+  return { x: x + offset.x + swing * 4 * share * (1 - share), y: y + offset.y };
 }
 
-/** A ring around the source and a line from there show where a chip comes from. */
-function drawTrail(box: CellBox, transfer: Transfer, target: CenteredBox, share: number): ImageShape[] {
-  const { from, cell } = transfer;
-  const color = ballotColor(box.colors, cell.ballot);
-  const ends = [{ ...from, w: box.w, h: box.h }, target];
-  const points = Array.from({ length: TRAIL_SEGMENTS + 1 }, (_, i) => pointOnWay(transfer, target, (share * i) / TRAIL_SEGMENTS));
-  const between = points.filter((point) => ends.every((end) => distanceToBox(point, end) > 0));
-  return [
-    makeGroupShape(from.x - box.w / 2, from.y - box.h / 2, [drawRing(box, color)]),
-    pathShape(toPath(...between), { stroke: color, width: box.minFontSize * 0.16, round: true }),
-  ];
-}
+const drawSourceRing = (box: CellBox, { from, cell }: Transfer): ImageShape =>
+  makeGroupShape(from.x - box.w / 2, from.y - box.h / 2, [drawRing(box, ballotColor(box.colors, cell.ballot))]);
 
 function drawMovingChip(box: CellBox, { cell }: Transfer, center: Point): ImageShape {
   const { colors: c } = box;
@@ -62,11 +53,17 @@ function drawMovingChip(box: CellBox, { cell }: Transfer, center: Point): ImageS
   return drawChip(center, text, size, c.onNode, { fill: ballotColor(c, cell.ballot), stroke: c.surface, width: size * 0.1 });
 }
 
-/** `box` has the size of a source. */
-export function drawTransfers(box: CellBox, transfers: readonly Transfer[], target: CenteredBox, progress: number): ImageShape[] {
+/** `box` has the size of a source. Rings show where the chips come from. */
+export function drawTransfers(
+  box: CellBox,
+  transfers: readonly Transfer[],
+  target: Point,
+  progress: number,
+  hidesBallots: boolean,
+): ImageShape[] {
   const share = easeBetween(DEPARTS, ARRIVES, progress);
   const withChips = transfers.length > MAX_CHIPS ? [transfers[0]!, transfers.at(-1)!] : transfers;
-  const trails = transfers.flatMap((transfer) => drawTrail(box, transfer, target, share));
-  const chips = progress < ARRIVES ? withChips.map((transfer) => drawMovingChip(box, transfer, pointOnWay(transfer, target, share))) : [];
-  return [makeGroupShape(0, 0, trails, { opacity: 1 - easeBetween(TRAILS_FADE, 1, progress) }), ...chips];
+  const rings = transfers.map((transfer) => drawSourceRing(box, transfer));
+  const chips = withChips.map((transfer) => drawMovingChip(box, transfer, pointOnWay(box, transfer, target, share, hidesBallots)));
+  return [makeGroupShape(0, 0, rings, { opacity: 1 - easeBetween(RINGS_FADE, 1, progress) }), ...(progress < ARRIVES ? chips : [])];
 }

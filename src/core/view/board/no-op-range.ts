@@ -21,5 +21,6 @@ export const toColumnNumbers = (log: FoldedLog, choice: ColumnChoice): ColumnCho
   ...choice,
   last: toColumnNumber(log, choice.last),
   commitIndex: toColumnNumber(log, choice.commitIndex + 1) - 1,
+  ...(choice.from !== undefined && { from: toColumnNumber(log, choice.from) }),
   slots: choice.slots.map((slot) => toColumnNumber(log, slot)),
 });

@@ -129,6 +129,13 @@ describe.each([
     expect((await goTo(page, 'summary')).at(-1)!.asserts).toBe('one-election');
   });
 
+  it('scrolls the settled slots out of view while it repairs the log', { tags: ['slow'] }, async () => {
+    const page = await openStory(id);
+    const [repaired] = (await goTo(page, repairKind)).at(-1)!.slots!;
+    expect(repaired).toBeGreaterThan(4);
+    expect(page.frame.frame.board!.log.first).toBe(repaired! - 1);
+  });
+
   it('names the lost command that the client sent again', { tags: ['slow'] }, async () => {
     const page = await openStory(id);
     await goTo(page, repairKind);
