@@ -18,7 +18,7 @@ export function lastSlotOfBracket(bracket: BracketViewModel): Slot {
 }
 
 /** Returns the wordings of a bracket's label, from long to short. */
-export function wordBracket(bracket: BracketViewModel, { config, log }: Frame, hidesBallot: boolean): string[] {
+export function wordBracket(bracket: BracketViewModel, { config, log }: Frame, hidesBallot: boolean, isBrief = false): string[] {
   const t = termsOf(config);
   const { singular, plural } = t.election;
   const ballot = bracket.ballot.text;
@@ -30,6 +30,7 @@ export function wordBracket(bracket: BracketViewModel, { config, log }: Frame, h
       if (bracket.count === 1) return [`${names[0]!}, unused`, 'unused'];
       return [`${bracket.count} unused ${plural}`, `${bracket.count} unused`, `×${bracket.count}`];
     case 'open': {
+      if (isBrief) return names;
       // After a membership change, the leader may have sent further Prepare messages to the new members.
       const subject = log.members === undefined ? `one ${singular}` : singular;
       const later = `all later ${t.entry.plural}`;

@@ -29,6 +29,8 @@ export interface CaptionText {
   readonly asserts?: CaptionAssertion;
   /** A further claim for the step, with the figures that the caption states. */
   readonly claim?: Claim;
+  /** Set if the caption explains why a new leader adopts votes. The step then has the picture of that later step of its event. */
+  readonly showsAdoption?: true;
   /** Set if the step only prepares a script. Its substeps would come before the caption that says so. */
   readonly omitsSubsteps?: true;
 }

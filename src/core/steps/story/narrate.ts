@@ -182,10 +182,19 @@ class Narrator {
       const written = used.has(caption) ? null : caption(context);
       if (written === null) continue;
       used.add(caption);
-      const { headline = step.headline, text, asserts = 'rules', claim, omitsSubsteps } = written;
+      const { headline = step.headline, text, asserts = 'rules', claim, omitsSubsteps, showsAdoption } = written;
       if (text === undefined) return step;
       const claims = claim === undefined ? step.claims : [...step.claims, claim];
-      return { ...step, claims, headline, sentences: [text], asserts, ...(omitsSubsteps && { substeps: [] }) };
+      const takeover = showsAdoption && this.steps.find(({ event, kind }) => event === step.event && kind === 'adopt')?.takeover;
+      return {
+        ...step,
+        claims,
+        headline,
+        sentences: [text],
+        asserts,
+        ...(takeover && { takeover }),
+        ...(omitsSubsteps && { substeps: [] }),
+      };
     }
     return null;
   }

@@ -1,9 +1,10 @@
 // Decides where the board shows a value that has just arrived: as a chip in its cell, with a ring around the node and around its row.
 import type { NodeId, Slot } from '../../../base/index.ts';
 import type { BallotViewModel } from '../frame.ts';
+import { isKnownChosen } from '../labels.ts';
 import type { BoardScene } from './board-scene.ts';
 import { hides } from './conclusions.ts';
-import { boardLogOf, shownCellAt, withoutOutdatedTakeover } from './log-content.ts';
+import { boardLogOf, cellAt, shownCellAt, withoutOutdatedTakeover } from './log-content.ts';
 import { findLogSubject, MAX_RINGED_SLOTS } from './log-subject.ts';
 import { easeBetween, type ValueMove } from './value-moves.ts';
 
@@ -74,7 +75,8 @@ export function listArrivals(given: BoardScene): Arrival[] {
   return (isPointedAt ? [] : scene.frame.nodes).flatMap(({ id: node }) => {
     const slot = rows.includes(node) ? slots.find((each) => holdsChip(scene, node, each)) : undefined;
     if (slot !== undefined) return { node, ballot: ballotAt(node, slot), opacity: 1 };
-    const move = moves.findLast((each) => targetRowOf(each) === node);
+    // An arrival in a slot that is already chosen decides nothing, and a ring would distract from the step.
+    const move = moves.findLast((each) => targetRowOf(each) === node && !isKnownChosen(cellAt(boardLogOf(scene), null, each.slot)));
     return move === undefined ? [] : { node, ballot: ballotAt(node, move.slot), opacity: 1 - easeBetween(0.7, 1, move.progress) };
   });
 }

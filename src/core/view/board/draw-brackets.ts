@@ -9,6 +9,7 @@ import { placeBrackets, type PlacedBracket } from './bracket-layout.ts';
 import { detailSize, drawLabel } from './draw-cell.ts';
 import { cellBoxOf } from './draw-log-rows.ts';
 import type { LogLayout } from './log-layout.ts';
+import { findLogSubject } from './log-subject.ts';
 import { toColumnNumber } from './no-op-range.ts';
 
 interface BracketStyle {
@@ -22,6 +23,7 @@ interface BracketStyle {
   readonly start: 'hook' | 'none';
   readonly end: 'hook' | 'arrow' | 'none';
   readonly isDashed: boolean;
+  readonly isFaded?: boolean;
 }
 
 /** A lower bracket has its label in a gap of its line. In multiples of the text's size. */
@@ -31,7 +33,17 @@ const hasLabelBelow = (height: number, textSize: number): boolean => height >= t
 const lineYOf = (height: number, textSize: number): number => (hasLabelBelow(height, textSize) ? textSize * 0.45 : height / 2);
 
 /** Draws a bracket whose top left corner is at the origin. */
-export function drawBracket({ width, height, textSize, color, wordings, start, end, isDashed }: BracketStyle): ImageShape[] {
+export function drawBracket({
+  width,
+  height,
+  textSize,
+  color,
+  wordings,
+  start,
+  end,
+  isDashed,
+  isFaded = false,
+}: BracketStyle): ImageShape[] {
   const isBelow = hasLabelBelow(height, textSize);
   const [y, hook] = [lineYOf(height, textSize), textSize * 0.4];
   const widthOf = (text: string): number => estimateTextWidth(text, textSize) * (isDashed ? 1 : BOLD_WIDTH_FACTOR);
@@ -51,18 +63,26 @@ export function drawBracket({ width, height, textSize, color, wordings, start, e
     ...(end === 'hook' ? [[width, y - hook, width, y]] : []),
     ...(end === 'arrow' ? [-1, 1].map((side) => [width - hook * 1.3, y + side * hook * 0.8, width, y]) : []),
   ];
-  const stroke = { stroke: color, width: textSize * 0.14, round: true };
+  const stroke = { stroke: color, width: textSize * (isFaded ? 0.08 : 0.14), round: true };
   const baseline = isBelow ? y + textSize * 1.15 : y + textSize * 0.36;
   // The label's width is an estimate, so it is centered in its gap.
   const [x, anchor] = isBelow ? ([0, 'start'] as const) : ([labelLeft + labelWidth / 2, 'middle'] as const);
   return [
     ...segmentShapes(lines, { ...stroke, ...(isDashed && { dash: [textSize * 0.15, textSize * 0.3] }) }),
     ...segmentShapes(ends, stroke),
-    ...(label === undefined ? [] : [textShape(x, baseline, label, textSize, color, { weight: isDashed ? 400 : 600, anchor })]),
+    ...(label === undefined ? [] : [textShape(x, baseline, label, textSize, color, { weight: isDashed || isFaded ? 400 : 600, anchor })]),
   ];
 }
 
 const bracketTextSize = (layout: LogLayout): number => Math.min(detailSize(layout), layout.minFontSize * 1.1);
+
+/** A step about some slots fades the brackets, unless it is a further proposal under a bracket, which is what they illustrate. */
+function areBracketsFaded(scene: BoardScene): boolean {
+  const { slots } = findLogSubject(scene);
+  const open = scene.frame.brackets?.find(({ kind }) => kind === 'open');
+  const isFurtherProposal = scene.step?.kind === 'propose' && open !== undefined && open.first < slots[0]!;
+  return slots.length > 0 && !isFurtherProposal && scene.isPrinted !== true;
+}
 
 function drawInView(scene: BoardScene, layout: LogLayout, { bracket, line, from, to, isCut }: PlacedBracket): ImageShape[] {
   const { columns, slots, slotWidth, cellGap, brackets: room } = layout;
@@ -76,12 +96,14 @@ function drawInView(scene: BoardScene, layout: LogLayout, { bracket, line, from,
   const left = hasStart ? edgeOf(from) + cellGap / 2 : edgeOf(firstColumn) - cellGap / 2;
   const right = isOpen ? columns.memory.left - cellGap / 2 : edgeOf(Math.min(to, lastColumn) + 1) - cellGap / 2;
   const isShared = bracket.kind === 'unused' && bracket.count > 1;
+  const isFaded = areBracketsFaded(scene);
   const shapes = drawBracket({
     width: right - left,
     height: room.lineHeight,
     textSize: bracketTextSize(layout),
-    color: ballotColor(scene.colors, isShared ? null : bracket.ballot),
-    wordings: wordBracket(bracket, scene.frame, scene.hidesBallots === true),
+    color: isFaded ? scene.colors.ink3 : ballotColor(scene.colors, isShared ? null : bracket.ballot),
+    wordings: wordBracket(bracket, scene.frame, scene.hidesBallots === true, isFaded),
+    isFaded,
     start: hasStart ? 'hook' : 'none',
     end: isOpen ? 'arrow' : hasEnd ? 'hook' : 'none',
     isDashed: bracket.kind === 'unused',
@@ -96,7 +118,8 @@ export function drawBrackets(scene: BoardScene, layout: LogLayout): ImageShape[]
   const shapes = placed.flatMap((bracket) => drawInView(scene, layout, bracket));
   if (shapes.length === 0) return [];
   const size = bracketTextSize(layout);
-  const label = { wordings: [termsOf(scene.frame.config).phase1, ''], color: scene.colors.ink2, isBold: true };
+  const isBold = !areBracketsFaded(scene);
+  const label = { wordings: [termsOf(scene.frame.config).phase1, ''], color: isBold ? scene.colors.ink2 : scene.colors.ink3, isBold };
   const title = drawLabel(cellBoxOf(scene, layout, columns.slots.left - cellGap / 2), lineYOf(room.lineHeight, size), size, label, 'start');
   return [makeGroupShape(0, layout.lastRowTop + layout.rowHeight, [...title, ...shapes])];
 }

@@ -203,8 +203,8 @@ function addCheckMark(box: CellBox, labels: readonly ImageShape[], color: string
 export const drawEntryBox = (box: CellBox, color: string, isUnsynced: boolean, isFaded = false): ImageShape =>
   drawBox(box, isUnsynced ? outlineStyle(box, color, true) : { fill: tintOf(box.colors, color, isFaded ? 'faded' : 'synced') });
 
-/** A landing chip starts this much smaller, and this many cell widths to the left of its place, so that it stays inside its cell. */
-const LANDING = { shrink: 0.5, offset: 0.2 } as const;
+/** A landing chip fades in, from this many cell widths to the left of its place. */
+const LANDING_OFFSET = 0.1;
 
 const middleOf = ({ y, size }: TextShape): number => y - size * 0.36;
 
@@ -229,9 +229,9 @@ function withChip(box: CellBox, labels: ImageShape[], color: string, landing: nu
   if (size < box.minFontSize) return labels;
   const x = Math.min(value.x, 2 * value.x - measureChip(value.text, size).w / 2);
   const rest = 1 - landing;
-  const center = { x: x - rest * LANDING.offset * box.w, y };
+  const center = { x: x - rest * LANDING_OFFSET * box.w, y };
   const chip = drawChip(center, value.text, size, box.colors.onNode, { fill: color });
-  return [...others, rest === 0 ? chip : { ...chip, scale: 1 - rest * LANDING.shrink }];
+  return [...others, rest === 0 ? chip : { ...chip, opacity: 1 - rest / 2 }];
 }
 
 /** The box depends only on the disk. What the node knows is a separate mark. */
@@ -288,7 +288,7 @@ function drawReplacement(box: CellBox, cell: DiskCell, replaced: LogCellViewMode
   // Each record has one line. The old one is faded, and has no check mark of its own.
   const half = { ...box, h: (h - fontSize * 0.25) / 2, fontSize: detailSize(box) };
   const old = drawEntry(half, replaced, { ...options, isFaded: true, hidesKnowledge: true, landing: undefined });
-  return [makeGroupShape(0, h - half.h, old), ...drawEntry(half, cell, options)];
+  return [makeGroupShape(0, h - half.h, old), ...drawEntry(half, cell, { ...options, landing: undefined })];
 }
 
 function drawUnusableEntry(box: CellBox, cell: LogCellViewModel, reason: 'lost' | 'damaged'): ImageShape[] {

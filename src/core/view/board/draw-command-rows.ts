@@ -45,7 +45,7 @@ const WRITES_PER_BAR = 3.8;
 /** A label is shortened before its bar has less room than `preferred`. With less than `any`, a long bar would not look long. */
 const MIN_WRITES_PER_BAR = { preferred: 2.8, any: 1.5 } as const;
 
-const FADED_OPACITY = 0.35;
+const FADED_OPACITY = 0.25;
 
 const textSizeOf = ({ minFontSize, fontSize }: ClusterLayout): number => Math.max(minFontSize, fontSize * 0.88);
 
@@ -110,12 +110,17 @@ function drawRow(scene: BoardScene, layout: ClusterLayout, placed: PlacedRow, le
   const barLeft = left + nameWidth + size * GAP;
   const labelLeft = bar.length === 0 ? barLeft : barLeft + totalWidthOf(bar) + size * GAP;
   const right = labelLeft + measureLabel(label, size);
+  const isFaded = areBarsFaded(scene);
+  const [nameInk, ink] = isFaded ? [colors.ink3, colors.ink3] : [colors.ink, colors[row.tone]];
   const barShapes = drawBar(colors, bar, barLeft, y, size * BAR_HEIGHT);
   const shapes = [
-    fittedText(layout, { x: left + nameWidth / 2, y, w: nameWidth }, row.name, size, colors.ink, { weight: 600, anchor: 'start' }),
-    ...(areBarsFaded(scene) ? [makeGroupShape(0, 0, barShapes, { opacity: FADED_OPACITY })] : barShapes),
-    textShape(labelLeft, y + size * 0.35, label.text, size, colors[row.tone], { weight: 400 }),
-    ...(label.hasRetrySymbol === true ? [drawRetrySymbol(right - size, y - size / 2, size, colors[row.tone])] : []),
+    fittedText(layout, { x: left + nameWidth / 2, y, w: nameWidth }, row.name, size, nameInk, {
+      weight: isFaded ? 400 : 600,
+      anchor: 'start',
+    }),
+    ...(isFaded ? [makeGroupShape(0, 0, barShapes, { opacity: FADED_OPACITY })] : barShapes),
+    textShape(labelLeft, y + size * 0.35, label.text, size, ink, { weight: 400 }),
+    ...(label.hasRetrySymbol === true ? [drawRetrySymbol(right - size, y - size / 2, size, ink)] : []),
   ];
   return { shapes, width: right - left };
 }
@@ -153,6 +158,7 @@ export function drawCommandRows(
   const placed = placeRows(scene, layout, rows, area.width);
   const key = area.hasKeyRow ? drawKey(scene, placed, area, layout.minFontSize) : null;
   const lines = placed.map((row, i) => drawRow(scene, layout, row, area.left, area.top + (i + 0.5) * area.pitch, size));
-  if (key !== null) lines.push(key);
+  // The key keeps its room while it is not drawn, so that the clients' arrows stay in place.
+  if (key !== null) lines.push(areBarsFaded(scene) ? { ...key, shapes: [] } : key);
   return { shapes: lines.flatMap(({ shapes }) => shapes), width: Math.max(0, ...lines.map(({ width }) => width)), rowCount: lines.length };
 }

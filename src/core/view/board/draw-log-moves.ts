@@ -2,12 +2,13 @@
 import type { NodeId, Slot } from '../../../base/index.ts';
 import { makeGroupShape, type CenteredBox, type ImageShape, type Point } from '../drawing/shapes.ts';
 import type { LogCellViewModel } from '../frame.ts';
+import { LOG_GAP_CELL } from '../labels.ts';
 import { findLanding, listArrivals, listCellMoves, type CellMove } from './arrivals.ts';
 import type { BoardScene } from './board-scene.ts';
 import { drawCell, drawGlobalCell, type CellBox, type CellOptions } from './draw-cell.ts';
 import { cellBoxOf } from './draw-log-rows.ts';
 import { drawRowRing, drawTransfers, opacityOfTarget } from './draw-transfers.ts';
-import { chosenCellAt, shownCellAt } from './log-content.ts';
+import { chosenCellAt, shownCellAt, wouldBeGap } from './log-content.ts';
 import { rowTop, slotColumn, type LogLayout } from './log-layout.ts';
 import { findLogSubject, isFadedSlot, isRingedCell } from './log-subject.ts';
 
@@ -57,8 +58,10 @@ function drawMoveToLastRow(scene: BoardScene, layout: LogLayout, move: Extract<C
     from: centerOfCell(layout, node, slot),
     swing: node === layout.disks.length ? 0 : layout.slotWidth * SWING,
   }));
+  const opacity = opacityOfTarget(transfers, progress);
+  const keepsGap = kind === 'chosen' && opacity < 1 && wouldBeGap(scene, layout.log, slot);
   return [
-    placeCell(box, target, cell, opacityOfTarget(transfers, progress)),
+    placeCell(box, target, keepsGap ? drawGlobalCell(box, LOG_GAP_CELL) : cell, keepsGap ? 1 : opacity),
     ...drawTransfers(box, transfers, target, progress, scene.hidesBallots === true),
   ];
 }

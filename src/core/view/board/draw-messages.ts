@@ -36,7 +36,8 @@ export function drawMessages(scene: BoardScene, layout: ClusterLayout, tokens: r
   const [lines, above]: [ImageShape[], ImageShape[]] = [[], []];
   const chips = tokens.flatMap((token) => (token.chips === undefined ? [] : fade(token, drawChips(scene, layout, token))));
   for (const token of tokens) {
-    if (token.mark === 'dot') lines.push(...(token.chips === undefined ? [drawDot(scene, layout, token)] : []));
+    if (token.mark === 'dot')
+      lines.push(token.chips === undefined ? drawDot(scene, layout, token) : fade(token, [drawLinkOfChip(scene, layout, token)]));
     else if (token.mark === 'arrow') lines.push(fade(token, drawArrow(scene, layout, token)));
     else {
       lines.push(fade(token, drawWaitingLine(scene, layout, token)));
@@ -91,6 +92,10 @@ const drawWayAhead = ({ fontSize }: ClusterLayout, points: readonly Point[], str
     opacity: 0.6,
     dash: [fontSize * 0.2, fontSize * 0.3],
   });
+
+/** A chip without an arrow keeps a thin line, so that it does not float. */
+const drawLinkOfChip = (scene: BoardScene, layout: ClusterLayout, { message, track }: MessageToken): ImageShape =>
+  drawWayAhead(layout, track.points, colorOf(scene, message));
 
 function drawArrow(scene: BoardScene, layout: ClusterLayout, { message, flight, track, share, chips }: MessageToken): ImageShape[] {
   const color = colorOf(scene, message);

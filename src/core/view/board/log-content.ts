@@ -47,11 +47,14 @@ export function shownCellAt(scene: Pick<BoardScene, 'step' | 'newLeader'>, log: 
   return scene.newLeader === node && cell.isUnsynced ? (cell.replaced ?? EMPTY_CELL) : cell;
 }
 
-/** Returns a cell of the global view. A slot without a chosen value is a gap if a later slot has one. */
-export function chosenCellAt({ frame }: Pick<BoardScene, 'frame'>, log: LogViewModel, slot: Slot): LogCellViewModel {
+/** Whether a slot is a gap as long as it has no chosen value, which is the case if a later slot has one. */
+export const wouldBeGap = ({ frame }: Pick<BoardScene, 'frame'>, log: LogViewModel, slot: Slot): boolean =>
+  protocolInfoOf(frame.config).supportsLogGaps && log.truth.slice(slot + 1 - log.first).some(isKnownChosen);
+
+/** Returns a cell of the global view. */
+export function chosenCellAt(scene: Pick<BoardScene, 'frame'>, log: LogViewModel, slot: Slot): LogCellViewModel {
   const cell = cellAt(log, null, slot);
-  const isGap = cell.state === 'empty' && log.truth.slice(slot - log.first).some(isKnownChosen);
-  return isGap && protocolInfoOf(frame.config).supportsLogGaps ? LOG_GAP_CELL : cell;
+  return cell.state === 'empty' && wouldBeGap(scene, log, slot) ? LOG_GAP_CELL : cell;
 }
 
 export interface SlotMark {

@@ -184,14 +184,16 @@ function listPassingCarriers({ step }: BoardScene, layout: ClusterLayout, dots: 
   return hasRoomForCopies(layout) ? dots.filter(isFollowed).map((item) => [[item]]) : [];
 }
 
-/** A label leaves out the values if one of its links shows them all. */
+const isSingleValue = (chips: MessageChips | undefined): boolean => chips?.isComplete === true && chips.values.length === 1;
+
+/** A label leaves out a single value that a chip shows. With several values, it says which belongs to which slot. */
 function withoutValuesOfChips(
   scene: BoardScene,
   layout: ClusterLayout,
   broadcast: Broadcast,
   chips: ReadonlyMap<VisibleMessage, MessageChips>,
 ): Broadcast {
-  const shown = broadcast.links.find((items) => items.every((item) => chips.get(item)?.isComplete === true));
+  const shown = broadcast.links.find((items) => items.length === 1 && isSingleValue(chips.get(items[0]!)));
   return shown === undefined ? broadcast : { ...broadcast, label: buildMessageLabel(scene, layout, shown, 'beside-chips') };
 }
 

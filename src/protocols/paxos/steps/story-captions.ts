@@ -113,6 +113,7 @@ const GAP: readonly Caption[] = [
   defineCaption('elected', ({ leader }, { terms }) => ({
     headline: `${nodeName(leader)} wins an election, and reads the promises.`,
     text: `Where they report ${terms.vote.withArticle}, that command may already be chosen, so ${nodeName(leader)} proposes it again.`,
+    showsAdoption: true,
   })),
   defineCaption('adopt', ({ entries }, { slot }) => (entries.some((entry) => entry.slot === slot) ? DEFAULT_STEP_CAPTION : null)),
   defineCaption('fill', IDEAS['empty-slot']),
