@@ -3,7 +3,7 @@
 import type { EventNumber, Slot, NodeId } from '../../../base/index.ts';
 import { formatShortOperation } from '../../../consensus/index.ts';
 import type { Moment } from '../../history/moment.ts';
-import { findScriptAt } from '../../history/running-script.ts';
+import { countAppliedInputs, findScriptAt } from '../../history/running-script.ts';
 import { isSplitView, type BoardView } from '../../history/run-annotations.ts';
 import {
   MAX_BOARD_COLUMNS,
@@ -119,13 +119,14 @@ export function buildBoardFrame(
   const later = ahead.filter((each) => each.event <= (source.endEvent ?? Infinity));
   const { last, commitIndex } = frameBuilderOf(world).extent(world);
   const lastLost = findLastLostSlot(world);
+  // The demonstration of a gap shows only its own commands, and one slot before the gap.
   const script = findScriptAt(source.journal, event);
+  const gap = script?.name === 'gap' ? script : undefined;
   const columns = keptColumns ?? {
     // Keep lost entries beyond the log's end in view. A restart can reset the commit index, which would scroll the log to its start.
     ...(lastLost > last ? { last: lastLost, commitIndex: last } : { last, commitIndex }),
     slots: slots.length > 0 ? slots : slotsToShow(recentStep),
-    // The demonstration of a gap shows only one slot before that gap.
-    ...(script?.name === 'gap' && { from: script.slot - 1 }),
+    ...(gap && { from: gap.slot - 1 }),
     ...(log && { fixed: log }),
   };
   const shownLog = buildLogFrame(world, columns.fixed ?? viewportOf(columns), checks);
@@ -148,6 +149,7 @@ export function buildBoardFrame(
     log: shownLog,
     ...(foldedLog && { foldedLog }),
     columns,
+    ...(gap && { commandsSince: source.journal[countAppliedInputs(source.journal, gap.start)]!.at }),
     ...(elected && { earlierQuorum: findEarlierQuorum(world, elected.leader, shownLog, checks) }),
     ...(view === 'records' && {
       records: projectRecords(moment, recordAnchors, step && { step, worldBefore: () => source.momentAt(Math.max(0, event - 1)).world }),

@@ -1,5 +1,5 @@
 // The data that the board needs besides the frame: the current step, its neighbors, the relevant part of the log, and a diagram or the load.
-import type { NodeId, Slot } from '../../../base/units.ts';
+import type { Micros, NodeId, Slot } from '../../../base/units.ts';
 import type { BoardView } from '../../history/run-annotations.ts';
 import type { LoadFrame } from '../load/load-frame.ts';
 import { isRoutineStep, type Step, type StepPosition } from './step.ts';
@@ -61,6 +61,8 @@ export interface BoardFrame {
   /** Set if a long range of no-ops is in view. It takes the place of `log`, unless single slots are needed. */
   readonly foldedLog?: BoardLog;
   readonly columns?: ColumnChoice;
+  /** The clients' list leaves out the answered commands that were sent earlier. */
+  readonly commandsSince?: Micros;
   /** Set at the step in which a leader is elected. */
   readonly earlierQuorum?: EarlierQuorum | null;
   /** One for each node, in the view `records`. */

@@ -73,7 +73,7 @@ function toPendingRow(scene: BoardScene, session: ClientViewModel): CommandRow {
     operation,
     since,
     parts: [{ kind: 'pending', micros }],
-    labels: listLabels([], time, attempt - 1),
+    labels: [...(attempt > 1 ? [] : [{ text: `waiting, ${time}` }]), ...listLabels([], time, attempt - 1)],
     labelsWithoutBar: listLabels([attempt > 1 ? 'no reply' : 'waiting'], time, attempt - 1),
     tone: attempt > 1 ? 'bad' : 'warn',
     sign: attempt > 1 ? '!' : '···',
@@ -83,7 +83,8 @@ function toPendingRow(scene: BoardScene, session: ClientViewModel): CommandRow {
 
 /** Returns the pending commands and then the answered ones, each from the latest. */
 export function listCommands(scene: BoardScene): CommandRow[] {
-  const { clients, answers } = scene.frame;
+  const { clients, answers, board } = scene.frame;
   const pending = clients.filter(({ state }) => state !== 'idle').map((session) => toPendingRow(scene, session));
-  return [pending, answers.map(toAnsweredRow)].flatMap((rows) => rows.toReversed().sort((a, b) => b.since - a.since));
+  const answered = answers.filter(({ since }) => since >= (board?.commandsSince ?? 0)).map(toAnsweredRow);
+  return [pending, answered].flatMap((rows) => rows.toReversed().sort((a, b) => b.since - a.since));
 }

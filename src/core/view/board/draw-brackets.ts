@@ -114,11 +114,13 @@ function drawInView(scene: BoardScene, layout: LogLayout, { bracket, line, from,
 /** Draws the brackets that are in view, with their title. Returns nothing if there are none. */
 export function drawBrackets(scene: BoardScene, layout: LogLayout): ImageShape[] {
   const { brackets: room, columns, cellGap } = layout;
-  const placed = placeBrackets(scene.frame.brackets ?? [], layout.log, room.lineCount);
+  const isFaded = areBracketsFaded(scene);
+  // Overlapping brackets would compete with the step's subject, so it leaves them one line.
+  const placed = placeBrackets(scene.frame.brackets ?? [], layout.log, isFaded ? Math.min(1, room.lineCount) : room.lineCount);
   const shapes = placed.flatMap((bracket) => drawInView(scene, layout, bracket));
   if (shapes.length === 0) return [];
   const size = bracketTextSize(layout);
-  const isBold = !areBracketsFaded(scene);
+  const isBold = !isFaded;
   const label = { wordings: [termsOf(scene.frame.config).phase1, ''], color: isBold ? scene.colors.ink2 : scene.colors.ink3, isBold };
   const title = drawLabel(cellBoxOf(scene, layout, columns.slots.left - cellGap / 2), lineYOf(room.lineHeight, size), size, label, 'start');
   return [makeGroupShape(0, layout.lastRowTop + layout.rowHeight, [...title, ...shapes])];

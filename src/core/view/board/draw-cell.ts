@@ -239,7 +239,7 @@ function drawEntry(box: CellBox, cell: DiskCell, { hidesBallot, hidesKnowledge, 
   const { colors: c } = box;
   const isUnsynced = cell.isUnsynced === true || cell.state === 'written';
   // A value that the node has learned from another node is not a vote, so it has no ballot.
-  const origin = cell.ballot?.text ?? (hasTwoLines(box) && fitsBox(box, 'learned') ? 'learned' : '');
+  const origin = cell.ballot?.text ?? (!isFaded && hasTwoLines(box) && fitsBox(box, 'learned') ? 'learned' : '');
   const color = ballotColor(c, cell.ballot);
   const inks = isFaded ? { value: c.ink3, ballot: c.ink3, isBold: false } : { value: c.ink, ballot: color, isBold: true };
   const labels = drawValueAndBallot(box, cell, hidesBallot ? '' : origin, inks);

@@ -158,7 +158,6 @@ export function drawCommandRows(
   const placed = placeRows(scene, layout, rows, area.width);
   const key = area.hasKeyRow ? drawKey(scene, placed, area, layout.minFontSize) : null;
   const lines = placed.map((row, i) => drawRow(scene, layout, row, area.left, area.top + (i + 0.5) * area.pitch, size));
-  // The key keeps its room while it is not drawn, so that the clients' arrows stay in place.
-  if (key !== null) lines.push(areBarsFaded(scene) ? { ...key, shapes: [] } : key);
+  if (key !== null) lines.push(key);
   return { shapes: lines.flatMap(({ shapes }) => shapes), width: Math.max(0, ...lines.map(({ width }) => width)), rowCount: lines.length };
 }

@@ -5,15 +5,16 @@ import type { LogCellViewModel } from '../frame.ts';
 import { LOG_GAP_CELL } from '../labels.ts';
 import { findLanding, listArrivals, listCellMoves, type CellMove } from './arrivals.ts';
 import type { BoardScene } from './board-scene.ts';
+import { boxShape } from './cluster-layout.ts';
 import { drawCell, drawGlobalCell, type CellBox, type CellOptions } from './draw-cell.ts';
 import { cellBoxOf } from './draw-log-rows.ts';
-import { drawRowRing, drawTransfers, opacityOfTarget } from './draw-transfers.ts';
+import { drawRowRing, drawTransfers, opacityOfTarget, visibilityOfMove } from './draw-transfers.ts';
 import { chosenCellAt, shownCellAt, wouldBeGap } from './log-content.ts';
 import { rowTop, slotColumn, type LogLayout } from './log-layout.ts';
 import { findLogSubject, isFadedSlot, isRingedCell } from './log-subject.ts';
 
-/** In slot widths. */
-const SWING = 0.45;
+/** How much of its color a cell loses while a chip passes over it. */
+const VEIL_OPACITY = 0.85;
 
 const boxOfCell = (scene: BoardScene, layout: LogLayout): CellBox => cellBoxOf(scene, layout, layout.slotWidth - layout.cellGap);
 
@@ -56,12 +57,19 @@ function drawMoveToLastRow(scene: BoardScene, layout: LogLayout, move: Extract<C
   const transfers = sources.map((node) => ({
     cell: shownCellAt(scene, layout.log, node, slot),
     from: centerOfCell(layout, node, slot),
-    swing: node === layout.disks.length ? 0 : layout.slotWidth * SWING,
   }));
+  // The other rows of the column fade, so that the chips do not seem to land there.
+  const passed = scene.frame.nodes.filter(({ id }) => id > Math.min(...sources) && !sources.includes(id));
+  const veils = passed.map(({ id }) => {
+    const center = centerOfCell(layout, id, slot);
+    const size = { w: box.w + layout.cellGap / 2, h: box.h + layout.cellGap / 2 };
+    return boxShape({ ...center, ...size }, 0, { fill: scene.colors.surface, opacity: VEIL_OPACITY * visibilityOfMove(progress) });
+  });
   const opacity = opacityOfTarget(transfers, progress);
   const keepsGap = kind === 'chosen' && opacity < 1 && wouldBeGap(scene, layout.log, slot);
   return [
     placeCell(box, target, keepsGap ? drawGlobalCell(box, LOG_GAP_CELL) : cell, keepsGap ? 1 : opacity),
+    ...veils,
     ...drawTransfers(box, transfers, target, progress, scene.hidesBallots === true),
   ];
 }

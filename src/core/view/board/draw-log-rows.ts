@@ -227,9 +227,11 @@ export function drawProposalRow(scene: BoardScene, layout: LogLayout, { leader, 
   );
   const drawReason = (slot: Slot, reason: string, width: number): ImageShape[] => {
     const label = { wordings: [reason, ''], color: focus.includes(slot) ? c.ink : c.ink3 };
+    // The reason keeps its room while its proposal is on the way.
+    const style = isMovingInto(scene, null, slot) ? { opacity: 0 } : {};
     const shapes = drawLabel(cellBoxOf(scene, layout, width), noteHeight / 2, detailSize(layout), label);
     return shapes.map((shape) =>
-      makeGroupShape(slotColumn(layout, slot).left + (slotWidth - width) / 2, (rowHeight + cellHeight) / 2 + cellGap * 0.3, [shape]),
+      makeGroupShape(slotColumn(layout, slot).left + (slotWidth - width) / 2, (rowHeight + cellHeight) / 2 + cellGap * 0.3, [shape], style),
     );
   };
   const reasons = visible.flatMap(({ slot, reason }) => drawReason(slot, reason, slotWidth + cellGap / 2));

@@ -14,13 +14,13 @@ export interface Transfer {
   /** The center of that cell. */
   readonly from: Point;
   /** How far the chip swings to the right, so that it does not seem to land in the rows that it passes. */
-  readonly swing: number;
+  readonly swing?: number;
 }
 
 /** Shares of a move's time. A chip appears on each source and travels, and then the target takes its place. */
 const DEPARTS = 0.12;
 const ARRIVES = 0.78;
-const RINGS_FADE = 0.9;
+const MARKS_FADE = 0.85;
 /** More chips would cover each other, so only the outer sources get one. */
 const MAX_CHIPS = 3;
 
@@ -29,6 +29,9 @@ export function opacityOfTarget(transfers: readonly Transfer[], progress: number
   return transfers.length === 0 ? easeBetween(DEPARTS, ARRIVES, progress) : Number(progress >= ARRIVES);
 }
 
+/** The marks that accompany a move fade at its end. */
+export const visibilityOfMove = (progress: number): number => 1 - easeBetween(MARKS_FADE, 1, progress);
+
 /** It has the style of the ring around its node. */
 export function drawRowRing(colors: ThemeColors, row: CenteredBox, fontSize: number, { ballot, opacity }: Arrival): ImageShape {
   const style = { stroke: ballotColor(colors, ballot), width: fontSize * 0.24, opacity: opacity * HIGHLIGHT_OPACITY };
@@ -36,7 +39,7 @@ export function drawRowRing(colors: ThemeColors, row: CenteredBox, fontSize: num
 }
 
 /** The chip starts on the value of its source, and so covers it. */
-function pointOnWay(box: CellBox, { from, swing, cell }: Transfer, to: Point, share: number, hidesBallots: boolean): Point {
+function pointOnWay(box: CellBox, { from, swing = 0, cell }: Transfer, to: Point, share: number, hidesBallots: boolean): Point {
   const { x, y } = pointBetween(from, to, share);
   const offset = offsetOfValue(box, cell, hidesBallots);
   return { x: x + offset.x + swing * 4 * share * (1 - share), y: y + offset.y };
@@ -65,5 +68,5 @@ export function drawTransfers(
   const withChips = transfers.length > MAX_CHIPS ? [transfers[0]!, transfers.at(-1)!] : transfers;
   const rings = transfers.map((transfer) => drawSourceRing(box, transfer));
   const chips = withChips.map((transfer) => drawMovingChip(box, transfer, pointOnWay(box, transfer, target, share, hidesBallots)));
-  return [makeGroupShape(0, 0, rings, { opacity: 1 - easeBetween(RINGS_FADE, 1, progress) }), ...(progress < ARRIVES ? chips : [])];
+  return [makeGroupShape(0, 0, rings, { opacity: visibilityOfMove(progress) }), ...(progress < ARRIVES ? chips : [])];
 }

@@ -2,7 +2,7 @@
 // broadcast share one label. Other traffic is dots.
 import { formatAddress, groupBy, isClient } from '../../../base/index.ts';
 import type { CenteredBox, Point } from '../drawing/shapes.ts';
-import type { BoardScene } from './board-scene.ts';
+import { isNodeDown, type BoardScene } from './board-scene.ts';
 import { boxesOf, distanceToBox, keepInArea, overlapsAny, padBox, type ClusterLayout } from './cluster-layout.ts';
 import type { ClusterTexts } from './cluster-texts.ts';
 import { isEssentialStatus } from './draw-notes.ts';
@@ -184,6 +184,10 @@ function listPassingCarriers({ step }: BoardScene, layout: ClusterLayout, dots: 
   return hasRoomForCopies(layout) ? dots.filter(isFollowed).map((item) => [[item]]) : [];
 }
 
+/** A node's message to a crashed node lands nowhere, so it has no chips. */
+const withoutLinksToCrashedNodes = ({ frame }: BoardScene, links: Broadcast['links']): Broadcast['links'] =>
+  links.filter(([item]) => isClient(item!.message.from) || !frame.nodes.some((node) => node.id === item!.message.to && isNodeDown(node)));
+
 const isSingleValue = (chips: MessageChips | undefined): boolean => chips?.isComplete === true && chips.values.length === 1;
 
 /** A label leaves out a single value that a chip shows. With several values, it says which belongs to which slot. */
@@ -277,7 +281,10 @@ export function placeTokens(scene: BoardScene, layout: ClusterLayout, isCrowded:
   const labeled = new Set(broadcasts.flatMap(({ links }) => links.flat()));
   const marks = groupBy(others, (item) => (labeled.has(item) || item.isSubject || isPrinted ? 'arrow' : 'dot'));
   const lanes = (['dot', 'arrow'] as const).flatMap((mark) => listLanes(layout, marks.get(mark) ?? [], mark));
-  const carriers = [...broadcasts.map(({ links }) => links), ...listPassingCarriers(scene, layout, marks.get('dot') ?? [])];
+  const carriers = [
+    ...broadcasts.map(({ links }) => withoutLinksToCrashedNodes(scene, links)),
+    ...listPassingCarriers(scene, layout, marks.get('dot') ?? []),
+  ];
   // Paper has no colors and no motion, so its labels keep the values.
   const fitting = new Map(
     isPrinted ? [] : carriers.flatMap((links) => chooseChips(layout, links, (item) => findChipRoom(lanes, texts, item))),
