@@ -6,7 +6,7 @@ import { termsOf } from '../protocol/protocol-catalog.ts';
 import type { CarriedEntry, MessageDetail } from './content.ts';
 import { messageBallotOf, messageContentOf, protocolOfMessage } from './table.ts';
 
-type HiddenParts = Readonly<Partial<Record<'ballots' | 'state' | 'outcomes' | 'values', boolean>>>;
+type HiddenParts = Readonly<Partial<Record<'ballots' | 'state' | 'outcomes', boolean>>>;
 
 /** One way to write a detail, as lines. */
 export type Wording = readonly string[];
@@ -22,9 +22,8 @@ export function listWordings(detail: MessageDetail | null, terms: Terms, hidden:
       const { listed, count, lastSlot } = detail;
       // Beside an election, “no votes” would read as a lack of support.
       if (count === 0) return [['nothing to report'], ['empty']];
-      if (hidden.values === true && detail.kind === 'entries') return [[nameRange(terms.slot, listed[0]!.slot, lastSlot)]];
       const format = ({ slot, value, ballot }: CarriedEntry): string =>
-        `${slot}${hidden.values === true ? '' : `: ${value}`}${ballot !== undefined && showsBallots ? ` (${formatBallot(ballot)})` : ''}`;
+        `${slot}: ${value}${ballot !== undefined && showsBallots ? ` (${formatBallot(ballot)})` : ''}`;
       const lines = listed.map(format);
       const named = lines.map((line) => `${terms.slot.singular} ${line}`);
       const complete = count === listed.length ? [named, lines] : [[...named, `${count - listed.length} more up to ${nameSlot(lastSlot)}`]];
@@ -43,14 +42,13 @@ export function listWordings(detail: MessageDetail | null, terms: Terms, hidden:
       return detail.values.length === 0 || hidden.state === true ? [[range]] : [[range, detail.values.join(' ')], [range]];
     }
     case 'value':
-      if (hidden.values === true) return [detail.ballot !== undefined && showsBallots ? [`from ${formatBallot(detail.ballot)}`] : []];
       return [[detail.ballot !== undefined && showsBallots ? `${detail.value} (${formatBallot(detail.ballot)})` : detail.value]];
     case 'answer':
       return [[detail.isGranted ? 'yes' : 'no']];
     case 'promised':
       return [showsBallots ? [`promised ${formatBallot(detail.ballot)}`] : []];
     case 'command':
-      return [hidden.values === true ? [] : [detail.value]];
+      return [[detail.value]];
     case 'result':
       return [[hidden.outcomes === true ? '?' : detail.value]];
     case 'leader':

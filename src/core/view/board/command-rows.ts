@@ -68,12 +68,14 @@ function toPendingRow(scene: BoardScene, session: ClientViewModel): CommandRow {
   const { id: client, operation, since, attempt } = session;
   const micros = Math.max(0, scene.timeMicros - since);
   const time = micros < 1000 ? '0 ms' : formatDuration(micros - (micros % 1000));
+  // A running number would draw the eye away from the messages of an ordinary write.
+  const isLate = attempt > 1 || micros > 2 * scene.frame.ordinaryWriteMicros;
   return {
     client,
     operation,
     since,
     parts: [{ kind: 'pending', micros }],
-    labels: [...(attempt > 1 ? [] : [{ text: `waiting, ${time}` }]), ...listLabels([], time, attempt - 1)],
+    labels: isLate ? listLabels([], time, attempt - 1) : [{ text: 'waiting' }, { text: time }],
     labelsWithoutBar: listLabels([attempt > 1 ? 'no reply' : 'waiting'], time, attempt - 1),
     tone: attempt > 1 ? 'bad' : 'warn',
     sign: attempt > 1 ? '!' : '···',

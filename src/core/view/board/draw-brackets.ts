@@ -76,12 +76,18 @@ export function drawBracket({
 
 const bracketTextSize = (layout: LogLayout): number => Math.min(detailSize(layout), layout.minFontSize * 1.1);
 
-/** A step about some slots fades the brackets, unless it is a further proposal under a bracket, which is what they illustrate. */
+/**
+ * A first bracket is faded until it has a second slot, because only then does it save anything. A step about some slots also fades the
+ * brackets, unless it is a further proposal under the open one.
+ */
 function areBracketsFaded(scene: BoardScene): boolean {
-  const { slots } = findLogSubject(scene);
-  const open = scene.frame.brackets?.find(({ kind }) => kind === 'open');
-  const isFurtherProposal = scene.step?.kind === 'propose' && open !== undefined && open.first < slots[0]!;
-  return slots.length > 0 && !isFurtherProposal && scene.isPrinted !== true;
+  const { frame, step, isPrinted } = scene;
+  if (isPrinted === true) return false;
+  const [only, ...others] = frame.brackets ?? [];
+  if (only?.kind === 'open' && others.length === 0 && frame.log.last <= only.first) return true;
+  const [slot] = findLogSubject(scene).slots;
+  const open = frame.brackets?.find(({ kind }) => kind === 'open');
+  return slot !== undefined && !(step?.kind === 'propose' && open !== undefined && open.first < slot);
 }
 
 function drawInView(scene: BoardScene, layout: LogLayout, { bracket, line, from, to, isCut }: PlacedBracket): ImageShape[] {

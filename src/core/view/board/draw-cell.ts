@@ -189,6 +189,8 @@ function addCheckMark(box: CellBox, labels: readonly ImageShape[], color: string
   const [value, ballot] = labels;
   const size = minFontSize * CHECK_WIDTH;
   const onCorner = [...labels, drawCheckMark(w - size * 0.1, size * 0.1, size, color, c.surface)];
+  const hasRoomBelowValue = box.h >= minFontSize * 3.4;
+  if (ballot === undefined && hasRoomBelowValue) return [...labels, drawCheckMark(w - size * 0.8, box.h - size * 0.8, size, color)];
   if (value?.kind !== 'text' || ballot?.kind !== 'text') return onCorner;
   const width = estimateTextWidth(ballot.text, ballot.size);
   const right = w - size * 1.4;

@@ -5,16 +5,12 @@ import type { LogCellViewModel } from '../frame.ts';
 import { LOG_GAP_CELL } from '../labels.ts';
 import { findLanding, listArrivals, listCellMoves, type CellMove } from './arrivals.ts';
 import type { BoardScene } from './board-scene.ts';
-import { boxShape } from './cluster-layout.ts';
 import { drawCell, drawGlobalCell, type CellBox, type CellOptions } from './draw-cell.ts';
 import { cellBoxOf } from './draw-log-rows.ts';
-import { drawRowRing, drawTransfers, opacityOfTarget, visibilityOfMove } from './draw-transfers.ts';
+import { drawConnector, drawRowRing, drawTransfers, opacityOfTarget } from './draw-transfers.ts';
 import { chosenCellAt, shownCellAt, wouldBeGap } from './log-content.ts';
 import { rowTop, slotColumn, type LogLayout } from './log-layout.ts';
 import { findLogSubject, isFadedSlot, isRingedCell } from './log-subject.ts';
-
-/** How much of its color a cell loses while a chip passes over it. */
-const VEIL_OPACITY = 0.85;
 
 const boxOfCell = (scene: BoardScene, layout: LogLayout): CellBox => cellBoxOf(scene, layout, layout.slotWidth - layout.cellGap);
 
@@ -58,19 +54,13 @@ function drawMoveToLastRow(scene: BoardScene, layout: LogLayout, move: Extract<C
     cell: shownCellAt(scene, layout.log, node, slot),
     from: centerOfCell(layout, node, slot),
   }));
-  // The other rows of the column fade, so that the chips do not seem to land there.
-  const passed = scene.frame.nodes.filter(({ id }) => id > Math.min(...sources) && !sources.includes(id));
-  const veils = passed.map(({ id }) => {
-    const center = centerOfCell(layout, id, slot);
-    const size = { w: box.w + layout.cellGap / 2, h: box.h + layout.cellGap / 2 };
-    return boxShape({ ...center, ...size }, 0, { fill: scene.colors.surface, opacity: VEIL_OPACITY * visibilityOfMove(progress) });
-  });
+  const passed = scene.frame.nodes.flatMap(({ id }) => (sources.includes(id) ? [] : centerOfCell(layout, id, slot)));
   const opacity = opacityOfTarget(transfers, progress);
   const keepsGap = kind === 'chosen' && opacity < 1 && wouldBeGap(scene, layout.log, slot);
   return [
     placeCell(box, target, keepsGap ? drawGlobalCell(box, LOG_GAP_CELL) : cell, keepsGap ? 1 : opacity),
-    ...veils,
-    ...drawTransfers(box, transfers, target, progress, scene.hidesBallots === true),
+    ...drawConnector(box, transfers, target, progress, layout.cellGap),
+    ...drawTransfers(box, transfers, target, progress, { hidesBallots: scene.hidesBallots === true, passed }),
   ];
 }
 

@@ -1,5 +1,5 @@
 // Draws the messages. An arrow is solid as far as its message has come, and dashed from there to the receiver. A request is filled, and a
-// reply is outlined. A chip is always filled, and its label is then outlined, so that the eye follows the value.
+// reply is outlined. A chip is always filled.
 import { ballotColor } from '../drawing/colors.ts';
 import { makeGroupShape, pathShape, textShape, type CenteredBox, type ImageShape, type Point, type ShapeStyle } from '../drawing/shapes.ts';
 import type { BoardScene } from './board-scene.ts';
@@ -165,7 +165,7 @@ export function drawLabels(scene: BoardScene, layout: ClusterLayout, tokens: rea
   return listLabels(tokens).map((label) => {
     const { box, lines, members } = label;
     const { message } = members[0]!;
-    const isSolid = isFilled(message) && !tokens.some((token) => token.label === label && token.chips !== undefined);
+    const isSolid = isFilled(message);
     const texts = lines.map((line, row) => {
       const y = (row - (lines.length - 1) / 2) * fontSize * LABEL_LINE_HEIGHT + size * 0.35;
       const ink = row === 0 ? colorOf(scene, message) : scene.colors.ink;
@@ -174,10 +174,7 @@ export function drawLabels(scene: BoardScene, layout: ClusterLayout, tokens: rea
         anchor: 'middle',
       });
     });
-    const background = boxShape({ ...box, x: 0, y: 0 }, fontSize * LABEL_CORNER, {
-      ...styleOf(scene, layout, message),
-      ...(!isSolid && { fill: scene.colors.surface }),
-    });
+    const background = boxShape({ ...box, x: 0, y: 0 }, fontSize * LABEL_CORNER, styleOf(scene, layout, message));
     return makeGroupShape(box.x, box.y, [background, ...texts], { opacity: opacityOfLabel(scene, label, tokens) });
   });
 }

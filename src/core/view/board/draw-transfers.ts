@@ -1,6 +1,6 @@
 // Draws a value's way from the cells of several nodes into one box, and the ring of a row. The log and the table of acceptors share these.
 import { ballotColor, type ThemeColors } from '../drawing/colors.ts';
-import { makeGroupShape, type CenteredBox, type ImageShape, type Point } from '../drawing/shapes.ts';
+import { makeGroupShape, segmentShapes, type CenteredBox, type ImageShape, type Point } from '../drawing/shapes.ts';
 import type { LogCellViewModel } from '../frame.ts';
 import type { Arrival } from './arrivals.ts';
 import { drawChip } from './chip.ts';
@@ -30,7 +30,7 @@ export function opacityOfTarget(transfers: readonly Transfer[], progress: number
 }
 
 /** The marks that accompany a move fade at its end. */
-export const visibilityOfMove = (progress: number): number => 1 - easeBetween(MARKS_FADE, 1, progress);
+const visibilityOfMove = (progress: number): number => 1 - easeBetween(MARKS_FADE, 1, progress);
 
 /** It has the style of the ring around its node. */
 export function drawRowRing(colors: ThemeColors, row: CenteredBox, fontSize: number, { ballot, opacity }: Arrival): ImageShape {
@@ -56,17 +56,40 @@ function drawMovingChip(box: CellBox, { cell }: Transfer, center: Point): ImageS
   return drawChip(center, text, size, c.onNode, { fill: ballotColor(c, cell.ballot), stroke: c.surface, width: size * 0.1 });
 }
 
+interface TransferOptions {
+  readonly hidesBallots: boolean;
+  /** The centers of the other cells on the way. A chip disappears behind each, so that it does not seem to land there. */
+  readonly passed?: readonly Point[];
+}
+
 /** `box` has the size of a source. Rings show where the chips come from. */
 export function drawTransfers(
   box: CellBox,
   transfers: readonly Transfer[],
   target: Point,
   progress: number,
-  hidesBallots: boolean,
+  { hidesBallots, passed = [] }: TransferOptions,
 ): ImageShape[] {
   const share = easeBetween(DEPARTS, ARRIVES, progress);
   const withChips = transfers.length > MAX_CHIPS ? [transfers[0]!, transfers.at(-1)!] : transfers;
   const rings = transfers.map((transfer) => drawSourceRing(box, transfer));
-  const chips = withChips.map((transfer) => drawMovingChip(box, transfer, pointOnWay(box, transfer, target, share, hidesBallots)));
+  const chips = withChips.map((transfer) => {
+    const center = pointOnWay(box, transfer, target, share, hidesBallots);
+    const distance = Math.min(...passed.map(({ y }) => Math.abs(y - center.y)));
+    return makeGroupShape(0, 0, [drawMovingChip(box, transfer, center)], { opacity: easeBetween(box.h * 0.5, box.h * 0.85, distance) });
+  });
   return [makeGroupShape(0, 0, rings, { opacity: visibilityOfMove(progress) }), ...(progress < ARRIVES ? chips : [])];
+}
+
+/** Joins the sources to their target with a line in the `gap` beside their column. It shows the whole move in each picture. */
+export function drawConnector(box: CellBox, transfers: readonly Transfer[], target: Point, progress: number, gap: number): ImageShape[] {
+  const [first] = transfers;
+  if (first === undefined) return [];
+  const edge = target.x + box.w / 2;
+  const x = edge + gap * 0.7;
+  const stubs = [...transfers.map(({ from }) => from.y), target.y].map((y) => [edge, y, x, y]);
+  const head = [-1, 1].map((side) => [edge - gap * 0.5, target.y, edge + gap * 0.2, target.y + side * gap * 0.6]);
+  const style = { stroke: ballotColor(box.colors, first.cell.ballot), width: box.minFontSize * 0.16, round: true };
+  const lines = segmentShapes([[x, Math.min(...transfers.map(({ from }) => from.y)), x, target.y], ...stubs, ...head], style);
+  return [makeGroupShape(0, 0, lines, { opacity: visibilityOfMove(progress) })];
 }

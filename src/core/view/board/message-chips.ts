@@ -1,4 +1,4 @@
-// Decides which messages are drawn as the values that they carry. A message whose values have no room keeps them in its label.
+// Decides which messages are drawn as the values that they carry.
 import type { MessageDetail } from '../../sim/messages/content.ts';
 import type { CenteredBox, Point } from '../drawing/shapes.ts';
 import type { BallotViewModel } from '../frame.ts';
@@ -18,8 +18,6 @@ interface CarriedValue {
 /** A message's chips, side by side in the order of their slots. */
 export interface MessageChips extends Pick<CenteredBox, 'w' | 'h'> {
   readonly values: readonly CarriedValue[];
-  /** False if the last chip only counts further values. The label then lists what it can. */
-  readonly isComplete: boolean;
 }
 
 /** Sizes in multiples of the text size. */
@@ -43,10 +41,10 @@ export function listCarriedValues({ detail, ballot }: Pick<StepMessage, 'detail'
   return carried.map((each) => ({ text: each.value, ballot: each.ballot === undefined ? ballot : toBallotViewModel(each.ballot) }));
 }
 
-function measureChips({ fontSize, smallFontSize }: ClusterLayout, values: readonly CarriedValue[], isComplete: boolean): MessageChips {
+function measureChips({ fontSize, smallFontSize }: ClusterLayout, values: readonly CarriedValue[]): MessageChips {
   const sizes = values.map(({ text }) => measureChip(text, smallFontSize));
   const w = sizes.reduce((sum, size) => sum + size.w, (values.length - 1) * fontSize * CHIP_SPACING);
-  return { values, isComplete, w, h: sizes[0]!.h };
+  return { values, w, h: sizes[0]!.h };
 }
 
 /** Returns the ways to draw a message's values, from the most complete to the narrowest: all of them, or the first and a count. */
@@ -55,8 +53,8 @@ export function listChipVariants(layout: ClusterLayout, message: StepMessage): M
   const [first] = values;
   if (first === undefined) return [];
   return [
-    ...(values.length === count ? [measureChips(layout, values, true)] : []),
-    ...(count > 1 ? [measureChips(layout, [{ ...first, text: `${first.text} +${count - 1}` }], false)] : []),
+    ...(values.length === count ? [measureChips(layout, values)] : []),
+    ...(count > 1 ? [measureChips(layout, [{ ...first, text: `${first.text} +${count - 1}` }])] : []),
   ];
 }
 

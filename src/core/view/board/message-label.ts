@@ -10,10 +10,8 @@ import { hides } from './conclusions.ts';
 import type { StepMessage } from './step.ts';
 import type { VisibleMessage } from './visible-messages.ts';
 
-/** A `title` has the message's name and its ballot. A label `beside-chips` is complete, except for the values. */
-export type LabelStyle = 'full' | 'beside-chips' | 'title' | 'name';
-
-export const hasDetails = (style: LabelStyle | undefined): boolean => style === 'full' || style === 'beside-chips';
+/** A `title` has the message's name and its ballot. */
+export type LabelStyle = 'full' | 'title' | 'name';
 
 export interface MessageLabel {
   /** The type and the ballot, and then the details. */
@@ -71,7 +69,7 @@ function wordLabel(scene: BoardScene, layout: ClusterLayout, members: readonly V
     .join(' ');
   const hidden = { ballots: scene.hidesBallots === true, state: hides(scene, 'state'), outcomes: hides(scene, 'outcomes') };
   const wordings = members.map(({ message }) =>
-    listWordings(hasDetails(style) ? message.detail : null, termsOf(scene.frame.config), { ...hidden, values: style === 'beside-chips' }),
+    listWordings(style === 'full' ? message.detail : null, termsOf(scene.frame.config), hidden),
   );
   if (new Set(wordings.map(([complete]) => complete!.join())).size > 1) {
     const toLine = (own: readonly Wording[]): string =>
@@ -100,7 +98,7 @@ export function buildMessageLabel(
   const { fontSize } = layout;
   const { isDeferred, message } = members[0]!;
   const { lines: content, memberLines } = wordLabel(scene, layout, members, style);
-  const last = isDeferred === true && hasDetails(style) ? `waits for ${nodeName(message.to)}` : lastLine;
+  const last = isDeferred === true && style === 'full' ? `waits for ${nodeName(message.to)}` : lastLine;
   const lines = last === undefined ? content : [...content, last];
   const padding = style === 'name' ? NAME_PADDING : PADDING;
   return {

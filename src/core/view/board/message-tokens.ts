@@ -8,7 +8,7 @@ import type { ClusterTexts } from './cluster-texts.ts';
 import { isEssentialStatus } from './draw-notes.ts';
 import { findLabelPlace, findNearestPoint } from './message-label-places.ts';
 import { chooseChips, hasRoomForCopies, measureAlongTrack, type ChipRoom, type MessageChips } from './message-chips.ts';
-import { buildMessageLabel, hasDetails, type MessageLabel } from './message-label.ts';
+import { buildMessageLabel, type MessageLabel } from './message-label.ts';
 import { measureTrack, pointOnTrack, trackBetween, type Track } from './message-track.ts';
 import { easeBetween } from './value-moves.ts';
 import { listVisibleMessages, UNCOUNTED_MESSAGE_OPACITY, type VisibleMessage } from './visible-messages.ts';
@@ -188,19 +188,6 @@ function listPassingCarriers({ step }: BoardScene, layout: ClusterLayout, dots: 
 const withoutLinksToCrashedNodes = ({ frame }: BoardScene, links: Broadcast['links']): Broadcast['links'] =>
   links.filter(([item]) => isClient(item!.message.from) || !frame.nodes.some((node) => node.id === item!.message.to && isNodeDown(node)));
 
-const isSingleValue = (chips: MessageChips | undefined): boolean => chips?.isComplete === true && chips.values.length === 1;
-
-/** A label leaves out a single value that a chip shows. With several values, it says which belongs to which slot. */
-function withoutValuesOfChips(
-  scene: BoardScene,
-  layout: ClusterLayout,
-  broadcast: Broadcast,
-  chips: ReadonlyMap<VisibleMessage, MessageChips>,
-): Broadcast {
-  const shown = broadcast.links.find((items) => items.length === 1 && isSingleValue(chips.get(items[0]!)));
-  return shown === undefined ? broadcast : { ...broadcast, label: buildMessageLabel(scene, layout, shown, 'beside-chips') };
-}
-
 /** If the arrows of another label look the same, a label that is not tied to all of its own names their ends. */
 function nameEnds(scene: BoardScene, layout: ClusterLayout, broadcast: Broadcast, all: readonly Broadcast[]): MessageLabel {
   const lookOf = ({ links }: Broadcast): string => {
@@ -285,14 +272,13 @@ export function placeTokens(scene: BoardScene, layout: ClusterLayout, isCrowded:
     ...broadcasts.map(({ links }) => withoutLinksToCrashedNodes(scene, links)),
     ...listPassingCarriers(scene, layout, marks.get('dot') ?? []),
   ];
-  // Paper has no colors and no motion, so its labels keep the values.
+  // Paper has no colors and no motion, so it has no chips.
   const fitting = new Map(
     isPrinted ? [] : carriers.flatMap((links) => chooseChips(layout, links, (item) => findChipRoom(lanes, texts, item))),
   );
   const chips = scene.timeMicros === scene.frame.at ? withoutCoveredChips(layout, lanes, fitting) : fitting;
   const tokens = [...lanes.flatMap((lane) => placeInLane(layout, lane, chips)), ...waiting];
-  const worded = broadcasts.map((broadcast) => withoutValuesOfChips(scene, layout, broadcast, chips));
-  const labels = placeLabels(scene, layout, worded, tokens, texts);
+  const labels = placeLabels(scene, layout, broadcasts, tokens, texts);
   return tokens.map((token) => applyDeparture(scene, layout, { ...token, label: labels.get(token.message.id) ?? token.label }));
 }
 
@@ -320,7 +306,7 @@ export function findLabelPart({ label, message }: MessageToken): CenteredBox | n
 
 /** Returns the message that the user points at, with a full label beside it, unless it has one. No other token moves. */
 export function placeTooltip(scene: BoardScene, layout: ClusterLayout, tokens: readonly MessageToken[]): MessageToken[] {
-  const pointed = tokens.find(({ message, label }) => message.id === scene.pointedFlight && !hasDetails(label?.style));
+  const pointed = tokens.find(({ message, label }) => message.id === scene.pointedFlight && label?.style !== 'full');
   if (pointed === undefined) return [];
   const label = buildMessageLabel(scene, layout, [pointed], 'full');
   const { x, y, h } = padBox(pointed.box, layout.fontSize * 0.5);

@@ -125,7 +125,9 @@ function drawMovingChoice(scene: BoardScene, table: TableLayout): ImageShape[] {
   const { w, h } = cellBoxOf(table, rows.values().next().value!, 'vote');
   return [
     makeGroupShape(0, 0, drawChoice(scene, table), { opacity: opacityOfTarget(transfers, move.progress) }),
-    ...drawTransfers({ w, h, fontSize, minFontSize, colors: scene.colors }, transfers, footer, move.progress, scene.hidesBallots === true),
+    ...drawTransfers({ w, h, fontSize, minFontSize, colors: scene.colors }, transfers, footer, move.progress, {
+      hidesBallots: scene.hidesBallots === true,
+    }),
   ];
 }
 
