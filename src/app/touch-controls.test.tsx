@@ -69,7 +69,7 @@ const choose = (name: RegExp): boolean => fireEvent.click(screen.getByRole('menu
 it('slows down one disk in two clicks from a short menu, and names the branch that is kept', async () => {
   show();
   await clickNode(2);
-  expect(screen.getAllByRole('menuitem')).toHaveLength(8);
+  expect(screen.getAllByRole('menuitem')).toHaveLength(9);
   choose(/^Slow down its disk/);
   expect(inputs).toEqual([{ kind: 'set-node-sync', node: 2, micros: 40_000 }]);
   await waitFor(() => expect(useRunState.getState().notices[0]?.title).toContain('“First run” is kept'));

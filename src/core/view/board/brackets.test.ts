@@ -92,6 +92,14 @@ describe('the drawing', () => {
     ]);
   });
 
+  it('has a short label until a second write shares the Prepare', () => {
+    const [first, second] = [['x=1'], ['x=1', 'y=2']].map((commands) => labelsOf(sceneAtEnd(`${elect()}\n${writes('n1', ...commands)}`)));
+    expect([first, second]).toEqual([
+      ['Phase 1', 'Prepare 1.n1'],
+      ['Phase 1', 'one Prepare, ballot 1.n1, for slot 1 and all later slots'],
+    ]);
+  });
+
   it('takes the place of the key on a phone', () => {
     expect(logTextsOf(scene, PHONE)).toEqual(expect.arrayContaining(['Prepare 1.n1', 'Prepare 2.n2']));
     expect([LAPTOP, PHONE].map((area) => logTextsOf(scene, area).includes('synced'))).toEqual([true, false]);

@@ -76,7 +76,7 @@ export function drawTransfers(
   const chips = withChips.map((transfer) => {
     const center = pointOnWay(box, transfer, target, share, hidesBallots);
     const distance = Math.min(...passed.map(({ y }) => Math.abs(y - center.y)));
-    return makeGroupShape(0, 0, [drawMovingChip(box, transfer, center)], { opacity: easeBetween(box.h * 0.5, box.h * 0.85, distance) });
+    return makeGroupShape(0, 0, [drawMovingChip(box, transfer, center)], { opacity: easeBetween(box.h * 0.7, box.h * 0.95, distance) });
   });
   return [makeGroupShape(0, 0, rings, { opacity: visibilityOfMove(progress) }), ...(progress < ARRIVES ? chips : [])];
 }

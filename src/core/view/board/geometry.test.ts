@@ -54,9 +54,7 @@ function findProblems(scene: BoardScene, area: BoardArea): string[] {
   const subjects = tokens.filter(({ isSubject }) => isSubject);
   const isComplete = subjects.some(({ message, label }) => {
     const inside = texts.filter((text) => label !== null && distanceToBox(text, label.box) === 0 && text.w <= label.box.w);
-    const chips = tokens.filter((token) => token.label === label && token.chips !== undefined);
-    const onChips = texts.filter((text) => chips.some(({ box }) => distanceToBox(text, box) === 0));
-    return factsOfMessage(message).every((fact) => hasFact([...inside, ...onChips], fact));
+    return factsOfMessage(message).every((fact) => hasFact(inside, fact));
   });
   const hasMessages = scene.step!.messages?.some(({ from, to, fate }) => from !== to && fate !== 'late') === true;
   if (hasMessages && !isComplete) problems.push('no message of the step has a complete label');

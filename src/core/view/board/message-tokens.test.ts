@@ -13,14 +13,7 @@ import { findLabelPart, listLabels, placeTooltip, type MessageToken } from './me
 
 const AREA = { width: 575, height: 390, fontSize: 14 };
 const tokensOf = (scene: BoardScene): readonly MessageToken[] => drawBoardCluster(scene, AREA).tokens;
-/** Returns each label, followed by the values on its chips. */
-function labelsOf(scene: BoardScene): string[] {
-  const tokens = tokensOf(scene);
-  return listLabels(tokens).map((label) => {
-    const values = tokens.flatMap((token) => (token.label === label ? (token.chips?.values ?? []) : []));
-    return [label.lines.join(' / '), ...new Set(values.map(({ text }) => `[${text}]`).sort())].join(' ');
-  });
-}
+const labelsOf = (scene: BoardScene): string[] => listLabels(tokensOf(scene)).map(({ lines }) => lines.join(' / '));
 
 describe('the token of a message', () => {
   const run = openFailover('multi-paxos', 3);
@@ -44,7 +37,7 @@ describe('the token of a message', () => {
         between.push({ ...scene, step: sent.step, timeMicros: scene.timeMicros + share * (end - scene.timeMicros) });
     }
     const tokens = [sent, ...between, arrived].map((scene) => tokensOf(scene).find(({ message }) => message.id === id)!);
-    expect(new Set(tokens.map(({ label }) => label?.lines.join(' / ')))).toEqual(new Set(['Accept 1.n1 / slot 1']));
+    expect(new Set(tokens.map(({ label }) => label?.lines.join(' / ')))).toEqual(new Set(['Accept 1.n1 / slot 1: x=1']));
     const distances = tokens.map(({ box }) => distanceBetween(box, layOutCluster(AREA, 3).nodes.get(to)!));
     expect(distances).toEqual(distances.toSorted((a, b) => b - a));
     expect(distances[0]! - distances.at(-1)!).toBeGreaterThan(80);
@@ -59,7 +52,7 @@ describe('the token of a message', () => {
   });
 
   it('lists the votes of a Promise, or says in any notation that it has none', () => {
-    expect(scenes.flatMap(labelsOf)).toContainEqual(expect.stringMatching(/^Promise 2\.n2 .*slot 3 \(1\.n1\) \[z=3\]/));
+    expect(scenes.flatMap(labelsOf)).toContainEqual(expect.stringMatching(/^Promise 2\.n2 .*slot 3: z=3 \(1\.n1\)/));
     expect(labelsOf(sceneOf('elected'))).toContain('Promise 1.n1 / nothing to report');
     expect(withNotation({ words: 'proposal' }, () => labelsOf(sceneOf('elected')))).toContain('Promise 1.n1 / nothing to report');
   });
@@ -86,15 +79,15 @@ it('ties the label of a broadcast to a link that delivers, and labels the messag
 describe('messages that travel together', () => {
   it('share one label, in which each message of the nearest link has its line as a target', () => {
     const scene = afterElection('command x=1 to n1\ncommand y=2 to n1\nrun 15ms');
-    expect(labelsOf(scene)).toEqual(['Accept 1.n1 / slot 1 / slot 2 [x=1] [y=2]']);
+    expect(labelsOf(scene)).toEqual(['Accept 1.n1 / slot 1: x=1 / slot 2: y=2']);
     const texts = listTexts(drawBoardCluster(scene, AREA).shapes);
     const contents = tokensOf(scene)
       .filter((token) => findLabelPart(token) !== null)
       .sort((a, b) => a.message.id - b.message.id)
       .map((token) => [token.flight!.slot, texts.findLast((text) => distanceToBox(text, findLabelPart(token)!) === 0)?.text]);
     expect(contents).toEqual([
-      [1, 'slot 1'],
-      [2, 'slot 2'],
+      [1, 'slot 1: x=1'],
+      [2, 'slot 2: y=2'],
     ]);
   });
 
@@ -104,7 +97,7 @@ describe('messages that travel together', () => {
     );
     const scene = scenesOfSteps(run).find(({ step }) => step!.kind === 'resend')!;
     expect(scene.step!.slots).toEqual([1, 2]);
-    expect(labelsOf(scene)).toEqual(['Accept 1.n1 / slot 1 / slot 2 [x=1] [y=2]']);
+    expect(labelsOf(scene)).toEqual(['Accept 1.n1 / slot 1: x=1 / slot 2: y=2']);
   });
 
   it('are counted if they are identical', () => {
@@ -115,7 +108,7 @@ describe('messages that travel together', () => {
 
 it('keeps a message for a paused node in the network, before the place where a partition cuts its link', () => {
   const paused = 'pause n3\ncommand x=1 to n1\nrun 2s';
-  expect(labelsOf(afterElection(paused))).toEqual(['Accept 1.n1 / slot 1 / waits for n3 [x=1]']);
+  expect(labelsOf(afterElection(paused))).toEqual(['Accept 1.n1 / slot 1: x=1 / waits for n3']);
   expect(tokensOf(afterElection(paused)).find(({ label }) => label !== null)!.share).toBeLessThan(0.5);
   expect(labelsOf(afterElection(`${paused}\npartition n1 n2 | n3\nresume n3\nrun 5ms`))).toEqual([]);
 });
@@ -226,7 +219,7 @@ eachByTier(it, { quick: 1, slow: 'all' }, ['multi-paxos', 'raft'] as const)(
     const scenes = steps.map((step) => sceneAtPosition(run, step));
     expect(scenes.length).toBeGreaterThan(1);
     for (const scene of scenes) {
-      expect(labelsOf(scene)).toEqual([expect.stringMatching(new RegExp(`^\\w+ \\S+ / \\w+ ${scene.step!.slots![0]} \\[q=1\\]$`))]);
+      expect(labelsOf(scene)).toEqual([expect.stringMatching(new RegExp(`^\\w+ \\S+ / \\w+ ${scene.step!.slots![0]}: q=1$`))]);
       expect(tokensOf(scene).filter(({ mark }) => mark === 'dot').length).toBeGreaterThan(3);
     }
   },

@@ -45,7 +45,7 @@ describe('the motion between two steps', () => {
 
   eachByTier(it, { quick: 1, slow: 'all' }, [
     { from: 0, to: 8, cause: /Promise 1.n1 nothing to report/, effect: /leader, ballot 1.n1/ },
-    { from: 23, to: 27, cause: /Accept 1.n1 slot 1 x=1/, effect: /Accepted waits/ },
+    { from: 23, to: 27, cause: /Accept 1.n1 slot 1: x=1/, effect: /Accepted waits/ },
     { from: 34, to: 36, cause: /Reply/, effect: /x=1 \d+ ms network/ },
     { from: 45, to: 52, cause: /crashed/, effect: /candidate 2.n2/ },
     { from: 53, to: 58, cause: /Promise/, effect: /leader, ballot 2.n2/ },

@@ -35,15 +35,20 @@ describe('the chips of a message', () => {
   const write = (nodes: number, command = 'x=1'): BoardScene =>
     sceneAtEnd(`cluster ${nodes} exact clients=0\ntimeout n1\nrun 100ms\ncommand ${command} to n1\nrun 15ms`);
 
-  it('take the value from the label, except in print', () => {
+  it('carry the value along each link, except in print', () => {
     const [shown, printed] = [tokensOf(write(3)), tokensOf({ ...write(3), isPrinted: true })];
-    expect([chipsOf(shown), labelsOf(shown)]).toEqual([['x=1', 'x=1'], ['Accept 1.n1 / slot 1']]);
+    expect([chipsOf(shown), labelsOf(shown)]).toEqual([['x=1', 'x=1'], ['Accept 1.n1 / slot 1: x=1']]);
     expect([chipsOf(printed), labelsOf(printed)]).toEqual([[], ['Accept 1.n1 / slot 1: x=1']]);
   });
 
   it('are on one link of a broadcast in a large cluster', () => {
     const tokens = tokensOf(write(9));
-    expect([chipsOf(tokens), labelsOf(tokens)]).toEqual([['x=1'], ['Accept 1.n1 / slot 1']]);
+    expect([chipsOf(tokens), labelsOf(tokens)]).toEqual([['x=1'], ['Accept 1.n1 / slot 1: x=1']]);
+  });
+
+  it('are not on the link to a crashed node', () => {
+    const scene = sceneAtEnd('cluster 3 exact clients=0\ntimeout n1\nrun 100ms\ncrash n3\ncommand x=1 to n1\nrun 15ms');
+    expect(tokensOf(scene).flatMap(({ chips, message }) => (chips === undefined ? [] : message.to))).toEqual([2]);
   });
 
   it('stay on a slanted link, however wide they are', () => {
@@ -56,7 +61,7 @@ describe('the chips of a message', () => {
   });
 
   it.each([
-    { writes: 2, chips: ['k=1', 'k=2'], label: 'Promise 2.n2 / slot 1 (1.n1) / slot 2 (1.n1)' },
+    { writes: 2, chips: ['k=1', 'k=2'], label: 'Promise 2.n2 / slot 1: k=1 (1.n1) / slot 2: k=2 (1.n1)' },
     { writes: 5, chips: ['k=1 +4'], label: expect.stringContaining('1: k=1 (1.n1)') },
   ])('show $writes reported votes in the color of their own ballot', ({ writes, chips, label }) => {
     const commands = Array.from({ length: writes }, (_, i) => `command k=${i + 1} to n1`).join('\n');

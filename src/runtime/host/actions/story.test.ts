@@ -129,11 +129,13 @@ describe.each([
     expect((await goTo(page, 'summary')).at(-1)!.asserts).toBe('one-election');
   });
 
-  it('scrolls the settled slots out of view while it repairs the log', { tags: ['slow'] }, async () => {
+  it('leaves the settled slots and the earlier commands out of view while it repairs the log', { tags: ['slow'] }, async () => {
     const page = await openStory(id);
     const [repaired] = (await goTo(page, repairKind)).at(-1)!.slots!;
     expect(repaired).toBeGreaterThan(4);
-    expect(page.frame.frame.board!.log.first).toBe(repaired! - 1);
+    const { board, answers } = page.frame.frame;
+    expect(board!.log.first).toBe(repaired! - 1);
+    expect(answers.map(({ since }) => since < board!.commandsSince!)).toEqual([true, true, true, true]);
   });
 
   it('names the lost command that the client sent again', { tags: ['slow'] }, async () => {
@@ -218,6 +220,12 @@ it('deletes no branch at the limit, but refuses an action in the past', { tags: 
   expect(reopened.run.branches).toHaveLength(MAX_BRANCHES);
   await pressNextUntil(reopened);
   expect(storyOf(reopened).status).toBe('finished');
+});
+
+it('shows the adopted vote at the election whose caption explains it, and the no-op one step later', { tags: ['slow'] }, async () => {
+  const page = await openStory('story');
+  const proposals = (await goTo(page, 'fill')).slice(-2).map(({ takeover }) => takeover!.proposals.map(({ reason }) => reason));
+  expect(proposals).toEqual([['reported'], ['none reported', 'reported']]);
 });
 
 it('begins the story in a file that was saved before the first event', async () => {
