@@ -107,7 +107,8 @@ export async function goToBookmark(location: BookmarkLocation, branch?: number):
   const { run } = useRunState.getState();
   const { event } = location;
   // A seek would keep a selected substep of the event.
-  const isPlain = showsPlainState(location) && latestSimFrame()?.board?.step?.substep === undefined;
+  const shown = latestSimFrame()?.board?.step;
+  const isPlain = showsPlainState(location) && (shown?.substep === undefined || shown.event !== event);
   const move = async (): Promise<void> => void (await (isPlain ? seekToEvent(event) : moveTo(positionOfStop(location))));
   if (run === null || (branch === undefined ? isOnCurrentBranchPath(run, location) : branch === currentBranchOf(run))) return move();
   // A switch shows the end of the branch, which could answer a question. So would a motion from there, which the seek prevents.
