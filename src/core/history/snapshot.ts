@@ -9,7 +9,7 @@ import { ReadChecker } from '../checks/read-checker.ts';
 import { CONFIG_FIELD_NAMES, World } from '../sim/index.ts';
 import { EventRecorder } from '../sim/event-recorder.ts';
 import { Network } from '../sim/cluster/network.ts';
-import { CausalTrails } from '../metrics/command-times/causal-trails.ts';
+import { CausalPaths } from '../metrics/command-times/causal-paths.ts';
 import { CommandTimes } from '../metrics/command-times/command-times.ts';
 import { StaleReads } from '../metrics/command-times/stale-reads.ts';
 import { LoadSummary } from '../metrics/load/load-summary.ts';
@@ -26,7 +26,7 @@ export const SNAPSHOT_FORMAT_ID = `${SNAPSHOT_VERSION}.${CONFIG_FIELD_NAMES.leng
 // is needed because `Moment` has a private constructor.
 const CORE_CLASSES: SerializableClasses = {
   Agenda: EventQueue,
-  CausalTrails,
+  CausalPaths,
   Chunked: ChunkedArray,
   CommandTimes,
   EventRecorder,

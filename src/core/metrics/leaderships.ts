@@ -35,7 +35,7 @@ export function updateLeaderships(list: readonly Leadership[], record: Normalize
 function addElection(list: readonly Leadership[], node: NodeId, ballot: Ballot, world: AnyWorld): readonly Leadership[] {
   const leader = world.nodes[node - 1]!.node;
   const first = nodeStateReaderOf(world).nextSlot?.(leader) ?? leader.log.last() + 1;
-  return [...joinUnused(list, world), { node, ballot, first, last: null, count: 1 }].slice(-MAX_LEADERSHIPS);
+  return [...mergeUnusedLeaderships(list, world), { node, ballot, first, last: null, count: 1 }].slice(-MAX_LEADERSHIPS);
 }
 
 function addProposal(list: readonly Leadership[], node: NodeId, ballot: Ballot, slot: Slot): readonly Leadership[] {
@@ -58,14 +58,14 @@ export function isStillLeading({ node: id, ballot }: Leadership, world: AnyWorld
   return !isDown && node.role === 'leader' && sameBallot(nodeStateReaderOf(world).ballot(node), ballot);
 }
 
-/** Joins the leaders that have ended without a proposal, so that churn does not push the others out of the list. */
-export function joinUnused(list: readonly Leadership[], world: AnyWorld): Leadership[] {
+/** Merges the leaders that have ended without a proposal, so that churn does not push the others out of the list. */
+export function mergeUnusedLeaderships(list: readonly Leadership[], world: AnyWorld): Leadership[] {
   const isUnused = (each: Leadership): boolean => each.last === null && !isStillLeading(each, world);
-  const joined: Leadership[] = [];
+  const merged: Leadership[] = [];
   for (const next of list) {
-    const previous = joined.at(-1);
-    if (previous?.first !== next.first || !isUnused(previous) || !isUnused(next)) joined.push(next);
-    else joined[joined.length - 1] = { ...next, count: previous.count + next.count };
+    const previous = merged.at(-1);
+    if (previous?.first !== next.first || !isUnused(previous) || !isUnused(next)) merged.push(next);
+    else merged[merged.length - 1] = { ...next, count: previous.count + next.count };
   }
-  return joined;
+  return merged;
 }

@@ -84,7 +84,7 @@ const makeWaitingCrashScript = (world: AnyWorld): Script => ({
 export function selectScript(name: ScriptName, world: AnyWorld, isChapter: boolean): Result<Script> {
   if (world.config.oneValue) return errorResult('This needs a log, and this run decides only one value.');
   const protocol = protocolStepsOf(world.config);
-  if (protocol.modes(world.config).isBasic) return errorResult('This needs a lasting leader, and Basic Paxos has none.');
+  if (protocol.modes(world.config).isBasic) return errorResult('This needs a stable leader, and Basic Paxos has none.');
   if (isChapter && needsMoreNodes(chapterOf(name), world.nodes.length)) return errorResult(TOO_FEW_NODES_MESSAGE);
   switch (name) {
     case 'election':

@@ -165,8 +165,6 @@ export function listMatchingNotesIfFirst<Note, Match extends Note>(
   return notes.find(matches) === note ? notes.filter(matches) : [];
 }
 
-export { isSameCommand } from '../../consensus/index.ts';
-
 export const commandsOf = (entries: readonly Pick<SlotEntry, 'entry'>[]): Command[] =>
   entries.flatMap(({ entry }) => (entry.type === 'commands' ? entry.commands : []));
 

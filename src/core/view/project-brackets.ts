@@ -1,5 +1,5 @@
 // The brackets below the global view: one for each completed Phase 1, or for each term of Raft that has a leader.
-import { isStillLeading, joinUnused, type Leadership } from '../metrics/leaderships.ts';
+import { isStillLeading, mergeUnusedLeaderships, type Leadership } from '../metrics/leaderships.ts';
 import { protocolUsesSetting } from '../sim/protocol/protocol-catalog.ts';
 import { findCurrentLeader } from '../sim/protocol/reader.ts';
 import type { AnyWorld } from '../sim/types.ts';
@@ -8,7 +8,7 @@ import { toBallotViewModel } from './labels.ts';
 
 /** Returns the brackets in the order of their elections, except that the open one is last. */
 export function projectBrackets(world: AnyWorld, leaderships: readonly Leadership[]): BracketViewModel[] {
-  const list = joinUnused(leaderships, world);
+  const list = mergeUnusedLeaderships(leaderships, world);
   // A leader of Basic Paxos steps down after its command, so its Phase 1 serves no later slot.
   const isBasic = world.config.election === 'basic' && protocolUsesSetting(world.config, 'election');
   const leader = isBasic ? null : findCurrentLeader(world);

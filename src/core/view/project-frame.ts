@@ -2,7 +2,7 @@
 // length. Never mutates the simulation.
 import { isClient, USER_CLIENT_ID, type ClientId, type NodeId } from '../../base/index.ts';
 import { formatOperation, formatSession, type Operation, type OperationResult } from '../../consensus/index.ts';
-import { dateAnswer, keepLatestAnswers, type DatedAnswer, type SimClientSession } from '../sim/cluster/clients.ts';
+import { toAnsweredCommand, keepLatestAnswers, type AnsweredCommand, type SimClientSession } from '../sim/cluster/clients.ts';
 import { maxLinkDelay } from '../sim/cluster/regions.ts';
 import type { Moment } from '../history/moment.ts';
 import { networkMessageTypesOf, type AnyWorld, type ChosenValueLookup, type Violation } from '../sim/index.ts';
@@ -83,7 +83,7 @@ export function buildPictureFrame(world: AnyWorld, log: LogViewModel, checks: In
       ...userAnswers.map((answer) => projectAnswer(USER_CLIENT_ID, answer, extras)),
       ...sessions.flatMap((s) =>
         s.client !== USER_CLIENT_ID && s.state === 'idle' && s.last !== null
-          ? [projectAnswer(s.client, dateAnswer(s, s.last), extras)]
+          ? [projectAnswer(s.client, toAnsweredCommand(s, s.last), extras)]
           : [],
       ),
     ],
@@ -128,7 +128,7 @@ function listShownSessions(world: AnyWorld): SimClientSession[] {
   return shown.sort((a, b) => a.id - b.id);
 }
 
-function projectAnswer(client: ClientId, answer: DatedAnswer, { moment }: FrameExtras): AnswerViewModel {
+function projectAnswer(client: ClientId, answer: AnsweredCommand, { moment }: FrameExtras): AnswerViewModel {
   const { operation, result, afterMicros, since, retries } = answer;
   const kind = operation.op === 'get' ? 'read' : operation.op === 'cas' && result.ok === false ? 'failed' : 'done';
   const outcome = kind === 'read' ? `got ${result.value ?? 'no value'}` : kind;

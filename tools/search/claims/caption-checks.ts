@@ -30,7 +30,7 @@ export const CAPTION_CHECKS: Readonly<Record<CaptionAssertion, (scene: Scene, su
       'the sender has not applied the command',
     );
   },
-  /** Since the script's setup, one leader has sent several entries in one ballot, and no request of an election after the first of them. */
+  /** One leader has proposed all entries since the script’s setup, in one ballot. It has started no election since its first proposal. */
   'one-election'(scene, { stageEnds }) {
     const stepEnd = scene.claims[0]!.events.at(-1)! + 1;
     const sent = scene.run.events.slice(stageEnds[0], stepEnd).flatMap(({ messages }) => messages);

@@ -1,39 +1,39 @@
-// Divides a command's latency among the legs that led to its reply. The time that no leg covers is waiting.
+// Divides a command's latency among the intervals that led to its reply. The time that no interval covers is waiting.
 import type { Micros } from '../../../base/index.ts';
 import { isSameCommand, type CommandId } from '../../../consensus/index.ts';
-import { MAX_LEGS, type Trail } from './causal-trails.ts';
+import { MAX_PATH_LENGTH, type CausalPath } from './causal-paths.ts';
 import type { TimeSegment } from './time-segments.ts';
 
-/** When a node began to work on a command, and the legs of the request that had brought the command there. */
-export interface WorkStart {
+/** When a node began to process a command, and the messages of the request that it had received. */
+export interface ProcessingStart {
   readonly at: Micros;
-  readonly request: Trail;
+  readonly request: CausalPath;
 }
 
-/** Returns the end of a trail, from the command's own requests and redirects on, or null if it has none. */
-export function sliceFromRequest(trail: Trail, command: CommandId): Trail | null {
-  const isOwn = trail.map(({ request }) => request !== null && isSameCommand(request, command));
+/** Returns the end of a path, from the command's own requests and redirects on, or null if it has none. */
+export function sliceFromRequest(path: CausalPath, command: CommandId): CausalPath | null {
+  const isOwn = path.map(({ request }) => request !== null && isSameCommand(request, command));
   const last = isOwn.lastIndexOf(true);
-  return last < 0 ? null : trail.slice(isOwn.lastIndexOf(false, last) + 1);
+  return last < 0 ? null : path.slice(isOwn.lastIndexOf(false, last) + 1);
 }
 
 /**
- * Returns the legs that count for the command, or null if they are unknown. If the node has held the command back, the reply's causes
- * lead to an election or to another command instead of the request. They then count only from `work` on.
+ * Returns the intervals that count for the command, or null if they are unknown. If the node has held the command back, the reply's causes
+ * lead to an election or to another command instead of the request. Only the time after `processing.at` then counts.
  */
-export function findOwnLegs(trail: Trail, command: CommandId, work: WorkStart | undefined): Trail | null {
-  const mayBeCutOff = trail.length === MAX_LEGS;
-  const own = sliceFromRequest(trail, command);
-  if (own !== null) return mayBeCutOff && own.length === trail.length ? null : own;
-  if (work === undefined || (mayBeCutOff && trail[0]!.start > work.at)) return null;
-  return [...work.request, ...trail.map((leg) => ({ ...leg, start: Math.max(leg.start, work.at) }))];
+export function findCommandIntervals(path: CausalPath, command: CommandId, processing: ProcessingStart | undefined): CausalPath | null {
+  const mayBeTruncated = path.length === MAX_PATH_LENGTH;
+  const own = sliceFromRequest(path, command);
+  if (own !== null) return mayBeTruncated && own.length === path.length ? null : own;
+  if (processing === undefined || (mayBeTruncated && path[0]!.start > processing.at)) return null;
+  return [...processing.request, ...path.map((interval) => ({ ...interval, start: Math.max(interval.start, processing.at) }))];
 }
 
 /** Returns segments that add up to the time from `since` to `until`. */
-export function splitLatency(legs: Trail, since: Micros, until: Micros): TimeSegment[] {
+export function splitLatency(intervals: CausalPath, since: Micros, until: Micros): TimeSegment[] {
   const segments: TimeSegment[] = [];
   let covered = since;
-  for (const { kind, start, end } of legs) {
+  for (const { kind, start, end } of intervals) {
     const from = Math.max(start, covered);
     if (end <= from) continue;
     if (from > covered) segments.push({ kind: 'waiting', micros: from - covered });

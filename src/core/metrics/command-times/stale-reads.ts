@@ -44,12 +44,14 @@ export class StaleReads {
   /** The newest acknowledged write to each key. */
   private writes = new Map<string, AcknowledgedWrite>();
   private reads = new Map<SessionId, PendingRead>();
-  private ofUser: readonly (CommandId & { readonly since: Micros })[] = [];
+  private staleUserReads: readonly (CommandId & { readonly since: Micros })[] = [];
   /** The sequence number of the latest stale read in each session of a simulated client. */
-  private ofOthers = new Map<SessionId, number>();
+  private staleClientReads = new Map<SessionId, number>();
 
   has(command: CommandId): boolean {
-    return this.ofOthers.get(command.session) === command.sequence || this.ofUser.some((read) => isSameCommand(read, command));
+    return (
+      this.staleClientReads.get(command.session) === command.sequence || this.staleUserReads.some((read) => isSameCommand(read, command))
+    );
   }
 
   /** Under heavy load, only the user's commands are followed. */
@@ -69,8 +71,8 @@ export class StaleReads {
     const copy = new StaleReads();
     copy.writes = new Map(this.writes);
     copy.reads = new Map(this.reads);
-    copy.ofUser = this.ofUser;
-    copy.ofOthers = new Map(this.ofOthers);
+    copy.staleUserReads = this.staleUserReads;
+    copy.staleClientReads = new Map(this.staleClientReads);
     return copy;
   }
 
@@ -93,8 +95,9 @@ export class StaleReads {
     const read = this.reads.get(session);
     this.reads.delete(session);
     if (read === undefined || !isOlderThanWrite(result, read.absentKeyVersion, read.write)) return;
-    if (client === USER_CLIENT_ID) this.ofUser = keepLatestAnswers([...this.ofUser, { session, sequence, since: at - afterMicros }]);
-    else this.ofOthers.set(session, sequence);
+    if (client === USER_CLIENT_ID)
+      this.staleUserReads = keepLatestAnswers([...this.staleUserReads, { session, sequence, since: at - afterMicros }]);
+    else this.staleClientReads.set(session, sequence);
   }
 
   private observeWrite({ operation, result, afterMicros }: ClientReplyNote, at: Micros): void {

@@ -29,7 +29,7 @@ interface ClientAnswer {
 }
 
 /** An answer with the command's ID, the time at which it was first sent, and its number of timeouts. */
-export type DatedAnswer = ClientAnswer & CommandId & { readonly since: Micros; readonly retries: number };
+export type AnsweredCommand = ClientAnswer & CommandId & { readonly since: Micros; readonly retries: number };
 
 const MAX_KEPT_ANSWERS = 4;
 
@@ -59,7 +59,7 @@ export interface SimClientSession {
   since: Micros;
   last: ClientAnswer | null;
   /** The user's latest answers, oldest first. They do not affect the run. */
-  answers: readonly DatedAnswer[];
+  answers: readonly AnsweredCommand[];
   acknowledged: number;
   /** Queue sequence number of the session's current timer. Other timer entries are stale. */
   timer: number;
@@ -68,7 +68,7 @@ export interface SimClientSession {
 export const cloneSession = (s: SimClientSession): SimClientSession => ({ ...s });
 
 /** `answer` is the answer to the session's latest command. */
-export const dateAnswer = ({ id, sequence, since, attempt }: SimClientSession, answer: ClientAnswer): DatedAnswer => ({
+export const toAnsweredCommand = ({ id, sequence, since, attempt }: SimClientSession, answer: ClientAnswer): AnsweredCommand => ({
   ...answer,
   session: id,
   sequence,
@@ -187,7 +187,7 @@ export function onClientReply(world: AnyWorld, s: SimClientSession, m: ClientRep
   const { mode, behind } = m;
   world.note({ kind: 'answered', client, session, sequence, operation, result: m.result, afterMicros, mode, behind });
   s.last = { operation, result: m.result, afterMicros };
-  if (client === USER_CLIENT_ID) s.answers = keepLatestAnswers([...s.answers, dateAnswer(s, s.last)]);
+  if (client === USER_CLIENT_ID) s.answers = keepLatestAnswers([...s.answers, toAnsweredCommand(s, s.last)]);
   s.acknowledged++;
   s.operation = null;
   s.state = 'idle';

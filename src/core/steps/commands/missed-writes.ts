@@ -2,7 +2,7 @@
 import { isOlderThanWrite } from '../../metrics/command-times/stale-reads.ts';
 import type { CommandHistory } from './command-history.ts';
 import { factsOf, precedes, type AcknowledgedCommand, type CommandRecord } from './facts.ts';
-import { isSameCommand } from '../step-context.ts';
+import { isSameCommand } from '../../../consensus/index.ts';
 
 const valueOf = ({ command: { operation } }: CommandRecord): string | undefined => ('value' in operation ? operation.value : undefined);
 

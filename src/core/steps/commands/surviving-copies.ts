@@ -1,10 +1,10 @@
 // Finds where a write still exists. It reads the whole present state, so its answers do not depend on how far the history reaches.
 import type { SessionId, Slot } from '../../../base/index.ts';
-import type { CommandId, Entry } from '../../../consensus/index.ts';
+import { isSameCommand, type CommandId, type Entry } from '../../../consensus/index.ts';
 import type { StateMachineDump } from '../../../consensus/state-machine.ts';
 import { diskRowsBetween } from '../../sim/cluster/disk.ts';
 import { nodeStateReaderOf, type AnyMessage, type AnySimNode, type AnyWorld, type DiskRow } from '../../sim/index.ts';
-import { commandsOf, isSameCommand } from '../step-context.ts';
+import { commandsOf } from '../step-context.ts';
 import { listMessagesQueuedAt } from '../delays/waits.ts';
 import type { CommandRecord } from './facts.ts';
 import { contentsOf } from './log-tracker.ts';

@@ -3,7 +3,7 @@
 import type { EventNumber, NodeId, Slot } from '../../../base/index.ts';
 import { isConfiguredWitness, type AnySimNode, type AnyWorld } from '../../sim/index.ts';
 import { protocolUsesSetting } from '../../sim/protocol/protocol-catalog.ts';
-import { isSameCommand } from '../step-context.ts';
+import { isSameCommand } from '../../../consensus/index.ts';
 import type { CommandHistory } from './command-history.ts';
 import { factsOf, hasAcknowledgment, type CommandRecord, type EntryRecord, type FactOfKind } from './facts.ts';
 import { SurvivingCopies } from './surviving-copies.ts';

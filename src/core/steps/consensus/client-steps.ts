@@ -1,6 +1,6 @@
 // Follows each of the user's commands until the user knows its result, and explains reads that bypass the log.
 import { USER_CLIENT_ID, type NodeId, type Slot, type EventNumber } from '../../../base/index.ts';
-import { sameBallot, type CommonNodeDecision, type Command, type CommandId } from '../../../consensus/index.ts';
+import { isSameCommand, sameBallot, type CommonNodeDecision, type Command, type CommandId } from '../../../consensus/index.ts';
 import type { QueueReason, SentCommand } from '../../claims/client-claims.ts';
 import { CORE_CLAIMS, type ClaimKind } from '../../claims/claim.ts';
 import type { Moment } from '../../history/moment.ts';
@@ -28,7 +28,6 @@ import {
   isApplyNote,
   sentMessages,
   toMessageRef,
-  isSameCommand,
   commandsOf,
   ballotOf,
   type Claims,

@@ -1,7 +1,7 @@
 // Follows selected proposals from the leader's first message until they are applied, and explains the repair of a log. All other
 // proposals are routine.
 import { USER_CLIENT_ID, type NodeId, type Slot, type EventNumber } from '../../../base/index.ts';
-import { sameBallot, clientOfSession, sameEntry, type Ballot, type Entry } from '../../../consensus/index.ts';
+import { isSameCommand, sameBallot, clientOfSession, sameEntry, type Ballot, type Entry } from '../../../consensus/index.ts';
 import type { CoreClaim } from '../../claims/claim.ts';
 import { isQuorum, makeTally, membersOf, slotsOf, type MessageRef, type Round, type SlotEntry, type SlotVote } from '../../claims/parts.ts';
 import { findChosenByQuorum, isUnsafeConfig, nodeStateReaderOf, syncedVotes, type AnyInFlightMessage } from '../../sim/index.ts';
@@ -16,7 +16,6 @@ import {
   oneFlightPerLink,
   sentMessages,
   toMessageRef,
-  isSameCommand,
   commandsOf,
   ballotOf,
   isKnownAsChosen,

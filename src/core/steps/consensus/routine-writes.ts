@@ -5,7 +5,8 @@ import { countAppliedInputs } from '../../history/running-script.ts';
 import type { InputJournalEntry } from '../../sim/index.ts';
 import { isRoutineStep, type Step } from '../../view/board/step.ts';
 import { renderStep } from '../display/render-step.ts';
-import { commandsOf, isSameCommand } from '../step-context.ts';
+import { isSameCommand } from '../../../consensus/index.ts';
+import { commandsOf } from '../step-context.ts';
 
 /** The request, the proposal, the choice and the reply. */
 const STEPS_PER_WRITE = 4;

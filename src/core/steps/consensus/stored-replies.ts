@@ -4,7 +4,7 @@ import type { Claim, CoreClaim } from '../../claims/claim.ts';
 import type { Vocabulary } from '../../claims/parts.ts';
 import { isRoutineStep, type Step } from '../../view/board/step.ts';
 import { renderStep } from '../display/render-step.ts';
-import { isSameCommand } from '../step-context.ts';
+import { isSameCommand } from '../../../consensus/index.ts';
 import { roleTraitsOf } from '../../claims/claim-roles.ts';
 
 type Reply = Claim<'stored-reply' | 'answered'>;

@@ -1,7 +1,7 @@
 // Gives each write that the user sends by hand a step for its Accept, a follower's fsync and its Accepted, wherever the other steps have
 // none. These details are found apart from the other steps and follow those of their event, so that they change no stored position.
 import { USER_CLIENT_ID, type EventNumber, type NodeId } from '../../../base/index.ts';
-import { clientOfSession, sameBallot, type Command, type CommandId } from '../../../consensus/index.ts';
+import { isSameCommand, clientOfSession, sameBallot, type Command, type CommandId } from '../../../consensus/index.ts';
 import type { CoreClaim } from '../../claims/claim.ts';
 import type { MessageRef, SlotVote, Vocabulary } from '../../claims/parts.ts';
 import { countAppliedInputs } from '../../history/running-script.ts';
@@ -9,7 +9,7 @@ import { isUnsafeConfig, nodeStateReaderOf, type AnyEventRecord, type AnyWorld }
 import type { Step } from '../../view/board/step.ts';
 import { isOutcome } from '../detector.ts';
 import { renderStep } from '../display/render-step.ts';
-import { claim, commandsOf, deliveredMessages, isSameCommand, oneFlightPerLink, protocolStepsOf, toMessageRef } from '../step-context.ts';
+import { claim, commandsOf, deliveredMessages, oneFlightPerLink, protocolStepsOf, toMessageRef } from '../step-context.ts';
 import type { StepSource } from '../step-index.ts';
 import { NORMAL_OPERATION_EPISODE } from '../../claims/episodes.ts';
 

@@ -1,12 +1,12 @@
 // Establishes why a client or a node times out, and what can still arrive.
 import type { NodeId } from '../../../base/index.ts';
-import { sameBallot, type Ballot } from '../../../consensus/index.ts';
+import { isSameCommand, sameBallot, type Ballot } from '../../../consensus/index.ts';
 import type { ClientCommand } from '../../claims/parts.ts';
 import type { AnyInFlightMessage, AnyMessage, AnyWorld } from '../../sim/index.ts';
 import { factsOf } from '../commands/facts.ts';
 import { runningLeaders } from './connectivity.ts';
 import { claimBlockedLeader, claimTimeoutBelowRoundTrip, claimTimeoutBetweenHeartbeats } from './setting-steps.ts';
-import { ballotOf, claim, isSameCommand, toMessageRef, type Claims, type StepContext } from '../step-context.ts';
+import { ballotOf, claim, toMessageRef, type Claims, type StepContext } from '../step-context.ts';
 
 const listAwaitingSync = (world: AnyWorld, node: NodeId): { readonly to: NodeId; readonly message: AnyMessage }[] =>
   world.nodes[node - 1]?.disk.held.flatMap(({ sends }) => sends) ?? [];

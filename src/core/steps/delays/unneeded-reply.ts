@@ -1,8 +1,8 @@
 // Says why a reply that the user has duplicated or delayed changes nothing.
-import { sameBallot } from '../../../consensus/index.ts';
+import { isSameCommand, sameBallot } from '../../../consensus/index.ts';
 import type { UnneededReason } from '../../claims/round-claims.ts';
 import { nodeStateReaderOf, type AnyInFlightMessage } from '../../sim/index.ts';
-import { claim, isSameCommand, toMessageRef, type Claims, type StepContext } from '../step-context.ts';
+import { claim, toMessageRef, type Claims, type StepContext } from '../step-context.ts';
 
 function findReason({ record, world, memory, protocol }: StepContext, reply: AnyInFlightMessage): UnneededReason | null {
   const { id, from, to, message } = reply;

@@ -1,6 +1,6 @@
 // Says what the clients have lost: at a violation, when the last copy of an acknowledged write disappears, and when a result misses one.
 import { USER_CLIENT_ID, type Slot } from '../../../base/index.ts';
-import type { Command } from '../../../consensus/index.ts';
+import { isSameCommand, type Command } from '../../../consensus/index.ts';
 import type { CoreClaim } from '../../claims/claim.ts';
 import { nodeStateReaderOf, type Violation } from '../../sim/index.ts';
 import {
@@ -12,7 +12,7 @@ import {
   type EntryRecord,
 } from '../commands/facts.ts';
 import { SurvivingCopies } from '../commands/surviving-copies.ts';
-import { claim, commandsOf, isApplyNote, isSameCommand, type Claims, type StepContext } from '../step-context.ts';
+import { claim, commandsOf, isApplyNote, type Claims, type StepContext } from '../step-context.ts';
 import type { ClientCommand } from '../../claims/parts.ts';
 import { contentsOf } from '../commands/log-tracker.ts';
 import { lastAcknowledgedSequence } from '../../sim/cluster/clients.ts';

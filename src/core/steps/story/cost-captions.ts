@@ -1,11 +1,10 @@
-// The captions about what a write costs: under a lasting leader, and during a failover.
+// The captions about what a write costs: under a stable leader, and during a failover.
 import { formatDuration, nodeName } from '../../../base/index.ts';
-import { sameBallot } from '../../../consensus/index.ts';
+import { isSameCommand, sameBallot } from '../../../consensus/index.ts';
 import { nameOperation } from '../../claims/entry-names.ts';
 import { describeFailoverCost } from '../../claims/failover-claims.ts';
 import { nameEntries } from '../../claims/parts.ts';
 import type { AnyMessageType } from '../../sim/index.ts';
-import { isSameCommand } from '../step-context.ts';
 import { defineCaption, findClaim, DEFAULT_STEP_CAPTION, type Caption, type CaptionContext } from './caption.ts';
 import { WRITE_END_CAPTION } from './shared-captions.ts';
 
@@ -19,7 +18,7 @@ function countProposalsOfOneLeader({ earlier, claims }: CaptionContext): number 
 const countReplies = ({ earlier }: CaptionContext): number => earlier.filter(({ kind }) => kind === 'answered').length;
 
 /** How a protocol says that one election serves many writes. */
-interface LastingLeaderWords {
+interface StableLeaderWords {
   readonly describeSecondWrite: (leader: string, write: string, context: CaptionContext) => { headline: string; text: string };
   /** The two messages of a write's round trip. */
   readonly request: AnyMessageType;
@@ -35,7 +34,7 @@ function suggestSlowDisks({ compareWrite }: CaptionContext): string {
 }
 
 /** Returns the captions of the second and the third write, and the chapter's conclusion. */
-export const captionLaterWrites = ({ describeSecondWrite, request, reply, conclusion }: LastingLeaderWords): Caption[] => [
+export const captionLaterWrites = ({ describeSecondWrite, request, reply, conclusion }: StableLeaderWords): Caption[] => [
   defineCaption('propose', ({ leader, entries }, context) =>
     countReplies(context) === 1 && countProposalsOfOneLeader(context) === 2
       ? { ...describeSecondWrite(nodeName(leader), nameEntries(entries), context), asserts: 'one-election' }
@@ -43,7 +42,7 @@ export const captionLaterWrites = ({ describeSecondWrite, request, reply, conclu
   ),
   defineCaption('answered', ({ operation }, context) => {
     if (countReplies(context) !== 2) return null;
-    const text = `A slower disk delays each ${reply}, and widens the bar’s fsync part. ${suggestSlowDisks(context)}`;
+    const text = `Each ${reply} follows an fsync, so a slower disk delays every write. ${suggestSlowDisks(context)}`;
     if (countProposalsOfOneLeader(context) !== 3) return DEFAULT_STEP_CAPTION;
     return {
       headline: `A third write, ${nameOperation(operation)}, also needs only ${request} and ${reply}.`,

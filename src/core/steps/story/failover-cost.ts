@@ -1,9 +1,8 @@
 // Divides the latency of a write that was sent during a failover among the election, the client's own timers and the rest.
 import { USER_CLIENT_ID, type EventNumber, type Micros, type NodeId } from '../../../base/index.ts';
-import type { CommandId } from '../../../consensus/index.ts';
+import { isSameCommand, type CommandId } from '../../../consensus/index.ts';
 import type { Claim } from '../../claims/claim.ts';
 import { nodeStateReaderOf, type AnyEventRecord, type AnyInFlightMessage, type AnyWorld } from '../../sim/index.ts';
-import { isSameCommand } from '../step-context.ts';
 import type { StepSource } from '../step-index.ts';
 
 export type FailoverCost = Claim<'failover-cost'>;

@@ -3,11 +3,11 @@ import { IDEAS } from '../../claims/ideas.ts';
 import { nameEntries } from '../../claims/parts.ts';
 import { defineCaption, findClaim, hasClaim, DEFAULT_STEP_CAPTION, type Caption } from './caption.ts';
 import type { AnyMessageType } from '../../sim/index.ts';
-import { commandsOf, isSameCommand } from '../step-context.ts';
+import { commandsOf } from '../step-context.ts';
 import { formatDuration } from '../../../base/format.ts';
 import type { WriteComparison } from './slow-write.ts';
 import { articleAOr, nodeName } from '../../../base/index.ts';
-import { BARE_VALUE_KEY } from '../../../consensus/index.ts';
+import { isSameCommand, BARE_VALUE_KEY } from '../../../consensus/index.ts';
 
 export const START_CAPTION = defineCaption('start', ({ nodes }) => ({
   headline: nodes === 1 ? '1 node keeps a log alone.' : `${nodes} nodes must agree on one log.`,

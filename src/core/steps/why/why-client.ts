@@ -1,11 +1,11 @@
 // What has become of a client's command. Unless the question names one, that is its oldest one without a reply, or else its last one.
 import type { ClientId } from '../../../base/index.ts';
-import type { CommandId } from '../../../consensus/index.ts';
+import { isSameCommand, type CommandId } from '../../../consensus/index.ts';
 import { isReplyStillExpected, type ClientCommand } from '../../claims/parts.ts';
 import type { NodeEvent } from '../../sim/types.ts';
 import { claimRetry, claimQueuedCommand, explainUnanswered, findPendingCommand } from '../consensus/client-steps.ts';
 import { claimOutranked, runningLeaders } from '../delays/connectivity.ts';
-import { claim, toMessageRef, isSameCommand, type StepContext } from '../step-context.ts';
+import { claim, toMessageRef, type StepContext } from '../step-context.ts';
 import { replay, type AnswerClaims, type Findings, type Inquiry, type RecentCommand } from './inquiry.ts';
 import { claimWait, explainLeadership } from './why-node.ts';
 import { claimProposal } from './why-slot.ts';

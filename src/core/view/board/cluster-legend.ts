@@ -76,7 +76,7 @@ export function listNodeLegendEntries(scene: BoardScene, area: BoardArea): Legen
     [[drawPerson((area.width - area.height) / 2, 0, area.height, c.ink2)], 'The clients and their latest commands'],
     [bar(['network', 'fsync', 'waiting']), 'A command’s time on the network, in fsync, and waiting for anything else'],
     [bar(['pending'], true), 'A command without a reply. A bar with a break is too long to draw to scale.'],
-    [bar(['plain']), 'A command’s time without a breakdown, for a simulated client or under heavy load'],
+    [bar(['undivided']), 'A command’s time without a breakdown, for a simulated client or under heavy load'],
     [[drawRetrySymbol(box.x - area.fontSize / 2, box.y - area.fontSize / 2, area.fontSize, c.ink2)], 'The client timed out, and retried'],
     [
       drawPartition({ ...scene, frame: { ...frame, sides } }, pair),

@@ -56,7 +56,7 @@ function toAnsweredRow(answer: AnswerViewModel): CommandRow {
     client,
     operation,
     since,
-    parts: segments ?? [{ kind: 'plain', micros }],
+    parts: segments ?? [{ kind: 'undivided', micros }],
     labels,
     labelsWithoutBar: labels,
     tone: isStale ? 'bad' : ANSWER_TONES[kind],

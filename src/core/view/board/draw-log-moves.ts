@@ -7,7 +7,7 @@ import { findLanding, listArrivals, listCellMoves, type CellMove } from './arriv
 import type { BoardScene } from './board-scene.ts';
 import { drawCell, drawGlobalCell, type CellBox, type CellOptions } from './draw-cell.ts';
 import { cellBoxOf } from './draw-log-rows.ts';
-import { drawConnector, drawRowRing, drawTransfers, opacityOfTarget } from './draw-transfers.ts';
+import { drawConnector, drawRowRing, drawValueMove, opacityOfTarget } from './draw-value-move.ts';
 import { chosenCellAt, shownCellAt, wouldBeGap } from './log-content.ts';
 import { rowTop, slotColumn, type LogLayout } from './log-layout.ts';
 import { findLogSubject, isFadedSlot, isRingedCell } from './log-subject.ts';
@@ -50,17 +50,17 @@ function drawMoveToLastRow(scene: BoardScene, layout: LogLayout, move: Extract<C
       ? drawGlobalCell(box, chosenCellAt(scene, layout.log, slot), { ...options, isFaded: isFadedSlot(subject, slot) })
       : drawCell(box, proposal(), options);
   const target = centerOfCell(layout, null, slot);
-  const transfers = sources.map((node) => ({
+  const sourceCells = sources.map((node) => ({
     cell: shownCellAt(scene, layout.log, node, slot),
     from: centerOfCell(layout, node, slot),
   }));
-  const passed = scene.frame.nodes.flatMap(({ id }) => (sources.includes(id) ? [] : centerOfCell(layout, id, slot)));
-  const opacity = opacityOfTarget(transfers, progress);
+  const otherCells = scene.frame.nodes.flatMap(({ id }) => (sources.includes(id) ? [] : centerOfCell(layout, id, slot)));
+  const opacity = opacityOfTarget(sourceCells, progress);
   const keepsGap = kind === 'chosen' && opacity < 1 && wouldBeGap(scene, layout.log, slot);
   return [
     placeCell(box, target, keepsGap ? drawGlobalCell(box, LOG_GAP_CELL) : cell, keepsGap ? 1 : opacity),
-    ...drawConnector(box, transfers, target, progress, layout.cellGap),
-    ...drawTransfers(box, transfers, target, progress, { hidesBallots: scene.hidesBallots === true, passed }),
+    ...drawConnector(box, sourceCells, target, progress, layout.cellGap),
+    ...drawValueMove(box, sourceCells, target, progress, { hidesBallots: scene.hidesBallots === true, otherCells }),
   ];
 }
 

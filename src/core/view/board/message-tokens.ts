@@ -40,7 +40,7 @@ export interface MessageToken extends VisibleMessage {
 export const MARK_SIZES = { arrow: 1.05, arrowWithChips: 0.8, dot: 0.55 } as const;
 const MARK_GAP = 0.2;
 /** The shaft between an arrowhead and its chips. */
-const NECK = 0.3;
+const ARROWHEAD_GAP = 0.3;
 /** A message that has just been sent is drawn this far along its link, so that it is an arrow and apart from its broadcast. */
 const START_SHARE = 0.4;
 /** A message that will be lost stops just before the middle of its link, where a cut has its cross. */
@@ -113,7 +113,7 @@ function findChipRoom(lanes: readonly Lane[], { lines, captions, queues }: Clust
 
 /** Returns the box of the chips whose arrowhead is at `share`. */
 export function placeChips({ fontSize }: ClusterLayout, track: Track, share: number, chips: MessageChips): CenteredBox {
-  const behind = measureAlongTrack(chips, track) / 2 + fontSize * (MARK_SIZES.arrowWithChips / 2 + NECK);
+  const behind = measureAlongTrack(chips, track) / 2 + fontSize * (MARK_SIZES.arrowWithChips / 2 + ARROWHEAD_GAP);
   return { ...pointOnTrack(track, share - behind / measureTrack(track)), w: chips.w, h: chips.h };
 }
 
@@ -130,7 +130,7 @@ function placeInLane(
   // An arrow ends at its tip, and a dot stays outside both nodes.
   const margin = Math.min(0.5, size / 2 / length);
   const tailOf = (item: VisibleMessage): number =>
-    chipsOf.has(item) ? (measureAlongTrack(chipsOf.get(item)!, track) + fontSize * NECK) / (length - size) : 0;
+    chipsOf.has(item) ? (measureAlongTrack(chipsOf.get(item)!, track) + fontSize * ARROWHEAD_GAP) / (length - size) : 0;
   let limit = 1;
   let earliest = items.reduce((sum, item) => sum + tailOf(item) + pitch, -pitch);
   const hasChips = items.some((item) => chipsOf.has(item));
@@ -179,7 +179,7 @@ function applyDeparture({ moves = [] }: BoardScene, layout: ClusterLayout, token
 }
 
 /** A value in one of the step's slots stays a chip while the step is about another message. Each such dot is a broadcast of its own. */
-function listPassingCarriers({ step }: BoardScene, layout: ClusterLayout, dots: readonly VisibleMessage[]): Broadcast['links'][] {
+function listDotsWithChips({ step }: BoardScene, layout: ClusterLayout, dots: readonly VisibleMessage[]): Broadcast['links'][] {
   const isFollowed = ({ role, flight }: VisibleMessage): boolean => role === 'other' && step?.slots?.includes(flight!.slot) === true;
   return hasRoomForCopies(layout) ? dots.filter(isFollowed).map((item) => [[item]]) : [];
 }
@@ -268,13 +268,13 @@ export function placeTokens(scene: BoardScene, layout: ClusterLayout, isCrowded:
   const labeled = new Set(broadcasts.flatMap(({ links }) => links.flat()));
   const marks = groupBy(others, (item) => (labeled.has(item) || item.isSubject || isPrinted ? 'arrow' : 'dot'));
   const lanes = (['dot', 'arrow'] as const).flatMap((mark) => listLanes(layout, marks.get(mark) ?? [], mark));
-  const carriers = [
+  const chipCandidates = [
     ...broadcasts.map(({ links }) => withoutLinksToCrashedNodes(scene, links)),
-    ...listPassingCarriers(scene, layout, marks.get('dot') ?? []),
+    ...listDotsWithChips(scene, layout, marks.get('dot') ?? []),
   ];
   // Paper has no colors and no motion, so it has no chips.
   const fitting = new Map(
-    isPrinted ? [] : carriers.flatMap((links) => chooseChips(layout, links, (item) => findChipRoom(lanes, texts, item))),
+    isPrinted ? [] : chipCandidates.flatMap((links) => chooseChips(layout, links, (item) => findChipRoom(lanes, texts, item))),
   );
   const chips = scene.timeMicros === scene.frame.at ? withoutCoveredChips(layout, lanes, fitting) : fitting;
   const tokens = [...lanes.flatMap((lane) => placeInLane(layout, lane, chips)), ...waiting];

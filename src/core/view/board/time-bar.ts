@@ -6,8 +6,8 @@ import { pathShape, rectShape, segmentShapes, type ImageShape, type Point } from
 import { toPath } from './cluster-layout.ts';
 
 export interface BarPart {
-  /** `pending`: the command has no reply yet. `plain`: it has one, and the breakdown is unknown. */
-  readonly kind: TimeKind | 'pending' | 'plain';
+  /** `pending`: the command has no reply yet. `undivided`: it has one, and the breakdown is unknown. */
+  readonly kind: TimeKind | 'pending' | 'undivided';
   readonly micros: Micros;
 }
 
@@ -72,7 +72,7 @@ function drawPart(c: ThemeColors, kind: BarPart['kind'], x: number, top: number,
     case 'waiting':
     case 'pending':
       return [rectShape(x, top, width, height, 0, { fill: c.warnSoft }), ...drawHatching(x, top, width, height, c.warn)];
-    case 'plain':
+    case 'undivided':
       return [rectShape(x, top, width, height, 0, { fill: c.cell, stroke: c.lineStrong, width: height * 0.08 })];
   }
 }

@@ -30,7 +30,7 @@ export interface TimedChange {
 export type Picture = Pick<BoardScene, 'frame' | 'step'>;
 
 const SECONDS: Readonly<Record<ValueChange['kind'], number>> = { sent: 0.3, written: 0.6, chosen: 0.9, proposed: 1.1 };
-/** Pictures that are more events apart are a cut, in which nothing moves. */
+/** Pictures that are more events apart are a jump, in which nothing moves. */
 const MAX_EVENTS_APART = 32;
 /** The eye cannot follow values in more slots at once. */
 const MAX_SLOTS = 3;
@@ -91,30 +91,30 @@ function findChanges(before: Picture, after: Picture): ValueChange[] {
 }
 
 /** Whether the later picture shows an effect of the change, so that its move must be over. */
-function isOvertaken(change: ValueChange, before: Picture, after: Picture, news: readonly ValueChange[]): boolean {
+function isEffectShown(change: ValueChange, before: Picture, after: Picture, newChanges: readonly ValueChange[]): boolean {
   switch (change.kind) {
     case 'sent':
       return !after.frame.flights.some(({ id }) => id === change.flight);
     case 'written':
-      return news.some((other) => other.kind === 'chosen' && other.slot === change.slot && other.sources.includes(change.node));
+      return newChanges.some((other) => other.kind === 'chosen' && other.slot === change.slot && other.sources.includes(change.node));
     case 'chosen':
       return isKnownToANode(boardLogOf(after), change.slot) && !isKnownToANode(boardLogOf(before), change.slot);
     case 'proposed':
-      return after.step?.takeover === undefined || news.some(({ kind }) => kind === 'written');
+      return after.step?.takeover === undefined || newChanges.some(({ kind }) => kind === 'written');
   }
 }
 
 /** Adds the changes of the picture that replaces `before` at the screen time `now`. */
 export function addChanges(timed: readonly TimedChange[], before: Picture, after: Picture, now: number): TimedChange[] {
   const distance = after.frame.event - before.frame.event;
-  const isCut = distance < 0 || distance > MAX_EVENTS_APART || after.frame.board?.load !== undefined;
-  const news = isCut ? [] : findChanges(before, after);
+  const isJump = distance < 0 || distance > MAX_EVENTS_APART || after.frame.board?.load !== undefined;
+  const newChanges = isJump ? [] : findChanges(before, after);
   const kept = timed.map((each) =>
-    each.end > now && (isCut || isOvertaken(each.change, before, after, news)) ? { ...each, end: now } : each,
+    each.end > now && (isJump || isEffectShown(each.change, before, after, newChanges)) ? { ...each, end: now } : each,
   );
   // A new leader's requests leave once its proposals are in place.
-  const proposedAt = now + (news.some(({ kind }) => kind === 'proposed') ? SECONDS.proposed : 0);
-  const added = news.map((change) => {
+  const proposedAt = now + (newChanges.some(({ kind }) => kind === 'proposed') ? SECONDS.proposed : 0);
+  const added = newChanges.map((change) => {
     const start = change.kind === 'sent' ? proposedAt : now;
     return { change, start, end: start + SECONDS[change.kind], foundAt: now };
   });

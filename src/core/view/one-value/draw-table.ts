@@ -7,7 +7,7 @@ import { boxShape, fittedText } from '../board/cluster-layout.ts';
 import { hides } from '../board/conclusions.ts';
 import { drawCell, drawLabels, drawPromise, drawRing, fitsBox, hasTwoLines, tintOf, type CellBox, type Label } from '../board/draw-cell.ts';
 import { drawProgress, findDiskCondition } from '../board/draw-disk-status.ts';
-import { drawRowRing, drawTransfers, opacityOfTarget } from '../board/draw-transfers.ts';
+import { drawRowRing, drawValueMove, opacityOfTarget } from '../board/draw-value-move.ts';
 import { boardLogOf, diskContentsOf } from '../board/log-content.ts';
 import { findLogSubject } from '../board/log-subject.ts';
 import type { DiskCell } from '../disk-contents.ts';
@@ -118,14 +118,14 @@ function drawMovingChoice(scene: BoardScene, table: TableLayout): ImageShape[] {
   const move = listCellMoves(scene).find((each) => each.kind === 'chosen');
   if (move?.kind !== 'chosen') return drawChoice(scene, table);
   const { fontSize, minFontSize, footer, rows } = table;
-  const transfers = move.sources.map((node) => {
+  const sourceCells = move.sources.map((node) => {
     const from = cellBoxOf(table, rows.get(node)!, 'vote');
     return { cell: shownVoteOf(scene, scene.frame.nodes[node - 1]!), from, swing: from.w * SWING };
   });
   const { w, h } = cellBoxOf(table, rows.values().next().value!, 'vote');
   return [
-    makeGroupShape(0, 0, drawChoice(scene, table), { opacity: opacityOfTarget(transfers, move.progress) }),
-    ...drawTransfers({ w, h, fontSize, minFontSize, colors: scene.colors }, transfers, footer, move.progress, {
+    makeGroupShape(0, 0, drawChoice(scene, table), { opacity: opacityOfTarget(sourceCells, move.progress) }),
+    ...drawValueMove({ w, h, fontSize, minFontSize, colors: scene.colors }, sourceCells, footer, move.progress, {
       hidesBallots: scene.hidesBallots === true,
     }),
   ];

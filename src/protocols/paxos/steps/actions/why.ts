@@ -1,6 +1,7 @@
 // Answers "Why?" in a run for one value or with rule code. The causes are claims of its steps.
 import type { NodeId } from '../../../../base/index.ts';
 import {
+  isSameCommand,
   compareBallots,
   ONE_VALUE_SLOT,
   oneValueRoleOf,
@@ -12,7 +13,7 @@ import {
 import type { Claim, ClaimFields } from '../../../../core/claims/claim.ts';
 import type { MessageRef } from '../../../../core/claims/parts.ts';
 import type { NodeCall } from '../../../../core/claims/rule-code-claims.ts';
-import { commandsOf, isSameCommand } from '../../../../core/steps/step-context.ts';
+import { commandsOf } from '../../../../core/steps/step-context.ts';
 import type { WhyQuestion } from '../../../../core/steps/why/answer-why.ts';
 import {
   answerVocabularyOf,

@@ -1,11 +1,11 @@
 // Compares what the user gets with the log. This shows harm that the order of requests and replies alone does not reveal.
 import type { SessionId, Slot } from '../../../../base/index.ts';
-import { NOOP, sameEntry, type Command } from '../../../../consensus/index.ts';
+import { isSameCommand, NOOP, sameEntry, type Command } from '../../../../consensus/index.ts';
 import type { Claim } from '../../../../core/claims/claim.ts';
 import type { ClientCommand } from '../../../../core/claims/parts.ts';
 import type { LoggedCommand } from '../../../../core/claims/rule-code-claims.ts';
 import { factsOf } from '../../../../core/steps/commands/facts.ts';
-import { claim, commandsOf, isSameCommand } from '../../../../core/steps/step-context.ts';
+import { claim, commandsOf } from '../../../../core/steps/step-context.ts';
 import { highestChosenSlot } from '../../algorithm/log.ts';
 import type { Draft, ModeClaims } from '../actions/draft.ts';
 import type { EventContext } from '../actions/event-context.ts';

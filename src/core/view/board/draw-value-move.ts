@@ -9,7 +9,7 @@ import { drawRing, fitsBox, listCellWordings, offsetOfValue, type CellBox } from
 import { HIGHLIGHT_OPACITY } from './draw-node.ts';
 import { easeBetween } from './value-moves.ts';
 
-export interface Transfer {
+export interface MoveSource {
   readonly cell: LogCellViewModel;
   /** The center of that cell. */
   readonly from: Point;
@@ -25,8 +25,8 @@ const MARKS_FADE = 0.85;
 const MAX_CHIPS = 3;
 
 /** A value without a source, which is a proposed no-op, fades in. */
-export function opacityOfTarget(transfers: readonly Transfer[], progress: number): number {
-  return transfers.length === 0 ? easeBetween(DEPARTS, ARRIVES, progress) : Number(progress >= ARRIVES);
+export function opacityOfTarget(sources: readonly MoveSource[], progress: number): number {
+  return sources.length === 0 ? easeBetween(DEPARTS, ARRIVES, progress) : Number(progress >= ARRIVES);
 }
 
 /** The marks that accompany a move fade at its end. */
@@ -39,16 +39,16 @@ export function drawRowRing(colors: ThemeColors, row: CenteredBox, fontSize: num
 }
 
 /** The chip starts on the value of its source, and so covers it. */
-function pointOnWay(box: CellBox, { from, swing = 0, cell }: Transfer, to: Point, share: number, hidesBallots: boolean): Point {
+function chipPositionAt(box: CellBox, { from, swing = 0, cell }: MoveSource, to: Point, share: number, hidesBallots: boolean): Point {
   const { x, y } = pointBetween(from, to, share);
   const offset = offsetOfValue(box, cell, hidesBallots);
   return { x: x + offset.x + swing * 4 * share * (1 - share), y: y + offset.y };
 }
 
-const drawSourceRing = (box: CellBox, { from, cell }: Transfer): ImageShape =>
+const drawSourceRing = (box: CellBox, { from, cell }: MoveSource): ImageShape =>
   makeGroupShape(from.x - box.w / 2, from.y - box.h / 2, [drawRing(box, ballotColor(box.colors, cell.ballot))]);
 
-function drawMovingChip(box: CellBox, { cell }: Transfer, center: Point): ImageShape {
+function drawMovingChip(box: CellBox, { cell }: MoveSource, center: Point): ImageShape {
   const { colors: c } = box;
   const wordings = listCellWordings(cell);
   const text = wordings.find((wording) => fitsBox(box, wording)) ?? wordings.at(-1)!;
@@ -56,40 +56,40 @@ function drawMovingChip(box: CellBox, { cell }: Transfer, center: Point): ImageS
   return drawChip(center, text, size, c.onNode, { fill: ballotColor(c, cell.ballot), stroke: c.surface, width: size * 0.1 });
 }
 
-interface TransferOptions {
+interface MoveOptions {
   readonly hidesBallots: boolean;
   /** The centers of the other cells on the way. A chip disappears behind each, so that it does not seem to land there. */
-  readonly passed?: readonly Point[];
+  readonly otherCells?: readonly Point[];
 }
 
 /** `box` has the size of a source. Rings show where the chips come from. */
-export function drawTransfers(
+export function drawValueMove(
   box: CellBox,
-  transfers: readonly Transfer[],
+  sources: readonly MoveSource[],
   target: Point,
   progress: number,
-  { hidesBallots, passed = [] }: TransferOptions,
+  { hidesBallots, otherCells = [] }: MoveOptions,
 ): ImageShape[] {
   const share = easeBetween(DEPARTS, ARRIVES, progress);
-  const withChips = transfers.length > MAX_CHIPS ? [transfers[0]!, transfers.at(-1)!] : transfers;
-  const rings = transfers.map((transfer) => drawSourceRing(box, transfer));
-  const chips = withChips.map((transfer) => {
-    const center = pointOnWay(box, transfer, target, share, hidesBallots);
-    const distance = Math.min(...passed.map(({ y }) => Math.abs(y - center.y)));
-    return makeGroupShape(0, 0, [drawMovingChip(box, transfer, center)], { opacity: easeBetween(box.h * 0.7, box.h * 0.95, distance) });
+  const withChips = sources.length > MAX_CHIPS ? [sources[0]!, sources.at(-1)!] : sources;
+  const rings = sources.map((source) => drawSourceRing(box, source));
+  const chips = withChips.map((source) => {
+    const center = chipPositionAt(box, source, target, share, hidesBallots);
+    const distance = Math.min(...otherCells.map(({ y }) => Math.abs(y - center.y)));
+    return makeGroupShape(0, 0, [drawMovingChip(box, source, center)], { opacity: easeBetween(box.h * 0.7, box.h * 0.95, distance) });
   });
   return [makeGroupShape(0, 0, rings, { opacity: visibilityOfMove(progress) }), ...(progress < ARRIVES ? chips : [])];
 }
 
 /** Joins the sources to their target with a line in the `gap` beside their column. It shows the whole move in each picture. */
-export function drawConnector(box: CellBox, transfers: readonly Transfer[], target: Point, progress: number, gap: number): ImageShape[] {
-  const [first] = transfers;
+export function drawConnector(box: CellBox, sources: readonly MoveSource[], target: Point, progress: number, gap: number): ImageShape[] {
+  const [first] = sources;
   if (first === undefined) return [];
   const edge = target.x + box.w / 2;
   const x = edge + gap * 0.7;
-  const stubs = [...transfers.map(({ from }) => from.y), target.y].map((y) => [edge, y, x, y]);
+  const branches = [...sources.map(({ from }) => from.y), target.y].map((y) => [edge, y, x, y]);
   const head = [-1, 1].map((side) => [edge - gap * 0.5, target.y, edge + gap * 0.2, target.y + side * gap * 0.6]);
   const style = { stroke: ballotColor(box.colors, first.cell.ballot), width: box.minFontSize * 0.16, round: true };
-  const lines = segmentShapes([[x, Math.min(...transfers.map(({ from }) => from.y)), x, target.y], ...stubs, ...head], style);
+  const lines = segmentShapes([[x, Math.min(...sources.map(({ from }) => from.y)), x, target.y], ...branches, ...head], style);
   return [makeGroupShape(0, 0, lines, { opacity: visibilityOfMove(progress) })];
 }

@@ -1,11 +1,11 @@
-// Remembers which messages and fsyncs led to each event that still has an effect to come. It follows `EventRecord.cause`.
+// For each event that still has scheduled effects, keeps the messages and fsyncs that led to it. It follows `EventRecord.cause`.
 import type { EventNumber, Micros, NodeId } from '../../../base/index.ts';
 import type { CommandId } from '../../../consensus/index.ts';
 import { isEventDeferred } from '../../sim/event-facts.ts';
 import type { AnyWorld, NormalizedEventRecord } from '../../sim/types.ts';
 
 /** A message's time on the network, or an fsync. */
-interface Leg {
+interface Interval {
   readonly kind: 'network' | 'fsync';
   readonly start: Micros;
   readonly end: Micros;
@@ -13,43 +13,43 @@ interface Leg {
   readonly request: CommandId | null;
 }
 
-/** The legs that led to an event, oldest first. A trail starts at a timer or an input, unless it has `MAX_LEGS`. */
-export type Trail = readonly Leg[];
+/** The intervals that led to an event, oldest first. A path starts at a timer or an input, unless it was truncated to `MAX_PATH_LENGTH`. */
+export type CausalPath = readonly Interval[];
 
-export const MAX_LEGS = 32;
+export const MAX_PATH_LENGTH = 32;
 const PRUNING_INTERVAL = 256;
-const NO_LEGS: Trail = [];
+const EMPTY_PATH: CausalPath = [];
 
-const extend = (trail: Trail, leg: Leg): Trail => [...(trail.length < MAX_LEGS ? trail : trail.slice(1)), leg];
+const extend = (path: CausalPath, interval: Interval): CausalPath => [...(path.length < MAX_PATH_LENGTH ? path : path.slice(1)), interval];
 
 /** Mutable; copy with `clone()`. */
-export class CausalTrails {
-  private byEvent = new Map<EventNumber, Trail>();
+export class CausalPaths {
+  private byEvent = new Map<EventNumber, CausalPath>();
   /** When an fsync ended while its node was paused. */
   private deferredSyncEnds = new Map<NodeId, Micros>();
 
-  /** Returns the trail of the event. */
-  observe(record: NormalizedEventRecord, world: AnyWorld): Trail {
+  /** Returns the path of the event. */
+  observe(record: NormalizedEventRecord, world: AnyWorld): CausalPath {
     const { happening, number, at } = record;
     if (number % PRUNING_INTERVAL === 0) this.prune(world, record.cause);
     if (isEventDeferred(record)) {
       if (happening.kind === 'sync') this.deferredSyncEnds.set(happening.node, at);
-      return NO_LEGS;
+      return EMPTY_PATH;
     }
-    const trail = this.findTrail(record);
-    if (trail.length > 0) this.byEvent.set(number, trail);
-    return trail;
+    const path = this.findPath(record);
+    if (path.length > 0) this.byEvent.set(number, path);
+    return path;
   }
 
-  clone(): CausalTrails {
-    const copy = new CausalTrails();
+  clone(): CausalPaths {
+    const copy = new CausalPaths();
     copy.byEvent = new Map(this.byEvent);
     copy.deferredSyncEnds = new Map(this.deferredSyncEnds);
     return copy;
   }
 
-  private findTrail({ happening, cause, at }: NormalizedEventRecord): Trail {
-    const earlier = (cause === null ? undefined : this.byEvent.get(cause)) ?? NO_LEGS;
+  private findPath({ happening, cause, at }: NormalizedEventRecord): CausalPath {
+    const earlier = (cause === null ? undefined : this.byEvent.get(cause)) ?? EMPTY_PATH;
     switch (happening.kind) {
       case 'deliver': {
         const { from, to, message, sentAt, arrivesAt } = happening.flight;
@@ -68,7 +68,7 @@ export class CausalTrails {
       case 'client':
       case 'input':
       case 'lose':
-        return NO_LEGS;
+        return EMPTY_PATH;
     }
   }
 
