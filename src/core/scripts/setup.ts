@@ -1,5 +1,5 @@
 // Brings a cluster into the state that a demonstration needs. Every repair is an ordinary input, and so becomes a visible step.
-import { CONFIG_FIELD_NAMES, CONFIG_FIELDS, DEFAULT_CONFIG, isConfiguredWitness, isHeartbeat } from '../sim/index.ts';
+import { CONFIG_FIELD_NAMES, CONFIG_FIELDS, DEFAULT_CONFIG, isConfiguredWitness, isHeartbeat, nodeStateReaderOf } from '../sim/index.ts';
 import type { AnySimNode, AnyWorld, SimulationInput } from '../sim/types.ts';
 import { canExchangeMessages } from '../steps/delays/connectivity.ts';
 import { findWorkingLeader } from '../sim/working-leader.ts';
@@ -11,6 +11,8 @@ import { isCrashedByDemonstration } from './user-faults.ts';
 const TIMEOUTS_PER_ELECTION = 3;
 /** A command whose retry is far away must not use up the events that the script itself needs. */
 const MAX_EVENTS_UNTIL_REPLY = 1_000;
+/** Enough for the no-ops of an α-window among nine nodes. */
+const MAX_EVENTS_OF_MEMBERSHIP_CHANGE = 2_000;
 
 function listNodeRepairs({ id: node, status, disk }: AnySimNode): SimulationInput[] {
   const repairs: SimulationInput[] = disk.full ? [{ kind: 'free-disk', node }] : [];
@@ -69,12 +71,23 @@ export function waitForLeader(rehearsal: Rehearsal): boolean {
   return rehearsal.waitFor(hasLeader);
 }
 
-/** Waits until the user has every reply, and the leader's followers have applied its log. Gives up if that takes too long. */
+function hasLeaderWithSettledMembers(world: AnyWorld): boolean {
+  const leader = findWorkingLeader(world);
+  return leader !== undefined && nodeStateReaderOf(world).isChangingMembers?.(world.node(leader).node) !== true;
+}
+
+/**
+ * Waits until the user has every reply, a membership change is in effect, and the leader's followers have applied its log. Gives up if that
+ * takes too long.
+ */
 export function waitForQuiet(rehearsal: Rehearsal): void {
   const { world } = rehearsal;
   if (findWorkingLeader(world) === undefined && findElectableNodes(world).length === 0) return;
   const lastEvent = world.events + MAX_EVENTS_UNTIL_REPLY;
   rehearsal.waitFor(() => world.events >= lastEvent || (!isUserWaiting(world) && findWorkingLeader(world) !== undefined));
+  if (findWorkingLeader(world) === undefined) return;
+  const lastEventOfChange = world.events + MAX_EVENTS_OF_MEMBERSHIP_CHANGE;
+  rehearsal.waitFor(() => world.events >= lastEventOfChange || hasLeaderWithSettledMembers(world));
   const leader = findWorkingLeader(world);
   if (leader === undefined) return;
   const lastSlot = world.node(leader).node.log.last();

@@ -76,6 +76,8 @@ export interface NodeStateReader<P extends AnyProtocol> {
   /** The voting members for the next slot, according to this node. */
   members(node: P['node']): readonly NodeId[];
   membership(node: P['node']): MembershipStatus;
+  /** Whether the node is a leader with a membership change that is not yet in effect. */
+  isChangingMembers?(node: P['node']): boolean;
   /** The node's newest synced checkpoint. */
   checkpoint(node: P['node']): { readonly index: Slot; readonly bytes: number; readonly state?: StateMachineDump } | null;
   /** Local time until which the node may answer reads without contacting other nodes. */

@@ -1,7 +1,7 @@
 // Multi-Paxos implementation of `ProtocolFrameBuilder` (protocol-view.ts): node cards and each node's log. Cost is
 // proportional to the visible slots, not to the log length.
 import { configurationForSlot, sameEntry, isWitness, formatBallot, sameBallot, type Entry } from '../../../consensus/index.ts';
-import { activeConfigurations, hasPendingConfiguration, requiredVotes } from '../algorithm/configuration.ts';
+import { activeConfigurations, requiredVotes } from '../algorithm/configuration.ts';
 import {
   hasLostVolatileState,
   isConfiguredWitness,
@@ -15,7 +15,7 @@ import {
 import { makeLogCell, toEntryRecord, EMPTY_CELL, CHECKPOINTED_CELL, LOG_GAP_CELL, toBallotViewModel } from '../../../core/view/labels.ts';
 import { clusterLastSlot, collectConfigurations, findLeaderOrMostCaughtUp, membersAtSlot, nodeLastSlot } from './paxos-extent.ts';
 import { lastSlotOnDisk, readRecoverableState, readStoredVotes, type StoredVote, type StoredVotes } from './stored-votes.ts';
-import { membershipStatusOf } from '../simulation/paxos-reader.ts';
+import { isChangingMembers, membershipStatusOf } from '../simulation/paxos-reader.ts';
 import type { ProtocolFrameBuilder } from '../../../core/view/protocol-view.ts';
 import { findChangeWait, findPaxosWait, isSeparateProposer, standingOf } from './paxos-waits.ts';
 import { wordWait } from '../../../core/claims/wait-claims.ts';
@@ -42,12 +42,10 @@ function buildNodeStatusDetails(world: World<MultiPaxos>, n: SimNode<MultiPaxos>
   };
 }
 
-// Rule M7: an α-window change is in progress until it takes effect, even while the leader waits only for ordinary votes.
 function describeChange(world: World<MultiPaxos>, n: SimNode<MultiPaxos>): string {
   const wait = findChangeWait(world, n);
   if (wait !== null) return wordWait(n.id, wait, termsOf(world.config));
-  const { leadership } = n.node;
-  return leadership !== null && hasPendingConfiguration(n.node, leadership) ? 'The new configuration has not taken effect yet.' : '';
+  return isChangingMembers(n.node) ? 'The new configuration has not taken effect yet.' : '';
 }
 
 // Rules M3, A4: whether the node believes it is a member but is in neither the current configuration nor a later one. A new node can learn

@@ -1,4 +1,5 @@
 import { configurationForSlot, isWitness, type Vote } from '../../../consensus/index.ts';
+import { hasPendingConfiguration } from '../algorithm/configuration.ts';
 import { needsProposal } from '../algorithm/leader.ts';
 import type { PaxosNode } from '../algorithm/node.ts';
 import { paxosAlgorithmOf, type MultiPaxos } from './multi-paxos.ts';
@@ -8,6 +9,12 @@ import type { PaxosDecision, PaxosDecisionOfKind } from '../algorithm/effects.ts
 import { normalizeEventRecord, type NodeEvent, type NodeEventOrList } from '../../../core/sim/protocol/node-event.ts';
 import { explainNoCheckpoint } from '../algorithm/checkpoint.ts';
 import { explainRefusedProposerInput } from '../algorithm/extensions/one-value.ts';
+
+/** Rule M7: an α-window change is in progress until it takes effect, even while the leader waits only for ordinary votes. */
+export function isChangingMembers(node: PaxosNode): boolean {
+  const { leadership } = node;
+  return leadership !== null && (leadership.change !== null || hasPendingConfiguration(node, leadership));
+}
 
 /** Returns the node's membership status according to its own state (rules M5, A4). */
 export function membershipStatusOf(node: PaxosNode): MembershipStatus {
@@ -38,6 +45,7 @@ export const PAXOS_STATE_READER: NodeStateReader<MultiPaxos> = {
   queuedRequests: (node, limit) => node.queue.slice(0, limit),
   members: (node) => configurationForSlot(node, node.commitIndex + 1).members,
   membership: membershipStatusOf,
+  isChangingMembers,
   explainNoCheckpoint,
   checkpoint: (node) => node.checkpoint,
   // Leader lease (rule Q3) or follower lease (rule Q4).

@@ -37,6 +37,7 @@ export const RAFT_STATE_READER: NodeStateReader<Raft> = {
   queuedRequestCount: (s) => s.leadership?.queue.length ?? 0,
   queuedRequests: (s, limit) => s.leadership?.queue.slice(0, limit) ?? [],
   members: (s) => votersOf(s.log.configuration()),
+  isChangingMembers: (s) => s.leadership !== null && !raftAlgorithmOf(s.settings).isMembershipSettled(s, s.leadership),
   membership(s) {
     const latest = s.log.configuration();
     if (s.removedAt !== null && latest.index <= s.removedAt) return 'removed';

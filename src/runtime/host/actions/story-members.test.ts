@@ -1,6 +1,6 @@
 // @module-tag slow
 // Membership changes in the middle of the story.
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../base/index.ts';
 import type { SimulationInput } from '../../../core/sim/types.ts';
 import type { HostTestPage } from '../testing.ts';
@@ -36,4 +36,25 @@ it.each(['five-chapters', 'raft-five-chapters'])('%s offers to go back when two 
   await pressNextUntil(page);
   expect(page.frame.frame.members).toEqual([2, 3]);
   expect(await page.request('continue-story')).toMatchObject({ unapproved: [{ kind: 'rewind' }] });
+});
+
+describe.each(['five-chapters', 'raft-five-chapters'])('in %s, a join is in effect', (id) => {
+  const join = (page: HostTestPage): Promise<unknown> =>
+    page.request('input', { input: { kind: 'add-node' }, followedBy: [reconfigure([1, 2, 3, 4])] });
+
+  it('before the chapter that it has interrupted ends', async () => {
+    const page = await openStory(id);
+    await pressNextUntil(page, () => page.frame.frame.answers.length === 3);
+    await join(page);
+    await pressNextUntil(page, () => page.frame.frame.board!.step?.kind === 'summary');
+    expect(page.frame.frame.members).toEqual([1, 2, 3, 4]);
+  });
+
+  it('before the next chapter crashes the leader', async () => {
+    const page = await openAfterWrites(id);
+    await join(page);
+    await page.request('continue-story');
+    await pressNextUntil(page, () => page.frame.frame.nodes.some(({ status }) => status === 'crashed'));
+    expect(page.frame.frame.members).toEqual([1, 2, 3, 4]);
+  });
 });
