@@ -15,21 +15,36 @@ function describeRepair(repair: Repair): string {
   return `${describeInput(repair, currentTerms())}.`;
 }
 
+const REPAIR_TEXTS = {
+  title: 'Repair the cluster?',
+  text: 'This demonstration has to undo some of your changes. It will do the following:',
+  cancel: 'Keep my changes',
+  confirm: 'Repair and continue',
+};
+
+const REWIND_TEXTS = {
+  title: 'Go back in the story?',
+  text: 'The next chapter cannot run on the cluster as it is now. Synod will do the following:',
+  cancel: 'Stay here',
+  confirm: 'Go back and continue',
+};
+
 export function RepairDialog({ repairs, approve }: RepairPrompt) {
+  const texts = repairs.some(({ kind }) => kind === 'rewind') ? REWIND_TEXTS : REPAIR_TEXTS;
   const confirm = (): void => {
     closeRepairPrompt();
     void approve(repairs);
   };
   return (
     <Dialog
-      title="Repair the cluster?"
-      text="This demonstration has to undo some of your changes. It will do the following:"
+      title={texts.title}
+      text={texts.text}
       onClose={closeRepairPrompt}
       actions={
         <>
-          <Button onClick={closeRepairPrompt}>Keep my changes</Button>
+          <Button onClick={closeRepairPrompt}>{texts.cancel}</Button>
           <Button variant="primary" onClick={confirm}>
-            Repair and continue
+            {texts.confirm}
           </Button>
         </>
       }

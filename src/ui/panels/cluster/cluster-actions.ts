@@ -28,7 +28,7 @@ import { formatStandingLoss, type StandingLoss } from '../../../core/sim/cluster
 import { capitalize, formatDuration, formatNodeList, nodeName, type NodeId } from '../../../base/index.ts';
 import { DISK_FIELDS } from '../../../core/sim/config/disk-fields.ts';
 import { findPartitionSides } from '../controls/cuts.ts';
-import { removeAction } from './member-changes.ts';
+import { listMembershipActions } from './member-changes.ts';
 import { sendToNode } from '../../state/controls/scripts.ts';
 import { currentTerms } from '../../state/engine/run-mode.ts';
 
@@ -87,7 +87,7 @@ export function getNodeActions(node: NodeViewModel, frame: Frame): ActionGroups 
       ...(hasLeader ? [election(node)] : []),
       ...(hasLog ? [checkpoint(node, frame)] : []),
       diskSpeed(node, frame),
-      ...(hasMembershipChanges && frame.config.rules === undefined && frame.members.includes(id) ? [removeAction(frame, id)] : []),
+      ...(hasMembershipChanges && frame.config.rules === undefined ? listMembershipActions(frame, node) : []),
       ...(hasNetworkFault(frame) ? [clusterActionForCommand('heal')] : []),
     ],
     other: [

@@ -43,6 +43,7 @@ describe.each(['multi-paxos', 'raft'])('in %s', (protocol) => {
   it('a learner joins before a new node is added', () => {
     const frame = frameAfter(3, 'add-node');
     expect(joinAction(frame).label).toBe('Add n4 to this cluster');
+    expect(getNodeActions(frame.nodes[3]!, frame).common.map(({ label }) => label)).toContain('Add n4 to this cluster');
     expect(listMemberChangeInputs(frame, [1, 2, 3, 4], 'alpha-window').map(({ kind }) => kind)).toEqual(['reconfigure']);
   });
 

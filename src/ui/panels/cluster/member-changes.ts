@@ -7,7 +7,7 @@ import { MAX_TOTAL_NODES } from '../../../core/sim/config/node-limits.ts';
 import { configuredQuorumSize, isConfiguredWitness } from '../../../core/sim/config/quorums.ts';
 import { termsOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import type { SimulationInput } from '../../../core/sim/types.ts';
-import type { Frame } from '../../../core/view/frame.ts';
+import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import type { MenuAction } from '../../kit/Menu.tsx';
 import { sendSimultaneousInputs } from '../../state/controls/actions.ts';
 
@@ -69,10 +69,13 @@ function toMenuAction(
   };
 }
 
-/** Makes one more node a member. A running learner, such as that of an interrupted change, comes before a new node. */
-export function joinAction(frame: MembershipFrame): MenuAction {
-  const learner = frame.nodes.find((n) => n.membership === 'learner' && n.status === 'up' && !frame.members.includes(n.id));
-  const id = learner?.id ?? nextNodeId(frame);
+const canJoin = (frame: MembershipFrame, { id, membership, status }: NodeViewModel): boolean =>
+  membership === 'learner' && status === 'up' && !frame.members.includes(id);
+
+/** A running learner, such as that of an interrupted change, comes before a new node. */
+const suggestNodeToAdd = (frame: MembershipFrame): NodeId => frame.nodes.find((node) => canJoin(frame, node))?.id ?? nextNodeId(frame);
+
+export function joinAction(frame: MembershipFrame, id: NodeId = suggestNodeToAdd(frame)): MenuAction {
   const members = [...frame.members, id].sort((a, b) => a - b);
   return toMenuAction(frame, members, {
     label: `Add ${nodeName(id)} to this cluster`,
@@ -88,6 +91,12 @@ export function removeAction(frame: MembershipFrame, id: NodeId): MenuAction {
     sentence: `It leaves by a membership change${id === frame.leader?.node ? ', and another node must then lead' : ''}.`,
     icon: CircleMinus,
   });
+}
+
+/** Returns the change that a node's own menu offers, if any. */
+export function listMembershipActions(frame: MembershipFrame, node: NodeViewModel): MenuAction[] {
+  if (frame.members.includes(node.id)) return [removeAction(frame, node.id)];
+  return canJoin(frame, node) ? [joinAction(frame, node.id)] : [];
 }
 
 /** Returns the member that the cluster misses least: one that is not running, or else the last follower. */

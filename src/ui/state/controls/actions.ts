@@ -178,6 +178,8 @@ export const addNode = (): Promise<void> => sendSimInput({ kind: 'add-node' });
 export async function undoLastAction(): Promise<void> {
   const reply = await requestOrShowError('Could not undo', () => engine.request('undo'));
   if (reply === null) return;
+  // That notice offers to undo the same action.
+  dismissNotice('forked');
   const text = reply.undone === null ? 'You have not taken any action on this branch.' : `${reply.undone}.`.replace(/\.\.$/, '.');
   showNotice({ id: 'undo', title: reply.undone === null ? 'Nothing to undo' : 'Undone', text });
 }
