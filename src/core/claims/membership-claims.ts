@@ -154,7 +154,7 @@ export const MEMBERSHIP_CLAIMS = {
         `The change to ${formatNodeNames(members)} is chosen in slot ${slot}, and takes effect at slot ${from}.`,
         ...(from > slot + 1
           ? [
-              `That is α = ${from - slot} slots later, because a leader may propose in the slots between before it knows of the change.`,
+              `That is α = ${from - slot} slots later, because a leader may propose that far ahead before it learns of the change.`,
               followsPending ? 'An earlier change takes effect first.' : `Until then, ${formatNodeNames(old)} still decide.`,
             ]
           : []),

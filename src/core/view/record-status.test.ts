@@ -74,6 +74,14 @@ describe('how far the log is chosen', () => {
     expect(formatWorldState('disks', finalWorldOf(run), [2]).at(-1)).toBe('n2 #5 vote 3 1.n1 x=3 (synced), chosen up to 2');
   });
 
+  it('is not on a torn record', () => {
+    const torn = openSteppedScenario(
+      'cluster 3 exact\ntimeout n1\nrun 60ms\ncommand x=1\nrun 99ms\ncommand x=2 to n1\nrun until sent Accept n1 -> n2\ncrash n1 tearing',
+    );
+    expect(textsOf(finalSceneOf(torn))).toContain('torn');
+    expect(marksOf(finalSceneOf(torn))).toEqual([]);
+  });
+
   it('is hidden during a question', () => {
     expect(describeRecords(finalSceneOf(run)).join()).toContain('says that the log is chosen up to slot 2');
     const hidden = withoutAnswers(finalSceneOf(run));

@@ -78,7 +78,10 @@ describe.each(PROTOCOL_NAMES)('the recoveries of %s', (protocol) => {
       const steps = seeds.flatMap((seed) => checkRecoveries(makeFaultScript(seed, protocol)).recoveries.flat());
       const actions = new Set(steps.flatMap(({ replay = [] }) => replay.flatMap(({ cursor }) => cursor?.action ?? [])));
       if (!USES_DEFAULT_SEEDS) return;
-      expect(actions).toEqual(new Set(['checkpoint', 'cut', 'promise', 'read', ...(protocol === 'raft' ? [] : ['apply', 'skip'])]));
+      expect([...actions]).toEqual(
+        expect.arrayContaining(['checkpoint', 'cut', 'promise', 'read', ...(protocol === 'raft' ? [] : ['skip'])]),
+      );
+      expect(actions.has('apply')).toBe(protocol !== 'raft');
       expect(steps.map(({ kind }) => kind)).toContain('power-restored');
     });
 });

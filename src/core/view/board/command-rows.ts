@@ -68,6 +68,8 @@ function toPendingRow(scene: BoardScene, session: ClientViewModel): CommandRow {
   const { id: client, operation, since, attempt } = session;
   const micros = Math.max(0, scene.timeMicros - since);
   const time = micros < 1000 ? '0 ms' : formatDuration(micros - (micros % 1000));
+  // A faded row has no color, so only the ellipsis tells a running time from a latency.
+  const runningTime = `${time}…`;
   // A running number would draw the eye away from the messages of an ordinary write.
   const isLate = attempt > 1 || micros > 2 * scene.frame.ordinaryWriteMicros;
   return {
@@ -75,7 +77,7 @@ function toPendingRow(scene: BoardScene, session: ClientViewModel): CommandRow {
     operation,
     since,
     parts: [{ kind: 'pending', micros }],
-    labels: isLate ? listLabels([], time, attempt - 1) : [{ text: 'waiting' }, { text: time }],
+    labels: isLate ? listLabels([], runningTime, attempt - 1) : [{ text: 'waiting' }, { text: runningTime }],
     labelsWithoutBar: listLabels([attempt > 1 ? 'no reply' : 'waiting'], time, attempt - 1),
     tone: attempt > 1 ? 'bad' : 'warn',
     sign: attempt > 1 ? '!' : '···',

@@ -108,7 +108,8 @@ const isMembershipEntry = (cell: LogCellViewModel): boolean => cell.text.startsW
 export const cellValueOf = (cell: LogCellViewModel): string => (isMembershipEntry(cell) ? 'members' : nameCellContent(cell));
 
 /** Returns what a cell says if its value does not fit. */
-function listShortValues(cell: LogCellViewModel): string[] {
+function listShortValues(cell: DiskCell): string[] {
+  if (cell.noOpCount !== undefined) return ['no-ops'];
   if (isMembershipEntry(cell)) return ['nodes'];
   if (cell.batchSize !== undefined) return [`batch of ${cell.batchSize}`, `×${cell.batchSize}`];
   return cell.casKey === undefined ? [] : [`cas ${cell.casKey}`, 'cas'];

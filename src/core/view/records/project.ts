@@ -147,7 +147,9 @@ function projectWindow(world: AnyWorld, n: AnySimNode, { disk, removed, firstKep
 }
 
 function toLogRecord(world: AnyWorld, n: AnySimNode, row: DiskRow, state: RecordState, voidCause?: VoidCause): LogRecord {
-  const chosenUpTo = chosenUpToIn(frameBuilderOf(world).recordContents(row.record));
+  // A recovery learns nothing from a record that is faulty or gone.
+  const isIntact = state === 'synced' || state === 'unsynced' || state === 'kept';
+  const chosenUpTo = isIntact ? chosenUpToIn(frameBuilderOf(world).recordContents(row.record)) : 0;
   return {
     lsn: row.lsn,
     state,
