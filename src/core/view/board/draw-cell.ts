@@ -109,7 +109,7 @@ export const cellValueOf = (cell: LogCellViewModel): string => (isMembershipEntr
 
 /** Returns what a cell says if its value does not fit. */
 function listShortValues(cell: DiskCell): string[] {
-  if (cell.noOpCount !== undefined) return ['no-ops'];
+  if (cell.noOpCount !== undefined) return ['no-ops', 'no-op'];
   if (isMembershipEntry(cell)) return ['nodes'];
   if (cell.batchSize !== undefined) return [`batch of ${cell.batchSize}`, `×${cell.batchSize}`];
   return cell.casKey === undefined ? [] : [`cas ${cell.casKey}`, 'cas'];
