@@ -68,8 +68,8 @@ function toPendingRow(scene: BoardScene, session: ClientViewModel): CommandRow {
   const { id: client, operation, since, attempt } = session;
   const micros = Math.max(0, scene.timeMicros - since);
   const time = micros < 1000 ? '0 ms' : formatDuration(micros - (micros % 1000));
-  // A faded row has no color, so only the ellipsis tells a running time from a latency.
-  const runningTime = `${time}…`;
+  // A faded row has no color, so only the sign tells a running time from a latency.
+  const runningTime = `>${time}`;
   // A running number would draw the eye away from the messages of an ordinary write.
   const isLate = attempt > 1 || micros > 2 * scene.frame.ordinaryWriteMicros;
   return {

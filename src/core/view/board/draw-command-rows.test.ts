@@ -50,7 +50,7 @@ it('grows the bar of an unanswered command with the time of the scene', () => {
 
 it('tells a long wait from a latency without color', () => {
   const scene = sceneAfter('command w=4 to n1');
-  expect(textOf(drawList({ ...scene, timeMicros: scene.frame.at + 150_000 }))).toContain('z=3 41 ms w=4 150 ms…');
+  expect(textOf(drawList({ ...scene, timeMicros: scene.frame.at + 150_000 }))).toContain('z=3 41 ms w=4 >150 ms');
 });
 
 it('marks a failed compare-and-set', () => {
