@@ -60,7 +60,7 @@ const readRepairFacts = (leader: NodeId, nodes: readonly NodeId[], now: CurrentF
 ];
 
 export const REPAIR_CLAIMS = {
-  backtrack: lasting('reason', 'built-in', (claim) => ({ text: describeBacktrack(claim) })),
+  backtrack: lasting('detail', 'built-in', (claim) => ({ text: describeBacktrack(claim) })),
   'repair-blocked': temporary(
     'reason',
     'built-in',

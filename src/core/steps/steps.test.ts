@@ -181,6 +181,10 @@ describe.each(['multi-paxos', 'raft'] as const)('in random %s runs', (protocol) 
     });
 });
 
+it('a Raft mismatch with two causes and a long backtrack stays short', { tags: ['slow'] }, () => {
+  expect(findFaultsInSteps(runFuzzSeed(11, { ...DEFAULT_FUZZ_OPTIONS, protocol: 'raft' }))).toEqual([]);
+});
+
 describe('with a rule switched off', () => {
   it('every violation has a step', { tags: ['soak'] }, () => {
     const runs = [
