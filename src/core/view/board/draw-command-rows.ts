@@ -79,7 +79,7 @@ function placeWithBars(scene: BoardScene, rows: readonly NamedRow[], width: numb
 
 /** If the row is too narrow, the label shrinks to a sign before the command is truncated. */
 function placeWithoutBar(row: NamedRow, width: number, size: number): PlacedRow {
-  const nameWidth = Math.min(width - size * (1 + GAP), measureName(row.name, size));
+  const nameWidth = Math.min(width - size * GAP - estimateTextWidth(row.sign, size), measureName(row.name, size));
   const label = row.labelsWithoutBar.find((each) => measureLabel(each, size) <= width - nameWidth - size * GAP) ?? { text: row.sign };
   return { row, nameWidth, bar: [], label };
 }
