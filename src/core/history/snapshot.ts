@@ -18,7 +18,7 @@ import { Moment } from './moment.ts';
 import { PROTOCOL_SIMULATIONS } from '../sim/protocol/protocol.ts';
 
 /** Version of the simulation state's in-memory layout, excluding the configuration fields. */
-export const SNAPSHOT_VERSION = 16;
+export const SNAPSHOT_VERSION = 17;
 /** Snapshot layout version plus the number of settings. Settings are only ever added, so the count identifies the set. */
 export const SNAPSHOT_FORMAT_ID = `${SNAPSHOT_VERSION}.${CONFIG_FIELD_NAMES.length}`;
 
