@@ -58,7 +58,7 @@ export function isStillLeading({ node: id, ballot }: Leadership, world: AnyWorld
   return !isDown && node.role === 'leader' && sameBallot(nodeStateReaderOf(world).ballot(node), ballot);
 }
 
-/** Merges the leaders that have ended without a proposal, so that churn does not push the others out of the list. */
+/** Counts consecutive leaders that proposed nothing as one item, so that repeated elections do not fill the bounded list. */
 export function mergeUnusedLeaderships(list: readonly Leadership[], world: AnyWorld): Leadership[] {
   const isUnused = (each: Leadership): boolean => each.last === null && !isStillLeading(each, world);
   const merged: Leadership[] = [];

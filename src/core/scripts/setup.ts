@@ -11,7 +11,7 @@ import { isCrashedByDemonstration } from './user-faults.ts';
 const TIMEOUTS_PER_ELECTION = 3;
 /** A command whose retry is far away must not use up the events that the script itself needs. */
 const MAX_EVENTS_UNTIL_REPLY = 1_000;
-/** Enough for the no-ops of an α-window among nine nodes. */
+/** A change that cannot complete must not use up those events either. Adding a node to nine takes about 1,300, most for its no-ops. */
 const MAX_EVENTS_OF_MEMBERSHIP_CHANGE = 2_000;
 
 function listNodeRepairs({ id: node, status, disk }: AnySimNode): SimulationInput[] {

@@ -28,7 +28,7 @@ export class CausalPaths {
   /** When an fsync ended while its node was paused. */
   private deferredSyncEnds = new Map<NodeId, Micros>();
 
-  /** Returns the path of the event. */
+  /** Records the event, and returns the messages and fsyncs that led to it. */
   observe(record: NormalizedEventRecord, world: AnyWorld): CausalPath {
     const { happening, number, at } = record;
     if (number % PRUNING_INTERVAL === 0) this.prune(world, record.cause);

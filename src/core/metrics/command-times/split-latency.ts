@@ -4,13 +4,13 @@ import { isSameCommand, type CommandId } from '../../../consensus/index.ts';
 import { MAX_PATH_LENGTH, type CausalPath } from './causal-paths.ts';
 import type { TimeSegment } from './time-segments.ts';
 
-/** When a node began to process a command, and the messages of the request that it had received. */
+/** The time at which a node received or proposed a command, and the network intervals that brought the request to that node. */
 export interface ProcessingStart {
   readonly at: Micros;
   readonly request: CausalPath;
 }
 
-/** Returns the end of a path, from the command's own requests and redirects on, or null if it has none. */
+/** Drops the intervals before the command's request and its redirects. Returns null if the path has no request of this command. */
 export function sliceFromRequest(path: CausalPath, command: CommandId): CausalPath | null {
   const isOwn = path.map(({ request }) => request !== null && isSameCommand(request, command));
   const last = isOwn.lastIndexOf(true);

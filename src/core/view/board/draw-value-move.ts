@@ -24,7 +24,7 @@ const MARKS_FADE = 0.85;
 /** More chips would cover each other, so only the outer sources get one. */
 const MAX_CHIPS = 3;
 
-/** A value without a source, which is a proposed no-op, fades in. */
+/** The destination cell appears when the chips arrive. A proposed no-op has no source and no chip, so its cell fades in. */
 export function opacityOfTarget(sources: readonly MoveSource[], progress: number): number {
   return sources.length === 0 ? easeBetween(DEPARTS, ARRIVES, progress) : Number(progress >= ARRIVES);
 }

@@ -30,7 +30,7 @@ export interface TimedChange {
 export type Picture = Pick<BoardScene, 'frame' | 'step'>;
 
 const SECONDS: Readonly<Record<ValueChange['kind'], number>> = { sent: 0.3, written: 0.6, chosen: 0.9, proposed: 1.1 };
-/** Pictures that are more events apart are a jump, in which nothing moves. */
+/** If two consecutive pictures are more events apart than this, the board changes without animation. */
 const MAX_EVENTS_APART = 32;
 /** The eye cannot follow values in more slots at once. */
 const MAX_SLOTS = 3;

@@ -72,7 +72,7 @@ function toMenuAction(
 const canJoin = (frame: MembershipFrame, { id, membership, status }: NodeViewModel): boolean =>
   membership === 'learner' && status === 'up' && !frame.members.includes(id);
 
-/** A running learner, such as that of an interrupted change, comes before a new node. */
+/** Prefers an existing learner to a new node. An interrupted membership change can leave one behind. */
 const suggestNodeToAdd = (frame: MembershipFrame): NodeId => frame.nodes.find((node) => canJoin(frame, node))?.id ?? nextNodeId(frame);
 
 export function joinAction(frame: MembershipFrame, id: NodeId = suggestNodeToAdd(frame)): MenuAction {
