@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { translatePage } from '../../src/ui/jsx/translator-testing.ts';
 import { findAxeViolations } from '../../tools/tests/axe.ts';
 import { dropFiles } from '../support/drop-files.ts';
-import { expect, test, type LabPage } from '../support/lab.ts';
+import { expect, reloadPage, test, type LabPage } from '../support/lab.ts';
 
 test.use({ storageState: { cookies: [], origins: [] }, viewport: { width: 1366, height: 650 } });
 
@@ -68,7 +68,7 @@ test('a scenario opens at its mark with its description, and keeps its suggestio
   await expect(page.locator('.explanation-text')).toContainText('A partition is about to leave the leader');
   await expect(page.getByTestId('spoken')).toContainText('A partition is about to leave the leader');
   await next(lab, 'The network is partitioned');
-  await page.reload();
+  await reloadPage(page);
   await lab.ready();
   await lab.nextUntil('There are two leaders');
   const suggestions = page.getByRole('group', { name: 'Things to try' });
@@ -101,11 +101,11 @@ test('a run that waits for the user offers an election at its first step', async
 test('the choice of all panels is remembered, and so is the guided view', async ({ lab, page }) => {
   await lab.open('#world=failover');
   await next(lab, 'now chosen');
-  await page.reload();
+  await reloadPage(page);
   await lab.ready();
   await lab.showAllPanels();
   await expect(page.locator('.log-cell').first()).toBeVisible();
-  await page.reload();
+  await reloadPage(page);
   await lab.ready();
   await expect(page.locator('.log-cell').first()).toBeVisible();
   await lab.button('Guided view').click();

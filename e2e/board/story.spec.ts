@@ -1,4 +1,5 @@
 // The story for a visitor who never presses Next.
+import { reloadPage } from '../support/lab.ts';
 import { expect, test } from '../support/new-user.ts';
 
 test('Play pauses after each later chapter and starts the next, and the story survives a detour and a reload', async ({ lab, page }) => {
@@ -32,7 +33,7 @@ test('Play pauses after each later chapter and starts the next, and the story su
   await expect(lab.button('See it under load')).toBeVisible();
   expect((await lab.run()).branches).toHaveLength(1);
 
-  await page.reload();
+  await reloadPage(page);
   await lab.button('See it in Raft').click();
   await expect.poll(async () => (await lab.run()).title).toBe('Raft: a story in five chapters');
 });

@@ -1,7 +1,7 @@
 // Previewing, correcting, continuing and sharing an assignment.
 import type { Locator } from '@playwright/test';
 import { dropFiles } from '../support/drop-files.ts';
-import type { LabPage } from '../support/lab.ts';
+import { reloadPage, type LabPage } from '../support/lab.ts';
 import { expect, test } from '../support/new-user.ts';
 
 const TABLE = 'cluster 3 exact election=lazy\nholds n1 promised 1.n1, voted 1 1.n1 x=4\nholds n2 promised 1.n1\n';
@@ -42,7 +42,7 @@ for (const id of ['prof', null])
     if (id === null) await page.getByRole('button', { name: 'Practice without an ID' }).click();
     else await enterId(lab, id);
     await solve(lab);
-    await page.reload();
+    await reloadPage(page);
     await lab.ready();
     await page.getByRole('button', { name: 'Back to the draft' }).click();
     await expect(editor.getByText('2 arrangements of the nodes, and each has a verified solution')).toBeVisible();

@@ -10,7 +10,7 @@ import {
   visit,
   writeAnswer,
 } from '../support/course-work.ts';
-import { LabPage, watchErrors } from '../support/lab.ts';
+import { LabPage, watchErrors, reloadPage } from '../support/lab.ts';
 import { expect, test as base } from '../support/new-user.ts';
 import { ASSIGNMENT, COURSE_FIXTURES, saveDownload, synod, type CourseFixtures } from '../support/sample-course.ts';
 import { buildFailoverLecture, FAILOVER_LECTURE, addBookmark } from '../support/sample-lecture.ts';
@@ -81,7 +81,7 @@ test('corrections reach a student who has started, and no work is lost', async (
   await publish({ ...CORRECTED_FILES, 'lecture.synod.json': await saveTeacherCopy(teacher) });
 
   await test.step('a reload corrects the assignment', async () => {
-    await page.reload();
+    await reloadPage(page);
     await expect(student.notice('Your teacher changed the question and the goals')).toBeVisible();
     await expectHomework(page, '1 of 2');
     await expect(page).toHaveURL(addressOf('homework'));
@@ -206,7 +206,7 @@ test('a tab that is corrected after another tab offers the work of that tab', as
   await second.open(page.url());
   await writeAnswer(second);
   await second.page.close();
-  await page.reload();
+  await reloadPage(page);
   await lab.pressInNotice('You have another corrected copy', 'Open my earlier work');
   await expectHomework(page, '0 of 2');
 });

@@ -3,7 +3,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { strFromU8, unzipSync } from 'fflate';
 import { holdScripts } from '../support/hold-scripts.ts';
-import { expect, HEALTHY_SCENARIO, test as base } from '../support/lab.ts';
+import { expect, HEALTHY_SCENARIO, reloadPage, test as base } from '../support/lab.ts';
 import {
   ASSIGNMENT,
   COURSE,
@@ -100,7 +100,7 @@ test('a lesson that is saved as a web page opens at its first step, also after a
   await expect(lab.lessonHeading('One leader')).toBeVisible();
   await expectCourseNotation(page, '1.1');
   await expect(page).toHaveURL(/#world=majorities/);
-  await page.reload();
+  await reloadPage(page);
   await expect(lab.lessonHeading('One leader')).toBeVisible();
 });
 
@@ -160,7 +160,7 @@ test('the front page lists the material, opens it, and is where Back leads', asy
   await links.first().click();
   await expect(page.getByRole('img', { name: '강의' })).toHaveJSProperty('naturalWidth', 160);
   await publish({ '강의.svg': figure(200) });
-  await page.reload();
+  await reloadPage(page);
   await expect(page.getByRole('img', { name: '강의' })).toHaveJSProperty('naturalWidth', 200);
   await page.goBack();
 
@@ -171,7 +171,7 @@ test('the front page lists the material, opens it, and is where Back leads', asy
   await expect(lab.lessonHeading('A new leader')).toBeVisible();
   await page.getByRole('link', { name: 'Distributed Systems' }).click();
   await expect(links).toHaveCount(4);
-  await page.reload();
+  await reloadPage(page);
   await page.waitForFunction(() => window.synod?.ready());
   await expect(page).toHaveURL(`${server.address}#course`);
   await page.getByRole('button', { name: 'Open the laboratory' }).click();

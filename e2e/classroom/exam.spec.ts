@@ -2,7 +2,7 @@
 import '../../src/protocols/register/all.ts';
 import { generatePracticeQuestion } from '../../src/addons/classroom/exam/model/generate-question.ts';
 import { describeWrongOption } from '../../src/addons/classroom/exam/model/question.ts';
-import { expect, test } from '../support/lab.ts';
+import { expect, reloadPage, test } from '../support/lab.ts';
 
 test('a student answers a linked question, gets feedback, plays a run and continues', { tag: '@ci' }, async ({ lab, page }) => {
   const { options, correctIndex } = generatePracticeQuestion({ protocol: 'multi-paxos', topic: 'proposed', difficulty: 'medium' }, 7);
@@ -51,7 +51,7 @@ test('a teacher adds the current moment to an exam, edits its table, and keeps i
   await lab.button('Update question 6').click();
   await expect(question).toContainText('A Raft cluster');
   await lab.button('Close').click();
-  await page.reload();
+  await reloadPage(page);
   await lab.ready();
   await lab.choose('Teach', 'Exams and handouts');
   await page.getByRole('switch', { name: 'Answers' }).click();

@@ -7,7 +7,7 @@ import {
   listParts,
   openScenarioForLecture,
 } from '../support/class-lecture.ts';
-import { LabPage } from '../support/lab.ts';
+import { LabPage, reloadPage } from '../support/lab.ts';
 import { expect, test } from '../support/new-user.ts';
 
 const PARTS = CLASS_PARTS.slice(0, 3).map(({ scenario }) => ({ scenario }));
@@ -57,7 +57,7 @@ test('parts are reordered, renamed and removed, and every tab and visit shows th
   });
 
   await test.step('deleting a part’s run warns first, and Undo restores the part', async () => {
-    await page.reload();
+    await reloadPage(page);
     await lab.ready();
     const runs = await lab.openDrawer('My runs');
     await lab.button('Delete “Election”').click();

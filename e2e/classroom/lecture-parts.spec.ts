@@ -12,7 +12,7 @@ import { writeLectureFile } from '../../src/core/trace/lecture-file.ts';
 import { buildStandalonePage, STANDALONE_HTML_FILENAME } from '../../src/core/trace/standalone-page.ts';
 import { writeTrace } from '../../src/core/trace/trace-file.ts';
 import { unwrapOrReject } from '../../src/runtime/host/rejected-error.ts';
-import { watchErrors, type LabPage } from '../support/lab.ts';
+import { reloadPage, watchErrors, type LabPage } from '../support/lab.ts';
 import { expect, test as base } from '../support/new-user.ts';
 import { COURSE_FIXTURES, withList, type CourseFixtures } from '../support/sample-course.ts';
 
@@ -87,7 +87,7 @@ for (const source of ['link', 'web page', 'course']) {
     await expect(caption).toContainText('Step 2.2');
     await expect(page).toHaveURL(/n2-crashes/);
     await expect.poll(() => page.evaluate(() => JSON.stringify(history.state))).toContain('event=9');
-    await page.reload();
+    await reloadPage(page);
     await lab.ready();
     await expect(caption).toContainText('Step 2.2');
     await expect(lab.button('Part 2 of 3')).toBeVisible();
@@ -109,7 +109,7 @@ for (const source of ['link', 'web page', 'course']) {
       new MutationObserver(findNote).observe(document, { subtree: true, childList: true });
     });
 
-    await page.reload();
+    await reloadPage(page);
     await page.waitForFunction(() => window.synod?.ready());
     await expect(caption).toHaveText('Step 2.1');
     await expect(page.locator('.asked-why')).toHaveCount(0);
@@ -118,7 +118,7 @@ for (const source of ['link', 'web page', 'course']) {
 
     await page.keyboard.press('Escape');
     await expect(page).not.toHaveURL(/present/);
-    await page.reload();
+    await reloadPage(page);
     await expect(page.getByRole('region', { name: 'Explanation' })).toBeVisible();
   });
 
@@ -143,7 +143,7 @@ for (const source of ['link', 'web page', 'course']) {
     await expect(presenter).toContainText(note);
     await expect(caption).toHaveText('Step 2.1');
 
-    await page.reload();
+    await reloadPage(page);
     await expect(presenter).toContainText('The projector window is open.');
     await expect(presenter).toContainText(note);
     await expect(presenter).toContainText('Part 3 of 3 follows');

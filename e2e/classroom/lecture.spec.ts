@@ -4,7 +4,7 @@ import type { Locator, Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { waitForStablePage } from '../../tools/tests/screenshots/settle.ts';
 import { SAMPLE_STOPS, prepareSampleLecture, LECTURE_SCENARIO } from '../support/sample-lecture.ts';
-import { expect, test, watchErrors } from '../support/lab.ts';
+import { expect, reloadPage, test, watchErrors } from '../support/lab.ts';
 
 /** Presses a key of the remote until the caption is `title`, and returns the number of presses. Each press must change what is shown. */
 async function pressUntil(page: Page, key: 'PageDown' | 'PageUp', caption: Locator, title: string): Promise<number> {
@@ -116,7 +116,7 @@ test('a lecture with two windows: bookmarks, questions, a remote, an action, and
 
   await test.step("the lecture continues in both windows after the presenter's page reloads", async () => {
     await expect(page).toHaveURL(new RegExp(`(event=${third}\\b|&now$)`)); // The URL updates shortly after the view.
-    await page.reload();
+    await reloadPage(page);
     await page.waitForFunction(() => window.synod?.ready());
     await expect(presenter).toContainText('The projector window is open.');
     await expect(presenter).toContainText(SAMPLE_STOPS[2].notes);
@@ -175,7 +175,7 @@ test('the projector keeps its question during an action, and when the presenterâ
 
   await lab.button('Send a write').click();
   await expect(lab.notice('The question comes first')).toBeVisible();
-  await page.reload();
+  await reloadPage(page);
   await expect(page.getByRole('region', { name: 'Lecture', exact: true })).toContainText('The projector window is open.');
   await context.newPage(); // The browser exits when its last window closes, so keep another one open.
   await page.close();
@@ -280,7 +280,7 @@ test('a lesson with several runs can be presented as a lecture', async ({ lab, p
   await present();
   // After a reload, a lecture that spans several runs must still advance to the remaining runs.
   await lab.waitForFrame();
-  await page.reload();
+  await reloadPage(page);
   await lab.ready();
   await present();
   for (const title of [

@@ -4,7 +4,7 @@ import '../../src/protocols/register/all.ts';
 import { getBuiltInLesson } from '../../src/addons/classroom/lessons/model/built-in-lessons.ts';
 import { listBuiltInLessons, inlineToPlainText, type Lesson, type LessonQuestion } from '../../src/addons/classroom/lessons/model/index.ts';
 import { simulateToLessonStop } from '../../src/addons/classroom/lessons/model/testing.ts';
-import { expect, test, type LabPage } from '../support/lab.ts';
+import { expect, reloadPage, test, type LabPage } from '../support/lab.ts';
 import { beginLesson, answerLessonStop, stepUntilVisible } from '../support/lesson-steps.ts';
 import type { Locator } from '@playwright/test';
 
@@ -117,7 +117,7 @@ async function expectAtStop(lab: LabPage, player: Locator, activeLesson: Lesson,
 async function reload(lab: LabPage): Promise<void> {
   const { event } = await lab.digest();
   await expect.poll(() => lab.page.evaluate(() => JSON.stringify(history.state))).toMatch(new RegExp(`event=${event}\\b`));
-  await lab.page.reload();
+  await reloadPage(lab.page);
   await lab.ready();
 }
 
@@ -130,7 +130,7 @@ test('a lesson resumes after a reload, whether at a stop or between stops', asyn
   await player.locator('.answer').first().click();
   await lab.button('Next').click();
   await expect(player).toHaveAttribute('data-phase', 'running');
-  await page.reload();
+  await reloadPage(page);
   await lab.ready();
   await expectAtStop(lab, player, lesson, 2);
   await player.getByRole('button', { name: 'Leave the lesson' }).click();

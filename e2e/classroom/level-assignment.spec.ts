@@ -2,6 +2,7 @@
 import '../../src/protocols/register/all.ts';
 import { REFERENCE_FUNCTIONS } from '../../src/core/rule-code/reference.ts';
 import { startingSource } from '../../src/addons/build-paxos/model/ladder/levels.ts';
+import { reloadPage } from '../support/lab.ts';
 import { dropFiles } from '../support/drop-files.ts';
 import { expect, test } from '../support/new-user.ts';
 
@@ -32,7 +33,7 @@ test('levels go from the assignment link to the grades', { tag: '@ci' }, async (
   await student.page.getByRole('button', { name: 'Back to the assignment' }).click();
   await expect(panel.getByText('1 of 2 levels passed.')).toBeVisible();
   await expect(panel.getByText('applyThrough: The level’s scenario fails.')).toBeVisible();
-  await student.page.reload();
+  await reloadPage(student.page);
   await expect(panel.getByText('1 of 2 levels passed.')).toBeVisible();
   const { name, text } = await student.download(() => panel.getByRole('button', { name: 'Save submission' }).click());
   expect(text).toContain(JSON.stringify(startingSource(['gap', 'retry']) + REPAIR));

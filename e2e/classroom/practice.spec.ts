@@ -1,7 +1,7 @@
 // Tests the "Be the node" exercise, from opening its link to the final score, and the Moodle export of lesson questions.
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { expect, test, findPageText } from '../support/lab.ts';
+import { expect, reloadPage, test, findPageText } from '../support/lab.ts';
 
 const MOVES = 8;
 
@@ -30,7 +30,7 @@ test('a student plays one node, sees the rule after a mistake, and gets topics t
     await dialog.getByRole('button', { name: 'Change level' }).press('Enter');
     await page.getByRole('button', { name: 'Continue exercise 7' }).click();
     await expect(dialog.getByRole('button', { name: 'Next' })).toBeVisible();
-    await page.reload();
+    await reloadPage(page);
     await expect(dialog.getByRole('button', { name: 'Next' })).toBeVisible();
   });
 

@@ -3,7 +3,7 @@
 import type { Locator } from '@playwright/test';
 import { strToU8, zipSync } from 'fflate';
 import { dropFiles } from '../support/drop-files.ts';
-import type { LabPage } from '../support/lab.ts';
+import { reloadPage, type LabPage } from '../support/lab.ts';
 import { expect, test } from '../support/new-user.ts';
 
 const QUESTION = 'Fill the gap, and bring n5 back. What did the new leader propose in slot 4?';
@@ -98,7 +98,7 @@ async function solvePartly(lab: LabPage): Promise<void> {
   await lab.page.getByRole('button', { name: 'Show hint 1 of 1' }).click();
   await expect(lab.page.getByText(`Hint 1: ${HINT}`)).toBeVisible();
   // The variant must survive a reload.
-  await lab.page.reload();
+  await reloadPage(lab.page);
   await lab.ready();
   await lab.until('no-op 4');
   await expect(reachedGoals(lab)).toHaveCount(1);
@@ -162,7 +162,7 @@ test('a class goes from the assignment link to the filled gradebook', { tag: '@c
   await mark.getByLabel('Comment').fill('Name the quorum.');
   await page.keyboard.press('Escape');
 
-  await page.reload();
+  await reloadPage(page);
   await lab.ready();
   await dropClass();
   await table.getByRole('radio', { name: 'Gradebook' }).click();

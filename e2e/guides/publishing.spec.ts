@@ -1,4 +1,4 @@
-import { findPageText } from '../support/lab.ts';
+import { findPageText, reloadPage } from '../support/lab.ts';
 import { expect, test as base } from '../support/new-user.ts';
 import {
   COURSE,
@@ -40,7 +40,7 @@ test(
     await expectCourseNotation(page, '1.1');
     await solveAndSubmit(lab, 5, at('ada.synod.json'));
     await expectCourseNotation(page, '2.5');
-    await page.reload();
+    await reloadPage(page);
     await expectCourseNotation(page, '2.5');
     expect(JSON.parse(await synod('grade', at('course/03-homework-1.txt'), at('ada.synod.json'), '--json'))).toMatchObject({
       grades: [{ author: 'Ada', verdict: 'passed' }],

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
 import { dropFiles } from '../support/drop-files.ts';
-import type { LabPage } from '../support/lab.ts';
+import { reloadPage, type LabPage } from '../support/lab.ts';
 import { expect, test } from '../support/new-user.ts';
 
 const TITLE = 'An early restart';
@@ -32,7 +32,7 @@ test(
       await page.keyboard.type(TITLE);
       await page.keyboard.press('Enter');
       await expectSameRun(lab);
-      await page.reload();
+      await reloadPage(page);
       await lab.ready();
       await expectSameRun(lab);
     });

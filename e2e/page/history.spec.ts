@@ -5,7 +5,7 @@ import { BUILT_IN_SCENARIOS } from '../../src/core/scenario/built-in-scenarios.t
 import { BUILT_IN_ASSIGNMENTS } from '../../src/addons/classroom/homework/model/assignments.ts';
 import { getBuiltInLesson } from '../../src/addons/classroom/lessons/model/built-in-lessons.ts';
 import { inlineToPlainText } from '../../src/addons/classroom/lessons/model/index.ts';
-import { expect, HEALTHY_SCENARIO, LabPage, test } from '../support/lab.ts';
+import { expect, HEALTHY_SCENARIO, LabPage, reloadPage, test } from '../support/lab.ts';
 import { beginLesson, stepUntilVisible } from '../support/lesson-steps.ts';
 import type { Locator, Page } from '@playwright/test';
 
@@ -38,7 +38,7 @@ test('Back leaves a lesson, and Forward, a reload and the address return to its 
   expect((await lab.run()).id).not.toBe(id);
   await page.goForward();
   await expect(stepHeading(page, 1)).toBeVisible();
-  await page.reload();
+  await reloadPage(page);
   await lab.ready();
   await expect(stepHeading(page, 1)).toBeVisible();
   expect((await lab.run()).id).toBe(id);
@@ -55,7 +55,7 @@ test('a reload that loses the history entry keeps the open run, although the add
   await lab.openWorld(HEALTHY_SCENARIO);
   const { id } = await lab.run();
   await page.addInitScript(() => history.replaceState(null, '', '#world=leader-dies'));
-  await page.reload();
+  await reloadPage(page);
   await lab.ready();
   expect((await lab.run()).id).toBe(id);
 });
@@ -99,7 +99,7 @@ test('the address of a built-in scenario, assignment or exercise opens it in a b
   await expect.poll(async () => (await lab.run()).title).toBe(assignment.title);
   await page.goto('#practise=acceptor&seed=7&edition=2');
   await expect(page.getByRole('dialog')).toBeVisible();
-  await page.reload();
+  await reloadPage(page);
   await expect(page.getByRole('dialog')).toBeVisible();
   await expect(page).toHaveURL(/#practise=acceptor&seed=7&edition=2$/);
 

@@ -1,5 +1,5 @@
 // An address never shows another run while it opens. The tests record every change of the page, so they do not depend on timing.
-import { expect, test } from '../support/lab.ts';
+import { expect, reloadPage, test } from '../support/lab.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
@@ -33,7 +33,7 @@ test('a first visit, a changed address, a reload, Back and a later visit show on
   await expectOnly(lesson);
   await page.goBack();
   await expectOnly(FAILOVER);
-  await page.reload();
+  await reloadPage(page);
   await expectOnly(FAILOVER);
   await page.goto('about:blank');
   await lab.open('#lesson=one-log');

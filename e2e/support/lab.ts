@@ -49,6 +49,15 @@ export function watchErrors(page: Page): string[] {
 export const findPageText = (page: Page, ...text: Parameters<Page['getByText']>): Locator =>
   page.getByText(...text).and(page.locator(':not([data-testid=spoken], [data-testid=spoken] *)'));
 
+/**
+ * Reloads once the address names what the page shows. The page writes its address in a zero-delay timer, which `page.reload()` can
+ * overtake. Timers with the same delay fire in order.
+ */
+export async function reloadPage(page: Page): Promise<void> {
+  await page.evaluate(() => new Promise((resolve) => setTimeout(resolve)));
+  await page.reload();
+}
+
 /** Overrides fields of the next `type` request to the engine worker, so that a test need not depend on wall-clock time. */
 const overrideNextEngineRequest = (page: Page, type: EngineRequestMessage['type'], change: Partial<EngineRequestMessage>): Promise<void> =>
   page.evaluate(
