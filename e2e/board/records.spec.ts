@@ -99,6 +99,7 @@ test('a power failure after Back forks a branch there, and can be undone', async
   expect((await lab.run()).branches).toMatchObject([{ tipEvent }, { forkEvent: before.event, current: true }]);
   await page.keyboard.press('Control+z');
   await expect(lab.notice('Undone')).toBeVisible();
+  expect(await lab.notice('New branch created').count()).toBe(0);
   expect(await lab.digest()).toEqual(before);
 });
 

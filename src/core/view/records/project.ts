@@ -147,7 +147,7 @@ function projectWindow(world: AnyWorld, n: AnySimNode, { disk, removed, firstKep
 }
 
 function toLogRecord(world: AnyWorld, n: AnySimNode, row: DiskRow, state: RecordState, voidCause?: VoidCause): LogRecord {
-  // A recovery learns nothing from a record that is faulty or gone.
+  // A recovery cannot read a damaged or lost record, so such a record marks no slot as chosen.
   const isIntact = state === 'synced' || state === 'unsynced' || state === 'kept';
   const chosenUpTo = isIntact ? chosenUpToIn(frameBuilderOf(world).recordContents(row.record)) : 0;
   return {

@@ -93,7 +93,7 @@ export function removeAction(frame: MembershipFrame, id: NodeId): MenuAction {
   });
 }
 
-/** Returns the change that a node's own menu offers, if any. */
+/** Returns the item of a node's menu that removes a member or adds a running learner. Other nodes have no such item. */
 export function listMembershipActions(frame: MembershipFrame, node: NodeViewModel): MenuAction[] {
   if (frame.members.includes(node.id)) return [removeAction(frame, node.id)];
   return canJoin(frame, node) ? [joinAction(frame, node.id)] : [];

@@ -178,7 +178,7 @@ export const addNode = (): Promise<void> => sendSimInput({ kind: 'add-node' });
 export async function undoLastAction(): Promise<void> {
   const reply = await requestOrShowError('Could not undo', () => engine.request('undo'));
   if (reply === null) return;
-  // That notice offers to undo the same action.
+  // The Undo button in the notice of the new branch would now undo an earlier action.
   dismissNotice('forked');
   const text = reply.undone === null ? 'You have not taken any action on this branch.' : `${reply.undone}.`.replace(/\.\.$/, '.');
   showNotice({ id: 'undo', title: reply.undone === null ? 'Nothing to undo' : 'Undone', text });
