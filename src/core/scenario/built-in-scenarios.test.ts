@@ -29,7 +29,12 @@ const EXPECTED_VIOLATIONS: Readonly<Record<string, string>> = {
   'raft-longest-log': 'R4',
 };
 /** These scenarios open before a violation that their own lines cause. */
-const VIOLATIONS_IN_SETUP: Readonly<Record<string, string>> = { 'one-phase': 'I5', 'under-load': 'I4' };
+const VIOLATIONS_IN_SETUP: Readonly<Record<string, string>> = {
+  'one-phase': 'I5',
+  'under-load': 'I4',
+  'phantom-write': 'I9',
+  'diverged-replica': 'I12',
+};
 /** The conditions that must hold, in order, when each scenario continues without inputs. */
 const EXPECTED_CONDITIONS: Readonly<Record<string, readonly string[]>> = {
   'five-chapters': ['election'],
@@ -75,6 +80,8 @@ const EXPECTED_CONDITIONS: Readonly<Record<string, readonly string[]>> = {
   'power-loss': ['election', 'acknowledged y=2'],
   busy: ['acknowledged 30'],
   phantom: ['violation I9'],
+  'phantom-write': [],
+  'diverged-replica': [],
   'own-value': ['violation I5'],
   'phantom-right': ['election', 'unknown you', 'acknowledged x=7'],
   'slow-follower': ['offer', 'installed n5', 'truncated 24 on n5'],

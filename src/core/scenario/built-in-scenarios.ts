@@ -44,6 +44,7 @@ const ORDER = [
   ['retried-request', 'race', 'busy'],
   ['batched-writes', 'leader-busy', 'card-full', 'past-capacity'],
   ['phantom-right', 'slow-follower'],
+  ['phantom-write', 'diverged-replica'],
   ['phantom', 'stale-checkpoint', 'own-value', 'disjoint-quorums', 'runs-twice', 'read-asks-nobody', 'lease-no-bound'],
   [
     'raft-figure-7',
@@ -74,6 +75,9 @@ const UNLISTED_IDS: ReadonlySet<string> = new Set([
   'members-pause',
   'short-timeout',
   'basic',
+  // Earlier versions of the scenarios with a rule off. They end before their harm.
+  'phantom',
+  'stale-checkpoint',
 ]);
 
 const OTHER_FILES = loadTextFiles(import.meta.url, './built-in/*.txt', () =>

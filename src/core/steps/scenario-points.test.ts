@@ -53,8 +53,6 @@ const POINTS: Readonly<Record<string, ClaimKind>> = {
   'phantom-right': 'retry',
   'slow-follower': 'checkpoint-installed',
   'retried-request': 'stored-reply',
-  phantom: 'violation',
-  'stale-checkpoint': 'violation',
   'own-value': 'violation',
   'disjoint-quorums': 'violation',
   'runs-twice': 'executed-again',

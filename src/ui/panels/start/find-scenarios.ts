@@ -17,7 +17,7 @@ export const FEATURED_SUBJECTS: ReadonlyMap<string, string> = new Map([
   ['torn-write', 'Recovery'],
   ['slow-minority', 'Slow disk'],
   ['under-load', 'Load'],
-  ['phantom', 'Safety'],
+  ['phantom-write', 'Safety'],
   ['raft-five-chapters', 'Overview'],
 ]);
 
