@@ -23,6 +23,7 @@ const CORE_ORDER = [
   'sim',
   'checks',
   'metrics',
+  'harm',
   'narration',
   'rule-code',
   'claims',

@@ -9,6 +9,9 @@ import { ReadChecker } from '../checks/read-checker.ts';
 import { CONFIG_FIELD_NAMES, World } from '../sim/index.ts';
 import { EventRecorder } from '../sim/event-recorder.ts';
 import { Network } from '../sim/cluster/network.ts';
+import { Declarations } from '../harm/conflicting-decisions.ts';
+import { HarmTracker } from '../harm/harm-tracker.ts';
+import { RepeatedExecutions } from '../harm/repeated-executions.ts';
 import { CausalPaths } from '../metrics/command-times/causal-paths.ts';
 import { CommandTimes } from '../metrics/command-times/command-times.ts';
 import { StaleReads } from '../metrics/command-times/stale-reads.ts';
@@ -18,7 +21,7 @@ import { Moment } from './moment.ts';
 import { PROTOCOL_SIMULATIONS } from '../sim/protocol/protocol.ts';
 
 /** Version of the simulation state's in-memory layout, excluding the configuration fields. */
-export const SNAPSHOT_VERSION = 17;
+export const SNAPSHOT_VERSION = 18;
 /** Snapshot layout version plus the number of settings. Settings are only ever added, so the count identifies the set. */
 export const SNAPSHOT_FORMAT_ID = `${SNAPSHOT_VERSION}.${CONFIG_FIELD_NAMES.length}`;
 
@@ -29,7 +32,9 @@ const CORE_CLASSES: SerializableClasses = {
   CausalPaths,
   Chunked: ChunkedArray,
   CommandTimes,
+  Declarations,
   EventRecorder,
+  HarmTracker,
   Heap,
   LoadSummary,
   Machine: StateMachine,
@@ -37,6 +42,7 @@ const CORE_CLASSES: SerializableClasses = {
   Network,
   OpenBin,
   Reads: ReadChecker,
+  RepeatedExecutions,
   StaleReads,
   World,
 };

@@ -1,8 +1,8 @@
 // Decides what has become of a write, from the entries that the running nodes have applied. A chosen entry proves nothing, because a
 // broken rule lets another entry replace it.
 import type { EventNumber, NodeId, Slot } from '../../../base/index.ts';
-import { isConfiguredWitness, type AnySimNode, type AnyWorld } from '../../sim/index.ts';
-import { protocolUsesSetting } from '../../sim/protocol/protocol-catalog.ts';
+import { isReplica } from '../../harm/divergence.ts';
+import type { AnySimNode, AnyWorld } from '../../sim/index.ts';
 import { isSameCommand } from '../../../consensus/index.ts';
 import type { CommandHistory } from './command-history.ts';
 import { factsOf, hasAcknowledgment, type CommandRecord, type EntryRecord, type FactOfKind } from './facts.ts';
@@ -41,10 +41,9 @@ export class WriteFates {
 
   /** `history` must start with the run. */
   constructor(world: AnyWorld, history: CommandHistory) {
-    const isWitness = (id: NodeId): boolean => protocolUsesSetting(world.config, 'witnesses') && isConfiguredWitness(world.config, id);
     this.history = history;
     this.copies = new SurvivingCopies(world);
-    this.replicas = this.copies.running.filter(({ id }) => !isWitness(id));
+    this.replicas = this.copies.running.filter((node) => isReplica(world, node));
   }
 
   of(write: CommandRecord): WriteFate {

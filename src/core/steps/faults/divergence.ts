@@ -1,20 +1,15 @@
 // Finds state machines that a broken rule has damaged: replicas that disagree, and entries that a node has skipped.
-import { groupBy, type NodeId, type Slot } from '../../../base/index.ts';
+import type { NodeId, Slot } from '../../../base/index.ts';
 import { sameEntry, type Command } from '../../../consensus/index.ts';
 import type { SlotEntry } from '../../claims/parts.ts';
+import { findDivergence } from '../../harm/divergence.ts';
 import { nodeStateReaderOf } from '../../sim/index.ts';
 import { claim, commandsOf, isApplyNote, isWitnessNode, type Claims, type StepContext } from '../step-context.ts';
 
 /** Names the first key that differs among the running nodes whose applied index is `slot`. */
 export function claimDivergence(c: StepContext, slot: Slot): Claims {
-  const replicas = c.world.nodes.filter(({ id, status, node }) => status === 'up' && node.appliedIndex === slot && !isWitnessNode(c, id));
-  if (new Set(replicas.map(({ node }) => node.machine.digest())).size < 2) return [];
-  for (const [key] of replicas.flatMap(({ node }) => node.machine.contents())) {
-    const byValue = groupBy(replicas, ({ node }) => node.machine.get(key)?.value ?? null);
-    const groups = [...byValue].map(([value, group]) => ({ nodes: group.map(({ id }) => id), value }));
-    if (groups.length > 1) return [claim(c, 'diverged', { slot, key, groups })];
-  }
-  return [];
+  const divergence = findDivergence(c.world, slot);
+  return divergence === null ? [] : [claim(c, 'diverged', divergence)];
 }
 
 /** The first disagreement gets a step. */

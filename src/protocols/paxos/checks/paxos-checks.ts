@@ -105,6 +105,10 @@ export class PaxosChecks implements InvariantChecks {
     return (this.syncedChoices ?? this.choices).last();
   }
 
+  isQuorum(slot: Slot, voters: number): boolean {
+    return this.choices.memberships().isQuorum(slot, voters);
+  }
+
   isForgotten(slot: Slot): boolean {
     return (this.syncedChoices ?? this.choices).isForgotten(slot);
   }
