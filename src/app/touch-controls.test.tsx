@@ -7,7 +7,7 @@ import { DEFAULT_CONFIG, makeAnyWorld, type SimulationInput, type WorldConfig } 
 import { drawBoardCluster, type BoardCluster } from '../core/view/board/draw-cluster.ts';
 import { CSS_THEME_COLORS } from '../core/view/drawing/colors.ts';
 import { buildViewFrame } from '../core/view/project-frame.ts';
-import type { WriteTimeReport } from '../runtime/host/protocol.ts';
+import type { RunViewModel, WriteTimeReport } from '../runtime/host/protocol.ts';
 import { closeMenu } from '../ui/kit/Menu.tsx';
 import { MenuPopup } from '../ui/kit/MenuPopup.tsx';
 import { engine } from '../ui/state/engine/engine-client.ts';
@@ -26,10 +26,10 @@ let inputs: SimulationInput[] = [];
 
 beforeEach(() => {
   inputs = [];
-  useRunState.setState({ playing: false, locks: {}, notices: [] });
+  useRunState.setState({ run: null, playing: false, locks: {}, notices: [] });
   const reply = (type: string, fields: { input: SimulationInput }): Promise<unknown> => {
     if (type === 'input') inputs.push(fields.input);
-    return Promise.resolve(type === 'input' ? { forked: 1, keptBranch: 'First run' } : REPORT);
+    return Promise.resolve(type === 'input' ? { forked: 2, keptBranch: 1 } : REPORT);
   };
   vi.spyOn(engine, 'request').mockImplementation(reply as typeof engine.request);
 });
@@ -68,6 +68,11 @@ const choose = (name: RegExp): boolean => fireEvent.click(screen.getByRole('menu
 
 it('slows down one disk in two clicks from a short menu, and names the branch that is kept', async () => {
   show();
+  const branches = [
+    { id: 1, name: 'First run', current: false },
+    { id: 2, name: 'Slow disk', current: true },
+  ];
+  useRunState.setState({ run: { branches, bookmarks: [] } as unknown as RunViewModel });
   await clickNode(2);
   expect(screen.getAllByRole('menuitem')).toHaveLength(9);
   choose(/^Slow down its disk/);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { branchInputsFrom, findDivergingInput, findDivergenceEvent } from './branch.ts';
+import { findDivergingInput } from './branch.ts';
 import { restoreDeletedBranches } from './restore.ts';
 import { drainGenerator } from './searching.ts';
 import {
@@ -12,16 +12,6 @@ import {
 } from './testing.ts';
 
 describe('branches', () => {
-  it('do not diverge at an input that differs only in key order', () => {
-    const t = makeTestTimeline();
-    advanceTimeline(t, 50);
-    applyUserInput(t, { kind: 'crash', node: 1 });
-    advanceTimeline(t, 50);
-    const { current } = t;
-    const journal = current.journal.map(({ event, at, input }) => ({ input, at, event }));
-    expect(findDivergenceEvent(current, Object.create(current, { journal: { value: journal } }) as typeof current)).toBe(current.tipEvent);
-  });
-
   it('an action in the past creates a fork and preserves the original branch', { tags: ['slow'] }, () => {
     const t = makeTestTimeline();
     advanceTimeline(t, 2500);
@@ -167,24 +157,13 @@ describe('branches', () => {
     });
   });
 
-  it('diverge at the first differing input or at the end of a branch', () => {
+  it('diverge from their parent at their first input', () => {
     const t = makeTestTimeline();
     advanceTimeline(t, 300);
     t.seek(100);
     applyUserInput(t, makeNodeCrashInput(1));
     advanceTimeline(t, 100);
-    t.switchTo(1);
-    t.seek(100);
-    applyUserInput(t, makeNodeCrashInput(1));
-    advanceTimeline(t, 50);
-    t.seek(120);
-    applyUserInput(t, makeNodeCrashInput(2));
-    advanceTimeline(t, 50);
-    const [first, second, third, fourth] = [1, 2, 3, 4].map((id) => t.branches.get(id)!);
-    expect(findDivergenceEvent(first!, second!)).toBe(100);
-    expect(findDivergenceEvent(second!, third!)).toBe(third!.tipEvent); // Both branches have the same inputs.
-    expect(findDivergenceEvent(fourth!, second!)).toBe(120);
-    expect(branchInputsFrom(fourth!, 101).map((e) => e.input)).toEqual([makeNodeCrashInput(2)]);
+    const [first, second] = t.branches.all();
     expect(findDivergingInput(second!)).toMatchObject({ entry: { input: makeNodeCrashInput(1) }, without: false });
     expect(findDivergingInput(first!)).toBeNull();
   });

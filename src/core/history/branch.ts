@@ -1,14 +1,5 @@
 // The branches of a run: their data, the questions that the timeline asks about them, and their collection.
-import {
-  errorResult,
-  errorMessageOf,
-  formatEventNumber,
-  ok,
-  sameJson,
-  type EventNumber,
-  type Micros,
-  type Result,
-} from '../../base/index.ts';
+import { errorResult, errorMessageOf, formatEventNumber, ok, type EventNumber, type Micros, type Result } from '../../base/index.ts';
 import type { InputJournalEntry, SimulationInput } from '../sim/types.ts';
 import type { Keyframe } from './keyframes.ts';
 import type { Moment } from './moment.ts';
@@ -153,21 +144,6 @@ export interface SavedBranchState {
 }
 
 export type SavedBranchStates = ReadonlyMap<number, SavedBranchState>;
-
-/**
- * Returns the first event at which two branches may differ: an input that only one has, or the end of the shorter one. Identical inputs
- * produce identical events, but only a replay verifies that.
- */
-export function findDivergenceEvent(a: Branch, b: Branch): EventNumber {
-  let i = 0;
-  // Compare by value, because two branches may have recorded identical inputs independently.
-  while (i < Math.min(a.journal.length, b.journal.length) && sameJson(a.journal[i], b.journal[i])) i++;
-  return Math.min(a.journal[i]?.event ?? Infinity, b.journal[i]?.event ?? Infinity, a.tipEvent, b.tipEvent);
-}
-
-/** Returns the inputs that the branch has applied at or after `event`. */
-export const branchInputsFrom = (b: Branch, event: EventNumber): readonly InputJournalEntry[] =>
-  b.journal.filter((e) => e.event >= event && e.event < b.tipEvent);
 
 export interface DivergingInput {
   readonly entry: InputJournalEntry;

@@ -8,7 +8,7 @@ export const makeTestTimeline = (
   change: Partial<WorldConfig> = {},
   options: TimelineOptions = {},
   script: readonly InputJournalEntry[] = [],
-): Timeline => new Timeline({ config: { ...DEFAULT_CONFIG, ...change } }, script, { describeAction: (i) => i.kind, ...options });
+): Timeline => new Timeline({ config: { ...DEFAULT_CONFIG, ...change } }, script, { nameAction: (i) => i.kind, ...options });
 
 /** Advances by `events` events. Throws if the run ends first. */
 export function advanceTimeline(t: Timeline, events: number): void {

@@ -1,10 +1,9 @@
-import type { AnyEventRecord, SimulationInput, InputJournalEntry } from '../sim/types.ts';
+import type { AnyEventRecord, AnyWorld, SimulationInput, InputJournalEntry } from '../sim/types.ts';
 import type { RunAnnotations } from './run-annotations.ts';
 import type { Branch } from './branch.ts';
 import type { Moment } from './moment.ts';
 import type { Timeline } from './timeline.ts';
 import type { EventNumber } from '../../base/units.ts';
-import type { Terms } from '../../base/index.ts';
 
 /** Notified of each event that extends a branch (also while a run is restored), and of each new branch before its first event. */
 export interface TimelineObserver {
@@ -19,8 +18,8 @@ export interface TimelineOptions {
   /** The run's title, notes and bookmarks. */
   readonly annotations?: RunAnnotations;
   readonly observer?: TimelineObserver;
-  /** Returns a label for an input, such as "crash n1". Used to name branches. */
-  readonly describeAction?: (input: SimulationInput, terms: Terms) => string;
+  /** Names an input, given the state before it. Used to name branches. */
+  readonly nameAction?: (input: SimulationInput, world: AnyWorld) => string;
   readonly maxKeyframes?: number;
   /** Persists the live state. Called periodically as a branch grows, and when leaving a branch. */
   readonly persist?: (t: Timeline, occasion: 'interval' | 'leaving') => void;

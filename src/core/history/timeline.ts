@@ -3,7 +3,6 @@
 // persists an input between `act` and `forward`.
 import { assert, errorResult, ok, withNotation, type Result, type EventNumber, type Micros } from '../../base/index.ts';
 import type { Violation, AnyEventRecord, SimulationInput, InputJournalEntry, RunHeader } from '../sim/types.ts';
-import { termsOf } from '../sim/protocol/protocol-catalog.ts';
 import { makeRunAnnotations, type Bookmark } from './run-annotations.ts';
 import {
   explainBlockedBranch,
@@ -217,7 +216,7 @@ export class Timeline {
     const isReplaceable = pending.length <= this.userInputCountOf(this.current) && pending.every(({ script }) => script !== undefined);
     const forked = !this.atTip || !isReplaceable || this.hasLectureEnd;
     if (forked) {
-      const forkResult = this.fork(this.pastMoment ?? this.live.clone(), this.nameOf(input, false));
+      const forkResult = this.fork(this.pastMoment ?? this.live.clone(), this.nameOf(input, this.shown, false));
       if (!forkResult.ok) return forkResult;
     } else this.current.journal.length -= pending.length;
     // An input's caption needs the state before it. Under load, replaying up to that state would delay the response.
@@ -264,7 +263,7 @@ export class Timeline {
       this.seek(start);
       return ok(action);
     }
-    const forkResult = this.fork(this.momentAt(start), this.nameOf(first.input, true));
+    const forkResult = this.fork(this.momentAt(start), this.nameOf(first.input, this.momentAt(Math.min(first.event, this.tipEvent)), true));
     return forkResult.ok ? ok(action) : forkResult;
   }
 
@@ -397,9 +396,9 @@ export class Timeline {
     this.options.observer?.onBranchDeleted(branch);
   }
 
-  private nameOf(action: SimulationInput, without: boolean): string {
+  private nameOf(action: SimulationInput, { world }: Moment, without: boolean): string {
     // The name is stored, so it has the default notation.
-    const name = withNotation({}, () => this.options.describeAction?.(action, termsOf(this.header.config)));
+    const name = withNotation({}, () => this.options.nameAction?.(action, world));
     return name === undefined ? `Branch ${this.branches.next}` : suggestBranchName(name, without);
   }
 }

@@ -1,11 +1,10 @@
 // The tree of a run's branches, and the comparison of two branches.
-import { GitFork } from 'lucide-react';
+import { GitCompareArrows, GitFork } from 'lucide-react';
 import type { Feature } from '../../ui/state/feature-registry.ts';
 import { lazyComponent } from '../../ui/state/page/lazy-component.ts';
 import { openDialogAfterTransitions } from '../../ui/state/runs/run-scope.ts';
-import { compareWithCurrentBranch, setComparisonProgress } from './state/branch-comparison.ts';
 
-export const branchesManifest: Feature<{ dialogs: 'branches'; commands: 'branches' | 'compareWithBranch' }> = {
+export const branchesManifest: Feature<{ dialogs: 'branches'; commands: 'branches' | 'compareBranches' }> = {
   dialogs: { branches: lazyComponent(async () => (await import('./ui/BranchesDialog.tsx')).BranchesDialog) },
   commands: {
     branches: {
@@ -18,9 +17,12 @@ export const branchesManifest: Feature<{ dialogs: 'branches'; commands: 'branche
       before: 'undo',
       run: () => openDialogAfterTransitions('branches'),
     },
-    compareWithBranch: { label: 'Compare with the branch shown', run: compareWithCurrentBranch },
-  },
-  onEngineMessage: (message) => {
-    if (message.type === 'comparing') setComparisonProgress(message.done, message.total);
+    compareBranches: {
+      label: 'Compare branches',
+      icon: GitCompareArrows,
+      tooltip: 'Show this branch and another one side by side.',
+      isEnabled: ({ run }) => run !== null && run.branches.length > 1,
+      run: async (other?: number) => (await import('./state/compare-branches.ts')).compareWithDisplayedBranch(other),
+    },
   },
 };

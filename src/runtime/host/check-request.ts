@@ -247,8 +247,7 @@ const requestSchema = v.variant('type', [
   // Restores the most recently removed branches.
   withoutFields('restore-branches'),
   // Compares two branches, reporting progress in `comparing` messages. A new request cancels a pending one.
-  withFields('compare-branches', { branches: v.strictTuple([branch, branch]) }),
-  withoutFields('stop-comparing'),
+  withFields('compared-branches', { branches: v.strictTuple([branch, branch]) }),
   // Adds an externally computed history as a branch that forks after `event`. It runs up to event `tip` and is shown from the fork.
   withFields('add-branch', {
     branch,

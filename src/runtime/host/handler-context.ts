@@ -36,8 +36,6 @@ export interface HandlerContext {
   run: LiveRun | null;
   readonly trend: BranchReplay<TrendCollector>;
   readonly goals: BranchReplay<GoalTracker>;
-  /** Incremented to cancel the current branch comparison, on each compare or stop request. */
-  compareGeneration: number;
   /** Incremented to cancel opening a file. */
   openGeneration: number;
   /** Incremented on each space-time diagram request, which cancels the previous one. */

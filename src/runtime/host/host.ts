@@ -103,7 +103,6 @@ function makeContext(deps: EngineHostDeps): HandlerContext {
     run: null,
     trend: new BranchReplay(),
     goals: new BranchReplay(),
-    compareGeneration: 0,
     openGeneration: 0,
     spaceTimeGeneration: 0,
     cancelGeneration: 0,

@@ -8,14 +8,13 @@ import type { Timeline, JournaledAction, TimelineObserver, TimelineOptions } fro
 import { describeAllowed, describeAllowWord, hasRuleOffAt, listAllowedWords } from '../../core/scenario/allowed-actions.ts';
 import type { AnyEventRecord, InputJournalEntry, SimulationInput } from '../../core/sim/types.ts';
 import type { KeyframeStore } from '../storage/keyframe-store.ts';
-import { describeInput } from '../../core/narration/describe-input.ts';
+import { nameAction } from '../../core/narration/name-action.ts';
 import type { RunPersister } from './persistence/recorder.ts';
 import { UserFacingError } from './rejected-error.ts';
 import { TimelineMarkerCollector } from './playback/time-track.ts';
 import { StepCursor } from './playback/step-cursor.ts';
 import type { Bookmark } from '../../core/history/run-annotations.ts';
 import { findRunningScript } from '../../core/history/running-script.ts';
-import { formatBranchName } from './queries/branch-names.ts';
 import { findTimelineStory } from '../../core/steps/story/stories.ts';
 import { modeOf } from '../../core/sim/protocol/protocol-catalog.ts';
 import { toBookmarkViewModel } from './queries/bookmark-view-model.ts';
@@ -45,7 +44,7 @@ export interface TimelineWithObserver {
 
 export const makeTimelineOptions = (runObserver: RunObserver): TimelineOptions => ({
   observer: runObserver,
-  describeAction: describeInput,
+  nameAction,
   persist: (t, occasion) => {
     runObserver.keyframeStore?.add(t, t.current, runObserver.of(t.current));
     // When a branch is left, `workAfterPaint` flushes instead, so that the write does not delay the user's action.
@@ -149,9 +148,9 @@ export class LiveRun {
   }
 
   /** Records checked inputs as one action at the displayed state, without executing them. */
-  record(inputs: readonly InputJournalEntry[], joined = false): Result<JournaledAction & { readonly keptBranch: string | undefined }> {
+  record(inputs: readonly InputJournalEntry[], joined = false): Result<JournaledAction & { readonly keptBranch: number | undefined }> {
     if (this.readOnlyReason !== null) return errorResult(this.readOnlyReason);
-    const keptBranch = hasNotableFuture(this.timeline) ? formatBranchName(this.timeline.current, this.timeline.header.config) : undefined;
+    const keptBranch = hasNotableFuture(this.timeline) ? this.timeline.current.id : undefined;
     const stepsBefore = this.steps.index;
     const action = this.timeline.record(inputs, joined);
     if (!action.ok) return action;

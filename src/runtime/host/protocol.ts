@@ -1,6 +1,7 @@
 // Messages between the page and the engine worker. Every request gets exactly one reply with its ID, carrying a value or an error. The page
 // imports only the types in this file from the worker. The requests are declared in check-request.ts.
-import type { EventNumber, Micros, NodeId, Slot } from '../../base/units.ts';
+import type { ComparedRun, Pair } from '../../core/compare/comparison.ts';
+import type { EventNumber, Micros, NodeId } from '../../base/units.ts';
 import type { Bookmark, LectureContent, LectureEnd } from '../../core/history/run-annotations.ts';
 import type { Repair } from '../../core/scripts/user-faults.ts';
 import type { ScriptPreparation } from '../../core/scripts/plan-script.ts';
@@ -8,7 +9,7 @@ import type { TrendSeries } from '../../core/metrics/trend.ts';
 import type { GoalProgress } from '../../core/scenario/goal-tracker.ts';
 import type { DescribedEvent, TimelineMarker } from '../../core/narration/described-event.ts';
 import type { WhyAnswer } from '../../core/steps/why/answer-why.ts';
-import type { MessageViewModel, Frame, NodeStatus } from '../../core/view/frame.ts';
+import type { MessageViewModel, Frame } from '../../core/view/frame.ts';
 import type { SpaceTimeData } from '../../core/view/space-time/model.ts';
 import type { EngineRequest } from './check-request.ts';
 import type { StepMarker } from '../../core/view/board/board-frame.ts';
@@ -77,10 +78,10 @@ interface ReplyValues {
   /** `warnings` names the parts of the condition that can never hold in this run. */
   holds: { readonly holds: boolean; readonly warnings: readonly string[] };
   /**
-   * `forked` is the ID of the new branch, if the action forked. `keptBranch` names the old one, if it is worth a notice. `wentBack` is
+   * `forked` is the ID of the new branch, if the action forked. `keptBranch` is that of the old one, if it is worth a notice. `wentBack` is
    * set if the action applied before the displayed event.
    */
-  input: { readonly forked: number | null; readonly keptBranch?: string | undefined; readonly wentBack?: boolean };
+  input: { readonly forked: number | null; readonly keptBranch?: number | undefined; readonly wentBack?: boolean };
   events: readonly DescribedEvent[];
   'find-events': { readonly events: readonly DescribedEvent[]; readonly searchedBackTo: EventNumber; readonly done: boolean };
   why: WhyAnswer;
@@ -98,7 +99,7 @@ interface ReplyValues {
     readonly ended: { readonly event: EventNumber; readonly at: Micros; readonly lost: boolean } | null;
   };
   'remove-branch': { readonly removed: number };
-  'compare-branches': BranchComparison;
+  'compared-branches': Pair<ComparedRun>;
   'add-branch': { readonly branch: number };
   /** Description of the undone action, or null if there was nothing to undo. */
   undo: { readonly undone: string | null };
@@ -187,59 +188,6 @@ export interface BranchViewModel {
   readonly stops: 'violation' | 'halt' | null;
 }
 
-/** Result of comparing two branches of a run. */
-export interface BranchComparison {
-  /** The first event that differs, or null if the branches are identical up to the end of the shorter one. */
-  readonly parts: EventNumber | null;
-  /** The events that both branches have in common. Both branches are replayed to verify the state digest. */
-  readonly common: { readonly events: EventNumber; readonly digest: string; readonly last: readonly DescribedEvent[] };
-  readonly sides: readonly [ComparedBranch, ComparedBranch];
-  /** The first slot in which the branches chose different entries, and those entries. Null if there is none. */
-  readonly slot: { readonly slot: Slot; readonly chosen: readonly [string, string] } | null;
-  /** Virtual time at which the shorter branch ends. */
-  readonly until: Micros;
-}
-
-export interface ComparedBranch {
-  readonly branch: number;
-  readonly name: string;
-  /** The first few user actions after the two branches diverge. `actCount` is the total. */
-  readonly acts: readonly { readonly event: EventNumber; readonly at: Micros; readonly text: string }[];
-  readonly actCount: number;
-  /** A sample of the events after the two branches diverge. Events omitted between them are the same on both branches. */
-  readonly events: readonly DescribedEvent[];
-  /** The first event, other than a user action, that the other branch lacks. Null if there is none. */
-  readonly differs: EventNumber | null;
-  readonly end: RunOutcomeSummary;
-  /** Outcome at the time the shorter branch ends. */
-  readonly meanwhile: RunOutcomeSummary;
-}
-
-export interface RunOutcomeSummary {
-  readonly event: EventNumber;
-  readonly at: Micros;
-  readonly leader: { readonly node: NodeId; readonly ballot: string } | null;
-  /** Includes the slots that no node has learned yet. */
-  readonly chosen: number;
-  /** Set in Paxos for one value: the value that was chosen first, or null. */
-  readonly chosenValue?: string | null;
-  readonly acknowledged: number;
-  readonly elections: number;
-  readonly messages: number;
-  readonly nodes: readonly NodeOutcomeSummary[];
-  /** The name of the violated invariant and its message, or ''. */
-  readonly violation: string;
-}
-
-export interface NodeOutcomeSummary {
-  readonly node: NodeId;
-  readonly status: NodeStatus;
-  /** Promised ballot, such as `3.n1`, or ''. */
-  readonly promised: string;
-  readonly applied: Slot;
-  /** Digest of the state machine and client sessions after the applied slot. */
-  readonly digest: string;
-}
 export interface BookmarkViewModel extends BookmarkWithTime {
   /** Set if `text` holds an assignment instead of a private note. */
   readonly assignment?: HomeworkAssignment;
@@ -354,7 +302,6 @@ export type EngineWorkerMessage =
   /** Progress of replaying a run before it is displayed. Null when finished. */
   | { readonly type: 'opening'; readonly progress: RunLoadProgress | null }
   /** Progress of a long branch comparison. `total` is an upper bound. */
-  | { readonly type: 'comparing'; readonly done: number; readonly total: number }
   | { readonly type: 'notice'; readonly notice: Notice }
   /** The worker's script has been downloaded. This is its first message. */
   | { readonly type: 'loaded' }

@@ -24,14 +24,14 @@ import { toBookmarkViewModel } from './queries/bookmark-view-model.ts';
 /** Summarizes a timeline branch for the page: its fork point, its last event and the input that made it diverge. */
 const summarizeBranchForUi = (t: Timeline, b: Branch): BranchViewModel => ({
   id: b.id,
-  name: formatBranchName(b, t.header.config),
+  name: formatBranchName(t, b),
   parent: b.parent?.id ?? null,
   forkEvent: b.forkEvent,
   forkAt: b.forkAt,
   tipEvent: b.tipEvent,
   tipAt: b.tipAt,
   current: b === t.current,
-  did: describeDivergence(b, t.header.config),
+  did: describeDivergence(t, b),
   acts: t.userInputCountOf(b),
   stops: b.halt !== null ? 'halt' : b.violated ? 'violation' : null,
 });

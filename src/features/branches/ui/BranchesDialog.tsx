@@ -1,16 +1,15 @@
-// Dialog with the run's branch tree, actions on the selected branch, and a comparison of two branches.
+// Dialog with the run's branch tree, and actions on the selected branch.
 import { CornerDownLeft, GitCompareArrows, Pencil, Trash2, OctagonAlert, Undo2 } from 'lucide-react';
 import { useEffect, useState, useRef, type KeyboardEvent, type RefObject } from 'react';
 import { Chip } from '../../../ui/kit/Chip.tsx';
 import { BRANCH_RESTORE_LIMIT, removeBranch, renameBranch, restoreBranch, switchBranch } from '../../../ui/state/controls/actions.ts';
-import { compareBranches, stopBranchComparison, useBranchComparison } from '../state/branch-comparison.ts';
+import { compareBranches } from '../state/compare-branches.ts';
 import { useRunState } from '../../../ui/state/engine/run-state.ts';
 import type { BranchViewModel } from '../../../runtime/host/protocol.ts';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { Button, type ButtonProps } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { Select } from '../../../ui/kit/ChoiceControls.tsx';
-import { BranchComparisonView } from './BranchComparisonView.tsx';
 import {
   defaultComparisonBranch,
   layoutBranchTree,
@@ -56,11 +55,7 @@ function BranchButtons({ selected, branches, actions: { go, rename, compare, rem
         {descendants > 0 ? `Delete with ${pluralize(descendants, 'sub-branch', 'sub-branches')}` : 'Delete'}
       </ActionButton>
       <span className="tree-compare">
-        <ActionButton
-          action={compareWithTarget}
-          icon={GitCompareArrows}
-          tooltip="Shows where two branches diverge, and the outcome of each."
-        >
+        <ActionButton action={compareWithTarget} icon={GitCompareArrows} tooltip="Shows both branches side by side.">
           Compare
         </ActionButton>
         {compareTarget !== null && (
@@ -90,13 +85,10 @@ const DESCRIPTION =
   'An action in the past starts a new branch, and the original is kept. Each line runs from a branch’s fork to its last event.';
 
 export function BranchesDialog() {
-  const comparing = useBranchComparison();
-  useEffect(() => stopBranchComparison, []);
-  const title = comparing.state === 'idle' ? 'Branches' : 'Branch comparison';
   return (
-    <Dialog title={title} width="wide" text={comparing.state === 'idle' ? DESCRIPTION : undefined}>
+    <Dialog title="Branches" width="wide" text={DESCRIPTION}>
       <div className="branches-view">
-        {comparing.state === 'idle' ? <BranchTreeView /> : <BranchComparisonView comparing={comparing} />}
+        <BranchTreeView />
       </div>
     </Dialog>
   );

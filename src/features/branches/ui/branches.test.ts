@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { BranchViewModel, RunOutcomeSummary } from '../../../runtime/host/protocol.ts';
-import { buildOutcomeRows } from './BranchComparisonView.tsx';
+import type { BranchViewModel } from '../../../runtime/host/protocol.ts';
 import {
   defaultComparisonBranch,
   countDescendants,
@@ -8,7 +7,6 @@ import {
   describeBranchRange,
   findRowForNavigationKey,
 } from './tree-layout.ts';
-import { paxosTerms } from '../../../protocols/paxos/terms.ts';
 
 const branch = (id: number, parent: number | null, forkAt: number, tipAt: number, current = false): BranchViewModel => ({
   ...{ id, name: `b${id}`, parent, forkAt, tipAt, current, did: '', acts: 0, stops: null },
@@ -63,29 +61,14 @@ describe('branch tree', () => {
       defaultComparisonBranch(BRANCHES, 2),
       defaultComparisonBranch(BRANCHES, 3),
       defaultComparisonBranch([BRANCHES[0]!], 1),
-    ]).toEqual([3, 1, null]);
+    ]).toEqual([3, 2, null]);
   });
-});
-
-describe('outcomes', () => {
-  const outcome: RunOutcomeSummary = {
-    ...{ event: 10, at: 1000, leader: null, chosen: 0, acknowledged: 2, elections: 1, messages: 9, violation: '' },
-    nodes: [{ node: 1, status: 'up', promised: '1.n1', applied: 4, digest: '00ab' }],
-  };
-  it('are formatted the same way for both branches', () => {
-    const other: RunOutcomeSummary = {
-      ...outcome,
-      leader: { node: 2, ballot: '2.n2' },
-      violation: 'I1: two entries.',
-      nodes: [
-        { node: 1, status: 'crashed', promised: '', applied: 0, digest: '' },
-        { node: 2, status: 'paused', promised: '2.n2', applied: 0, digest: '00' },
-      ],
-    };
-    const rows = new Map(buildOutcomeRows(outcome, other, paxosTerms()).map((r) => [r.label, r.sides]));
-    expect(rows.get('Leader')).toEqual(['none', 'n2 in ballot 2.n2']);
-    expect(rows.get('n1')).toEqual(['promised 1.n1; applied up to slot 4, digest 00ab', 'crashed; nothing promised']);
-    expect(rows.get('n2')).toEqual(['not in the cluster', 'paused; promised 2.n2; nothing applied']);
-    expect(rows.get('Invariants')).toEqual(['all hold', 'I1: two entries.']);
+  it('compares the displayed branch with its newest parent, sibling or child', () => {
+    const targetOf = (shown: number): number | null =>
+      defaultComparisonBranch(
+        BRANCHES.map((b) => ({ ...b, current: b.id === shown })),
+        shown,
+      );
+    expect([1, 2, 3, 4].map(targetOf)).toEqual([3, 4, 2, 2]);
   });
 });

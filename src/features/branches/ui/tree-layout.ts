@@ -52,10 +52,14 @@ export function countDescendants(branches: readonly BranchViewModel[], id: numbe
   return branches.filter((b) => b.parent === id).reduce((sum, b) => sum + 1 + countDescendants(branches, b.id), 0);
 }
 
-/** Returns the default branch to compare with: the current branch, else the parent, else any other branch. */
+/**
+ * Returns the default branch to compare with: the displayed one, or for that branch, the newest of its parent, siblings and children. A
+ * user who goes back and tries something else creates a sibling, and wants to compare it with the previous attempt.
+ */
 export function defaultComparisonBranch(branches: readonly BranchViewModel[], id: number): number | null {
   const shown = branches.find((b) => b.current);
-  if (shown !== undefined && shown.id !== id) return shown.id;
-  const parent = branches.find((b) => b.id === id)?.parent ?? null;
-  return parent ?? branches.find((b) => b.id !== id)?.id ?? null;
+  if (shown === undefined) return null;
+  if (shown.id !== id) return shown.id;
+  const relatives = branches.filter((b) => b !== shown && (b.id === shown.parent || b.parent === shown.parent || b.parent === id));
+  return relatives.length === 0 ? null : Math.max(...relatives.map((b) => b.id));
 }

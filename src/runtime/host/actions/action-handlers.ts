@@ -2,22 +2,19 @@
 import { findForkParent } from '../../../core/history/branch.ts';
 import { branchPathOf, findLecture } from '../../../core/history/lecture.ts';
 import { restoreDeletedBranches } from '../../../core/history/restore.ts';
-import { describeInput } from '../../../core/narration/describe-input.ts';
+import { nameAction } from '../../../core/narration/name-action.ts';
 import { describeNodeRefusal } from '../../../core/narration/describe.ts';
-import { modeOf, termsOf } from '../../../core/sim/protocol/protocol-catalog.ts';
-import { queueMutation, queueQuery, queuePausedMutation, type HandlerContext, type RequestHandlerMap } from '../handler-context.ts';
+import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
+import { queueMutation, queuePausedMutation, type HandlerContext, type RequestHandlerMap } from '../handler-context.ts';
 import { assertRunOwned, assertRunWritable, type LiveRun } from '../live-run.ts';
 import { updateMetadata } from './update-metadata.ts';
 import { UserFacingError, unwrapOrReject } from '../rejected-error.ts';
 import type { RunAnnotations } from '../../../core/history/run-annotations.ts';
 import { applyInputs, resumeScript, advanceToChapterProposal } from './apply-action.ts';
-import { beginBranchComparison } from '../queries/compare-branches.ts';
 import type { Micros } from '../../../base/index.ts';
 import { settleInput } from './settle-input.ts';
 import { spliceInput } from './splice-input.ts';
 import { retryStuckProposers } from './stuck-proposers.ts';
-
-const PROGRESS_INTERVAL_MS = 150;
 
 export const actionHandlers = {
   input: (context, { input, followedBy = [], joined = false, settles = false, splices = false }) =>
@@ -57,7 +54,7 @@ export const actionHandlers = {
       resumeScript(run);
       context.playhead.set(Math.max(run.timeline.shown.at, Math.min(first.at, run.timeline.nextAt() ?? first.at)));
       await persistBranchChange(run);
-      return { undone: action.map((e) => describeInput(e.input, termsOf(run.timeline.header.config))).join('; ') };
+      return { undone: action.map((e) => nameAction(e.input, run.timeline.shown.world)).join('; ') };
     }),
 
   'switch-branch': (context, { branch }) =>
@@ -130,31 +127,6 @@ export const actionHandlers = {
       run.lastDeletedBranches = null;
       run.recorder.recordRestoredBranches(lastDeletedBranches);
     }),
-
-  /** Compares copies of the branches outside the task queue, so the run can continue during the comparison. */
-  'compare-branches': async (context, { branches: [first, second] }) => {
-    const generation = ++context.compareGeneration;
-    const work = await queueQuery(context, ({ timeline }) => {
-      const [a, b] = [timeline.branches.get(first), timeline.branches.get(second)];
-      if (a === undefined || b === undefined) throw new UserFacingError(`There is no branch ${a === undefined ? first : second}.`);
-      if (a === b) throw new UserFacingError(`“${a.name}” cannot be compared with itself. Choose two different branches.`);
-      return beginBranchComparison(timeline, a, b);
-    });
-    let lastReportAt = context.deps.now();
-    const throwIfStopped = (): void => {
-      if (context.compareGeneration !== generation) throw new UserFacingError('The comparison was stopped.');
-    };
-    const comparison = await context.queue.drive(work, (progress) => {
-      throwIfStopped();
-      if (context.deps.now() - lastReportAt < PROGRESS_INTERVAL_MS) return;
-      lastReportAt = context.deps.now();
-      context.deps.post({ type: 'comparing', ...progress });
-    });
-    throwIfStopped();
-    return comparison;
-  },
-
-  'stop-comparing': (context) => void context.compareGeneration++,
 
   notation: (context, { notation }) => annotate(context, { notation }),
 

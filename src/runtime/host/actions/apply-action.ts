@@ -21,8 +21,8 @@ interface ActionPlacement {
 export interface AppliedAction {
   /** The ID of the new branch, if the action forked. */
   readonly forked: number | null;
-  /** The name of the branch that the fork has left, unless nothing of interest stays there. */
-  readonly keptBranch?: string | undefined;
+  /** The ID of the branch that the fork has left, unless nothing of interest stays there. */
+  readonly keptBranch?: number | undefined;
   readonly at: Micros;
 }
 

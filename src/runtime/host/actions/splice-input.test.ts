@@ -77,7 +77,7 @@ describe.each([
   it('names no branch at the tip, even if it carries pending inputs over', async () => {
     const page = await openWrite('run 1s\ncrash n2');
     await page.request('seek-time', { at: 800_000 });
-    expect((await act(page, setFsync(30_000))).keptBranch).toBe('First run');
+    expect((await act(page, setFsync(30_000))).keptBranch).toBe(1);
     expect((await act(page, setFsync(20_000))).keptBranch).toBeUndefined();
     await runUntil(page, 'crashed n2');
     expect(page.frame.frame.at).toBe(1_200_000);

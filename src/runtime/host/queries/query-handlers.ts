@@ -14,6 +14,10 @@ import { checkHistory } from './check-history.ts';
 import { listStoredRows, readStoredRecord, reportDigest } from './disk-queries.ts';
 import { findEvents, findPastFlight, listEvents } from './event-queries.ts';
 import { collectSpaceTimeData } from './space-time-query.ts';
+import type { ComparedRun } from '../../../core/compare/comparison.ts';
+import type { Timeline } from '../../../core/history/timeline.ts';
+import { toFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
+import { formatBranchName } from './branch-names.ts';
 
 function queued<K extends EngineRequest['type']>(query: RunQuery<K>): RequestHandler<K> {
   return (context, request) => queueQuery(context, (run) => query(run, request, context));
@@ -38,6 +42,9 @@ export const queryHandlers = {
     const { branch, tip, tipAt, observer } = await context.trend.toTip(context, () => new TrendCollector());
     return { branch, event: tip, at: tipAt, ...observer.series() };
   },
+
+  'compared-branches': (context, { branches: [left, right] }) =>
+    queueQuery(context, ({ timeline }) => [toComparedRun(timeline, left), toComparedRun(timeline, right)] as const),
 
   'check-history': (context) => queueQuery(context, ({ timeline }) => context.queue.drive(checkHistory(timeline))),
 
@@ -79,3 +86,9 @@ export const queryHandlers = {
     }
   },
 } satisfies Partial<RequestHandlerMap>;
+
+function toComparedRun(timeline: Timeline, id: number): ComparedRun {
+  const branch = timeline.branches.get(id);
+  if (branch === undefined) throw new UserFacingError(`There is no branch ${id}.`);
+  return { name: formatBranchName(timeline, branch), run: toFlattenedRun(timeline.run(), id) };
+}

@@ -8,8 +8,13 @@ export function DisplayedBranch() {
   // A name such as "Crash n1" can give away the answer.
   if (useIsHiddenByQuestion('explanation') || name === undefined) return null;
   return (
-    <CommandButton command="branches" className="shell-branch" variant="link">
-      <span>{`Branch: ${name}`}</span>
-    </CommandButton>
+    <div className="shell-branch">
+      <CommandButton command="branches" variant="link">
+        <span>{`Branch: ${name}`}</span>
+      </CommandButton>
+      <CommandButton command="compareBranches" variant="link" aria-label="Compare branches">
+        Compare
+      </CommandButton>
+    </div>
   );
 }

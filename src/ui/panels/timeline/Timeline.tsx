@@ -290,7 +290,7 @@ function BranchMenu({ branch, onRename }: { readonly branch: BranchViewModel; re
   const items: readonly MenuItem[] = [
     { label: 'Switch to this branch', icon: CornerDownLeft, run: () => void switchBranch(branch.id) },
     { label: 'Rename', icon: Pencil, run: onRename },
-    { label: 'Compare with the current branch', icon: GitCompareArrows, run: () => runCommand('compareWithBranch', branch.id) },
+    { label: 'Compare with the current branch', icon: GitCompareArrows, run: () => runCommand('compareBranches', branch.id) },
     'line',
     {
       label: 'Delete',

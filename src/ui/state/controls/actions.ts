@@ -7,7 +7,8 @@ import { assignedBookmark } from '../lecture/bookmark-queries.ts';
 import { refuseDuringQuestion } from '../lecture/question-guard.ts';
 import { engine, EngineLostError } from '../engine/engine-client.ts';
 import { dismissNotice, showNotice } from '../page/notices.ts';
-import { useRunState } from '../engine/run-state.ts';
+import { useRunState, type NoticeAction } from '../engine/run-state.ts';
+import { runCommand } from './commands.ts';
 import { coalesceCalls } from '../page/throttle.ts';
 import { useUiState, type SelectedItem } from '../ui-state.ts';
 import { offerAtEndOfOldRun, offerToContinueOldRun } from '../runs/old-run.ts';
@@ -141,15 +142,17 @@ async function requestInput(fields: Omit<Extract<EngineRequest, { type: 'input' 
   return true;
 }
 
-export function notifyForked(keptBranch: string | undefined): void {
+export function notifyForked(keptBranch: number | undefined): void {
+  const branches = useRunState.getState().run?.branches ?? [];
+  const [kept, displayed] = [branches.find(({ id }) => id === keptBranch), branches.find(({ current }) => current)];
   // The Undo button of an earlier notice would now undo this action.
-  if (keptBranch === undefined) return dismissNotice('forked');
-  const displayed = useRunState.getState().run?.branches.find(({ current }) => current)?.name;
-  showUndoNotice(`New branch created; “${keptBranch}” is kept`, `You are now on “${displayed}”.`);
+  if (kept === undefined || displayed === undefined) return dismissNotice('forked');
+  const compare = { label: 'Compare', run: () => runCommand('compareBranches', kept.id) };
+  showUndoNotice(`New branch created; “${kept.name}” is kept`, `You are now on “${displayed.name}”.`, [compare]);
 }
 
-function showUndoNotice(title: string, text: string): void {
-  showNotice({ id: 'forked', title, text, action: { label: 'Undo', run: () => void undoLastAction() } });
+function showUndoNotice(title: string, text: string, otherActions: readonly NoticeAction[] = []): void {
+  showNotice({ id: 'forked', title, text, action: { label: 'Undo', run: () => void undoLastAction() }, otherActions });
 }
 
 export const crashNode = (node: NodeId): Promise<void> => sendSimInput({ kind: 'crash', node });

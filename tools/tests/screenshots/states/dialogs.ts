@@ -173,11 +173,6 @@ export const DIALOG_SCREENSHOTS: ScreenshotSetups = {
     await t.dialog('a');
   },
   'dialog-compare': async (t) => void (await openBranchComparison(t)),
-  'dialog-compare-end': async (t) => {
-    const dialog = await openBranchComparison(t);
-    await dialog.getByRole('radio', { name: 'End of each branch' }).click();
-    await scrollToEnd(dialog);
-  },
   'dialog-measure': async (t) => {
     await t.world('calm');
     const dialog = await t.dialog('Shift+Q');
