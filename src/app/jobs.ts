@@ -63,6 +63,8 @@ export const WORKER_JOB_LOADERS = {
   loadWhatIf: async () =>
     withRunCode((await import('../addons/experiments/what-if/job/what-if.ts')).loadWhatIfActions, ({ trace }) => [trace]),
   compareWhatIf: async () => (await import('../addons/experiments/what-if/job/what-if.ts')).compareWhatIfRuns,
+  compareWithRuleOn: async () =>
+    withRunCode((await import('../addons/experiments/what-if/job/rule-on.ts')).compareWithRuleOn, ({ trace }) => [trace]),
   seekWhatIf: async () => (await import('../addons/experiments/what-if/job/what-if.ts')).seekWhatIfRuns,
   writeWhatIf: async () => (await import('../addons/experiments/what-if/job/what-if.ts')).buildWhatIfExport,
 };

@@ -1,7 +1,7 @@
 // Derives what-if actions by replaying a run's recorded inputs. For each action, finds a trigger: a condition that became true once since
 // the previous action and still holds. Each interval runs twice: to get the state at the action, then to find when the candidate conditions
 // became true.
-import { maxOf, type EventNumber, type Micros, type Slot } from '../../../../base/index.ts';
+import { maxOf, USER_CLIENT_ID, type EventNumber, type Micros, type Slot } from '../../../../base/index.ts';
 import { Moment } from '../../../../core/history/moment.ts';
 import { conditionHolds, type ScenarioCondition } from '../../../../core/scenario/condition.ts';
 import { inputToDirective, type ActionDirective } from '../../../../core/scenario/print-directive.ts';
@@ -19,13 +19,17 @@ import {
 import type { FlattenedRun } from '../../../../core/trace/exports/replay-events.ts';
 import { messageTypesWithRole, modeOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import type { WhatIfAction, WhatIfActions } from './what-if-actions.ts';
+import { listWaitingSessions } from '../../../../core/sim/cluster/clients.ts';
+import { EVENTS_PER_YIELD } from './run-builder.ts';
 import { traitsOf } from '../../../../core/sim/input-kinds.ts';
 
 /** Longer runs would take too long to process (over about ten seconds). */
 export const MAX_WHAT_IF_EVENTS = 600_000;
 /** A "has a leader" or "has no leader" trigger is preferred only if it became true at most this many round trips earlier. */
 const RECENT_ROUND_TRIPS = 10;
-const EVENTS_PER_YIELD = 500;
+
+export const countOpenUserCommands = (world: AnyWorld): number =>
+  listWaitingSessions(world).filter(({ client }) => client === USER_CLIENT_ID).length;
 
 /** Yields the number of events executed, to report progress. Omits inputs that the simulator rejected (they had no effect). */
 export function* deriveWhatIfActions({ header, journal, events }: FlattenedRun): Generator<EventNumber, WhatIfActions> {
@@ -46,7 +50,13 @@ export function* deriveWhatIfActions({ header, journal, events }: FlattenedRun):
     if (entry.at > from) slot = reached;
     // A proposer of one value keeps its identity, so no other node takes its role in a replay.
     const leader = modeOf(world.config).hasLeader ? (findCurrentLeader(world)?.id ?? 0) : 0;
-    const context = { slot, leader, nodeCount: world.nodes.length, isFromScenario: i < (header.scripted ?? 0) };
+    const context = {
+      slot,
+      leader,
+      nodeCount: world.nodes.length,
+      openUserCommands: countOpenUserCommands(world),
+      isFromScenario: i < (header.scripted ?? 0),
+    };
     const merged = mergeMessageFaultInputs(entries, i, world);
     const action = merged?.act ?? inputToDirective(entry.input, world);
     const candidates = action === null ? [] : candidatesOf(action, world);
@@ -97,7 +107,7 @@ interface ActionInterval {
 function* findTrigger(
   { start, from, entry, candidates, maxLeaderConditionAgeMicros, acceptsAlreadyTrue }: ActionInterval,
   journal: readonly InputJournalEntry[],
-): Generator<EventNumber, Pick<WhatIfAction, 'trigger' | 'delayMicros' | 'simultaneousEventsBefore'>> {
+): Generator<EventNumber, Pick<WhatIfAction, 'trigger' | 'delayMicros' | 'simultaneousEventsBefore' | 'eventsAtSameTime'>> {
   const moment = start.clone();
   /** Number of events executed so far at the same virtual time as the action. */
   let instant = 0;
@@ -118,8 +128,14 @@ function* findTrigger(
   const holding = remaining.filter((c) => c.is);
   const found =
     holding.find(({ when, since }) => !isLeadershipCondition(when) || entry.at - since <= maxLeaderConditionAgeMicros) ?? holding[0];
-  if (found === undefined) return { trigger: null, delayMicros: entry.at - from, simultaneousEventsBefore: instant };
-  return { trigger: found.when, delayMicros: entry.at - found.since, simultaneousEventsBefore: instant - found.instant };
+  if (found === undefined)
+    return { trigger: null, delayMicros: entry.at - from, simultaneousEventsBefore: instant, eventsAtSameTime: instant };
+  return {
+    trigger: found.when,
+    delayMicros: entry.at - found.since,
+    simultaneousEventsBefore: instant - found.instant,
+    eventsAtSameTime: instant,
+  };
 }
 
 const isLeadershipCondition = ({ kind }: ScenarioCondition): boolean => kind === 'leader' || kind === 'no-leader';

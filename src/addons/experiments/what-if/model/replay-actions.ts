@@ -5,11 +5,18 @@ import { Moment } from '../../../../core/history/moment.ts';
 import { conditionHolds, formatCondition, type ScenarioCondition } from '../../../../core/scenario/condition.ts';
 import { findCurrentLeader, highestLogSlot } from '../../../../core/sim/protocol/reader.ts';
 import type { SimulationInput, InputJournalEntry, RunHeader, AnyWorld } from '../../../../core/sim/types.ts';
+import { RunBuilder } from './run-builder.ts';
 import type { WhatIfAction } from './what-if-actions.ts';
 import { findConditionWarnings } from '../../../../core/scenario/warnings.ts';
 import { matchesMessagePattern, formatMessagePattern, type MessagePattern } from '../../../../core/scenario/message-pattern.ts';
 import type { ActionDirective } from '../../../../core/scenario/print-directive.ts';
 import { INPUT_ADDRESS_FIELDS, traitsOf } from '../../../../core/sim/input-kinds.ts';
+
+/** What became of an action in the alternative run. An `omitted` action would undo the change. */
+export type ActionOutcome =
+  | { readonly kind: 'done'; readonly at: Micros }
+  | { readonly kind: 'omitted' }
+  | { readonly kind: 'impossible'; readonly why: string };
 
 /** An action that was performed in the alternative run. */
 interface PerformedAction {
@@ -44,8 +51,6 @@ export interface ReplayForkPoint {
   readonly inputs: readonly SimulationInput[];
 }
 
-const EVENTS_PER_YIELD = 500;
-const MAX_WAIT_EVENTS = 300_000;
 /** The replay waits for a trigger for this multiple of the wait in the original run, and at least `MIN_WAIT_MICROS`. */
 const TIMEOUT_FACTOR = 10;
 const MIN_WAIT_MICROS: Micros = 5_000_000;
@@ -70,16 +75,13 @@ export function* replayWhatIfActions(
       break;
     }
   }
-  return { header, journal: replayer.journal, done, skipped, ends };
+  return { header, journal: replayer.run.journal, done, skipped, ends };
 }
 
 type Outcome = Omit<PerformedAction, 'step'> | { readonly why: string; readonly skippable: boolean };
 
 class ActionReplayer {
-  readonly journal: InputJournalEntry[];
-  private moment: Moment;
-  /** The replay's virtual time, which may be later than the last event of `moment`. */
-  private at: Micros;
+  readonly run: RunBuilder;
   /** Maps each node of the original run to the node that has its role in the replay. */
   private roleMapping: NodeRoleMapping = new Map();
   /** The highest log slot after the last action. */
@@ -88,11 +90,13 @@ class ActionReplayer {
   private shift = 0;
 
   constructor({ moment, journal, at, inputs }: ReplayForkPoint) {
-    this.moment = moment.clone();
-    this.journal = [...journal];
-    this.at = at;
-    for (const input of inputs) this.act(input);
+    this.run = new RunBuilder(moment, journal, at);
+    for (const input of inputs) this.run.act(input);
     this.reached = highestLogSlot(moment.world);
+  }
+
+  private get moment(): Moment {
+    return this.run.moment;
   }
 
   /** Waits until the action's trigger condition holds, then performs the action. */
@@ -105,18 +109,20 @@ class ActionReplayer {
       return { why: `The other run has no ${nodeName(missing)}.`, skippable: isNetworkAction(step.directive) };
     const why = step.trigger === null ? null : yield* this.until(step, Math.max(MIN_WAIT_MICROS, TIMEOUT_FACTOR * step.waitedMicros));
     if (why !== null) return { why, skippable: false };
-    yield* this.waitForDelay(step);
+    yield* this.run.runFor(
+      step.delayMicros,
+      step.simultaneousEventsBefore,
+      step.trigger === null ? undefined : () => this.holds(step, true),
+    );
     return this.perform(step);
   }
 
   private *atSameTime(step: WhatIfAction): Generator<EventNumber, Outcome> {
     this.shift = 0;
-    if (step.at > this.at) yield* this.waitForDelay({ ...step, trigger: null, delayMicros: step.at - this.at });
-    const from = { moment: this.moment.clone(), at: this.at };
+    if (step.at > this.run.at) yield* this.run.runFor(step.at - this.run.at, step.simultaneousEventsBefore);
     const isMessage = step.directive.kind === 'message';
     const timeoutMicros = (isMessage ? 1 : TIMEOUT_FACTOR) * this.moment.world.config.electionTimeoutMicros;
-    if (step.trigger !== null && (yield* this.until(step, timeoutMicros)) !== null) {
-      this.rewindTo(from.moment.event, from);
+    if (step.trigger !== null && !(yield* this.run.tryRunUntil((hasStepped) => this.holds(step, hasStepped), timeoutMicros))) {
       const why = isMessage ? 'The other protocol sends no such message at that time.' : 'The other run has no leader.';
       return { why, skippable: true };
     }
@@ -130,33 +136,23 @@ class ActionReplayer {
     if (typeof inputs === 'string') return { why: inputs, skippable: false };
     const { event } = this.moment;
     for (const input of inputs) {
-      const rejection = this.act(input);
+      const rejection = this.run.act(input);
       if (rejection !== null) return { why: rejection, skippable: false };
     }
     this.reached = highestLogSlot(this.moment.world);
-    return { event, at: this.at };
+    return { event, at: this.run.at };
   }
 
   // Performs a `go-on` action (continue past a violation). Skips it if no invariant fails in this run.
   private *continuePastViolation(step: WhatIfAction): Generator<EventNumber, Outcome> {
-    const { moment, at } = this;
-    this.moment = moment.clone();
-    // A violation that the previous action causes at once leaves the step without a trigger.
-    const triggered: WhatIfAction = { ...step, trigger: step.trigger ?? { kind: 'violation', invariant: null } };
-    if ((yield* this.until(triggered, TIMEOUT_FACTOR * step.waitedMicros)) === null) {
-      const { event } = this.moment;
-      this.act({ kind: 'go-on' });
-      return { event, at: this.at };
-    }
-    Object.assign(this, { moment, at });
-    return { why: 'No invariant is violated in the other run.', skippable: true };
-  }
-
-  private act(input: SimulationInput): string | null {
-    if (input.kind !== 'go-on' && this.moment.stops(this.journal)) this.act({ kind: 'go-on' });
-    this.journal.push({ event: this.moment.event, at: this.at, input });
-    const rejection = this.moment.step(this.journal)!.worldNotes.find((n) => n.kind === 'refused');
-    return rejection?.kind === 'refused' ? rejection.why : null;
+    // A scenario can record the input before its violation.
+    const isDue = step.trigger === null && step.waitedMicros > 0 ? null : () => this.moment.violation !== null;
+    if (isDue === null) yield* this.run.runFor(step.delayMicros, step.simultaneousEventsBefore);
+    else if (!(yield* this.run.tryRunUntil(isDue, TIMEOUT_FACTOR * step.waitedMicros)))
+      return { why: 'No invariant is violated in the other run.', skippable: true };
+    const { event } = this.moment;
+    this.run.act({ kind: 'go-on' });
+    return { event, at: this.run.at };
   }
 
   /** Maps the original run's leader to the replay's current leader. The node mapping is unchanged if either run has no leader. */
@@ -176,59 +172,21 @@ class ActionReplayer {
 
   /** Executes events until the step's condition holds; none if it already holds. Returns an error message if it never does. */
   private *until(step: WhatIfAction, timeoutMicros: Micros): Generator<EventNumber, string | null> {
-    const from = this.at;
-    const first = this.moment.event;
-    let satisfied = this.holds(step, true);
-    while (!satisfied) {
-      const next = this.moment.world.nextAt();
-      if (next === null) return this.describeMissedTrigger(step, 'never holds: the other run has no more events');
-      if (next > from + timeoutMicros || this.moment.event - first >= MAX_WAIT_EVENTS)
-        return this.describeMissedTrigger(step, `does not hold within ${formatExactDuration(Math.min(timeoutMicros, next - from))}`);
-      this.step();
-      satisfied = this.holds(step, false);
-      if (this.moment.event % EVENTS_PER_YIELD === 0) yield this.moment.event;
-    }
-    return null;
+    const wait = yield* this.run.runUntil((hasStepped) => this.holds(step, hasStepped), timeoutMicros);
+    if (wait.kind === 'timeout') return this.describeMissedTrigger(step, `does not hold within ${formatExactDuration(wait.afterMicros)}`);
+    return wait.kind === 'idle' ? this.describeMissedTrigger(step, 'never holds: the other run has no more events') : null;
   }
 
   private describeMissedTrigger(step: WhatIfAction, predicate: string): string {
     const condition = this.mappedCondition(step);
-    const warnings = findConditionWarnings(condition, { header: this.moment.world.header, journal: this.journal });
+    const warnings = findConditionWarnings(condition, { header: this.moment.world.header, journal: this.run.journal });
     return [`“${formatCondition(condition)}” ${predicate}.`, ...warnings].join(' ');
   }
 
-  /** Advances time by `step.after`, then runs `step.then` more events at that time. Stops before the trigger turns false. */
-  private *waitForDelay(step: WhatIfAction): Generator<EventNumber, void> {
-    const from = { moment: this.moment.clone(), at: this.at };
-    const end = this.at + step.delayMicros;
-    let remainingEvents = step.simultaneousEventsBefore;
-    for (;;) {
-      const next = this.moment.world.nextAt();
-      if (next === null || next > end || (next === end && remainingEvents-- === 0)) break;
-      this.step();
-      if (step.trigger !== null && !this.holds(step, false)) return this.rewindTo(this.moment.event - 1, from);
-      if (this.moment.event % EVENTS_PER_YIELD === 0) yield this.moment.event;
-    }
-    this.at = Math.max(this.at, Math.min(end, this.moment.world.nextAt() ?? end));
-  }
-
-  private rewindTo(event: EventNumber, from: { readonly moment: Moment; readonly at: Micros }): void {
-    Object.assign(this, from);
-    while (this.moment.event < event) this.step();
-    while ((this.journal.at(-1)?.event ?? -1) >= event) this.journal.pop();
-  }
-
-  // Executes one event, even after an invariant violation, because the comparison includes the violation's consequences.
-  private step(): void {
-    if (this.moment.stops(this.journal)) this.act({ kind: 'go-on' });
-    this.moment.step(this.journal);
-    this.at = this.moment.at;
-  }
-
-  /** `before` is true if no event has occurred since the previous action. */
-  private holds(step: WhatIfAction, before: boolean): boolean {
+  /** `hasStepped` is false if no event has occurred since the previous action. */
+  private holds(step: WhatIfAction, hasStepped: boolean): boolean {
     const { record, world, violation, checks } = this.moment;
-    return conditionHolds(this.mappedCondition(step), before ? null : record, world, violation, checks);
+    return conditionHolds(this.mappedCondition(step), hasStepped ? record : null, world, violation, checks);
   }
 
   /** Translates the node IDs and slots in a trigger condition from the original run to the replay. */
@@ -251,7 +209,7 @@ const isNetworkAction = (action: ActionDirective): boolean =>
   action.kind === 'message' || traitsOf(action.input).addressFields.includes('from');
 
 /** Returns an error message if no in-flight message matches. `nodes` is the size of the original cluster at that point. */
-function actionToInputs(action: ActionDirective, world: AnyWorld, nodes: number): readonly SimulationInput[] | string {
+export function actionToInputs(action: ActionDirective, world: AnyWorld, nodes: number): readonly SimulationInput[] | string {
   if (action.kind === 'input') return [action.input.kind === 'partition' ? withNewNodes(action.input, world, nodes) : action.input];
   const matching = world.flights().filter((f) => matchesMessagePattern(action.pattern, f));
   const nth = typeof action.which === 'number' ? action.which : 1;

@@ -33,8 +33,10 @@ export interface WhatIfAction {
   readonly trigger: ScenarioCondition | null;
   /** Delay between the trigger condition becoming true and the action. Ends early if the condition stops holding. */
   readonly delayMicros: Micros;
-  /** Number of events that precede the action at the same virtual time. */
+  /** Number of events between the trigger and the action that have the action's virtual time. */
   readonly simultaneousEventsBefore: number;
+  /** The same number, counted from the previous action. */
+  readonly eventsAtSameTime: number;
   readonly directive: ActionDirective;
   /** The action's event number and time in the original run, and the time since the previous action. */
   readonly event: EventNumber;
@@ -50,6 +52,8 @@ export interface WhatIfAction {
   readonly protocol: ProtocolName | undefined;
   readonly leader: NodeId;
   readonly nodeCount: number;
+  /** The number of the user's commands that had no reply at the time of the action. */
+  readonly openUserCommands: number;
   /** True if the action came from the run's scenario and not from the user. */
   readonly isFromScenario: boolean;
 }
