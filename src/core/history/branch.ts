@@ -1,6 +1,7 @@
 // The branches of a run: their data, the questions that the timeline asks about them, and their collection.
 import { errorResult, errorMessageOf, formatEventNumber, ok, type EventNumber, type Micros, type Result } from '../../base/index.ts';
 import type { InputJournalEntry, SimulationInput } from '../sim/types.ts';
+import { isActionInput } from '../sim/input-kinds.ts';
 import type { Keyframe } from './keyframes.ts';
 import type { Moment } from './moment.ts';
 import type { RunBranch } from './run.ts';
@@ -63,9 +64,13 @@ export const actionStartOf = ({ event, script, joined }: InputJournalEntry): Eve
 export function inputsOfLastUserAction({ journal, tipEvent }: Branch): readonly InputJournalEntry[] {
   let end = journal.length;
   while (end > 0 && actionStartOf(journal[end - 1]!) >= tipEvent) end--;
-  let from = Math.max(0, end - 1);
-  while (from > 0 && journal[from]!.joined === true) from--;
-  return journal.slice(from, end);
+  while (end > 0) {
+    let from = end - 1;
+    while (from > 0 && journal[from]!.joined === true) from--;
+    if (isActionInput(journal[from]!.input)) return journal.slice(from, end).filter(({ input }) => isActionInput(input));
+    end = from;
+  }
+  return [];
 }
 
 /** True for a non-root branch with no inputs or events of its own. */
@@ -93,7 +98,7 @@ const MAX_DIGEST_DISTANCE = 8 * DIGEST_EVERY;
 export function explainBlockedBranch({ journal, halt }: Branch, tip: Moment): string | null {
   const { violation } = tip;
   if (violation !== null && tip.stops(journal))
-    return `The run stopped at event ${formatEventNumber(violation.event)}: invariant ${violation.invariant} is violated. Step back and try a different action, or choose “Continue anyway”.`;
+    return `The run stopped at event ${formatEventNumber(violation.event)}: invariant ${violation.invariant} is violated.`;
   if (halt?.ruleFailure !== undefined) return `The rule code stopped the run before event ${formatEventNumber(halt.event)}. ${halt.says}`;
   return halt === null
     ? null

@@ -1,6 +1,7 @@
 // A run as immutable data: header, inputs, branches and annotations. Given the engine version, every state follows by replay. Shared by the
 // timeline, trace files and storage.
 import type { EventNumber } from '../../base/index.ts';
+import { isActionInput } from '../sim/input-kinds.ts';
 import type { InputJournalEntry, RunHeader } from '../sim/types.ts';
 import type { RunAnnotations } from './run-annotations.ts';
 import type { BookmarkWithTime } from './annotation-store.ts';
@@ -40,6 +41,22 @@ export interface Run extends RunAnnotations {
   readonly journal: ReadonlyMap<number, readonly InputJournalEntry[]>;
   /** ID of the current branch. */
   readonly current: number;
+}
+
+/**
+ * Leaves out what playback has recorded by itself: each `go-on` that is not the scenario's, and a branch that has nothing else. The result
+ * is only for finding the user's work, and cannot be replayed.
+ */
+export function withoutPlaybackInputs<R extends Pick<Run, 'header' | 'branches' | 'journal'>>(run: R): R {
+  const journal = new Map<number, readonly InputJournalEntry[]>();
+  const branches = run.branches.filter(({ id, parent }) => {
+    const own = run.journal.get(id) ?? [];
+    const scenarioCount = parent === null ? (run.header.scripted ?? 0) : 0;
+    const kept = own.filter(({ input }, i) => i < scenarioCount || isActionInput(input));
+    journal.set(id, kept);
+    return parent === null || own.length === 0 || kept.length > 0 || run.branches.some((other) => other.parent === id);
+  });
+  return { ...run, branches, journal };
 }
 
 /** Returns a run with one branch, which ends after `tip` events. */

@@ -3,6 +3,7 @@
 // persists an input between `act` and `forward`.
 import { assert, errorResult, ok, withNotation, type Result, type EventNumber, type Micros } from '../../base/index.ts';
 import type { Violation, AnyEventRecord, SimulationInput, InputJournalEntry, RunHeader } from '../sim/types.ts';
+import { isActionInput } from '../sim/input-kinds.ts';
 import { makeRunAnnotations, type Bookmark } from './run-annotations.ts';
 import {
   explainBlockedBranch,
@@ -213,7 +214,7 @@ export class Timeline {
     const rejection = findInputError(input, this.current, this.atTip ? this.live : null);
     if (rejection !== null) return errorResult(rejection);
     const pending = pendingInputs(this.current);
-    const isReplaceable = pending.length <= this.userInputCountOf(this.current) && pending.every(({ script }) => script !== undefined);
+    const isReplaceable = pending.length <= this.addedInputsOf(this.current).length && pending.every(({ script }) => script !== undefined);
     const forked = !this.atTip || !isReplaceable || this.hasLectureEnd;
     if (forked) {
       const forkResult = this.fork(this.pastMoment ?? this.live.clone(), this.nameOf(input, this.shown, false));
@@ -238,7 +239,11 @@ export class Timeline {
 
   /** Number of user inputs on one branch, excluding inherited ones. */
   userInputCountOf(b: Branch): number {
-    return b.journal.length - b.inherited - (b.parent === null ? this.scenarioInputCount : 0);
+    return this.addedInputsOf(b).filter(({ input }) => isActionInput(input)).length;
+  }
+
+  private addedInputsOf(b: Branch): readonly InputJournalEntry[] {
+    return b.journal.slice(b.parent === null ? this.scenarioInputCount : b.inherited);
   }
 
   /** Returns the inputs of the last user action, which `undo` would revert. Empty if a scenario script supplied the action. */

@@ -189,6 +189,9 @@ export type InputWith<Traits> = InputOf<{ [Kind in InputKind]: (typeof INPUT_KIN
 // The cast is safe as long as the row's functions are called with the same input.
 export const traitsOf = (input: SimulationInput): InputTraits<SimulationInput> => INPUT_KINDS[input.kind] as InputTraits<SimulationInput>;
 
+/** Whether the input changes the cluster. Playback records the others by itself, so they are nobody's work and Undo skips them. */
+export const isActionInput = (input: SimulationInput): boolean => traitsOf(input).category !== 'playback';
+
 export const isSettingInput = (input: SimulationInput): input is InputWith<{ category: 'setting' }> =>
   traitsOf(input).category === 'setting';
 

@@ -18,7 +18,7 @@ import { findRunningScript } from '../../core/history/running-script.ts';
 import { findTimelineStory } from '../../core/steps/story/stories.ts';
 import { modeOf } from '../../core/sim/protocol/protocol-catalog.ts';
 import { toBookmarkViewModel } from './queries/bookmark-view-model.ts';
-import { allowWordOf, isInputAllowed } from '../../core/sim/input-kinds.ts';
+import { allowWordOf, isActionInput, isInputAllowed } from '../../core/sim/input-kinds.ts';
 
 const READ_ONLY_MESSAGE = 'The run is open in another tab, so it is read-only in this tab.';
 const OLD_RUN_MESSAGE = 'The run is from an earlier engine, so it is read-only. Continue it as a new run to change it.';
@@ -67,7 +67,7 @@ const isAtOrAfter = (bookmark: Bookmark, branch: Branch, event: EventNumber): bo
 
 /** Whether more follows the displayed event than idle time, the story's chapters and the rest of the running script. */
 function hasNotableFuture({ shown, live, current: { journal } }: Timeline): boolean {
-  const later = journal.filter(({ event }) => event >= shown.event);
+  const later = journal.filter(({ event, input }) => event >= shown.event && isActionInput(input));
   if (later.some(({ script }) => script === undefined || script.role === 'touch' || (!script.isChapter && script.start >= shown.event)))
     return true;
   if (later.length > 0 || findRunningScript(journal, shown.event) !== undefined) return false;
@@ -128,6 +128,12 @@ export class LiveRun {
     if (this.isWaitingForUser)
       return t.live.world.flights().length > 0 ? 'Click a waiting message to deliver it.' : 'Nothing more happens until a proposer acts.';
     return t.stopped() ?? this.endReason ?? (t.nextAt() === null ? 'The run is over, because no more events are scheduled.' : null);
+  }
+
+  /** Whether the branch ends at the displayed violation, and no later step of its event remains to be shown. */
+  get isAtLastStepOfViolation(): boolean {
+    const { shown, current } = this.timeline;
+    return shown.stops(current.journal) && this.steps.next() === undefined;
   }
 
   /** Paxos for one value has no heartbeats, so it runs out of events whenever it waits for the user. */

@@ -7,7 +7,7 @@ import { sameJson } from '../../base/index.ts';
 import { findAssignment } from '../../core/scenario/find-assignment.ts';
 import { loadProtocols } from '../engines/load-protocols.ts';
 import { tryOrWarn } from './failure.ts';
-import type { Run } from '../../core/history/run.ts';
+import { withoutPlaybackInputs, type Run } from '../../core/history/run.ts';
 
 export type StoredRunEntry = StoredRunSummary;
 
@@ -196,7 +196,8 @@ export function makeMemoryRunList(): RunList {
 }
 
 /** Whether the run has actions, branches, notes or bookmarks beyond those of its scenario. */
-function hasUserChanges({ author, notes, privateNotes, bookmarks, branches, journal, header }: RunWithoutDisks): boolean {
+function hasUserChanges(run: RunWithoutDisks): boolean {
+  const { author, notes, privateNotes, bookmarks, branches, journal, header } = withoutPlaybackInputs(run);
   const inputs = [...journal.values()].reduce((sum, entries) => sum + entries.length, 0);
   return (
     author !== '' ||
@@ -212,5 +213,5 @@ function hasUserChanges({ author, notes, privateNotes, bookmarks, branches, jour
 async function isUnmodifiedBuiltInRun(run: RunWithoutDisks): Promise<boolean> {
   if (hasUserChanges(run)) return false;
   const [{ hasBuiltInSetup }] = await Promise.all([import('./built-in-setup.ts'), loadProtocols()]);
-  return hasBuiltInSetup(run);
+  return hasBuiltInSetup(withoutPlaybackInputs(run));
 }

@@ -60,6 +60,7 @@ export function explainInput(c: StepContext, input: SimulationInput, before: Wor
     case 'election-timer':
       return record.notes.length > 0 ? [] : explainNoCampaign(c, isHeldByLease(c));
     case 'drop':
+    case 'go-on':
       return [];
     case 'deliver':
     case 'delay':

@@ -27,9 +27,8 @@ function isClosingStep({ hasReachedGoal }: OneValueChapter, { kind, event }: Ste
   return hasReachedGoal(replayTo(source, event)) && !hasReachedGoal(replayTo(source, lastInput?.event ?? 0));
 }
 
-/** These steps are about the laboratory, not about Paxos. The introduction has already named the missing rule. */
-const isAside = ({ kind, index, claims: [claim] }: Step): boolean =>
-  (kind === 'rule-skipped' && index > 0) || (claim?.kind === 'input' && claim.input.kind === 'go-on');
+/** The introduction has already named the missing rule. */
+const isAside = ({ kind, index }: Step): boolean => kind === 'rule-skipped' && index > 0;
 
 /** The most that a phone shows below a headline. */
 const CAPTION_LIMITS = { sentences: 2, characters: 130 } as const;

@@ -116,6 +116,10 @@ export function sequenceUpToQuestion<S extends Stop>(
   return last < 0 ? sequence : { ...sequence, later: sequence.later.slice(0, last + 1) };
 }
 
-/** False only if the frame lists its steps, and neither a step nor a chapter follows. */
+/** False only if the frame lists its steps, and neither a step nor a chapter follows. The steps after a violation are listed only once the run goes on. */
 export const mayHaveNextStep = (board: BoardFrame | undefined): boolean =>
-  !board?.recentStep || board.omitsLaterSteps === true || board.later.length > 0 || board.story?.status === 'waiting';
+  !board?.recentStep ||
+  board.omitsLaterSteps === true ||
+  board.later.length > 0 ||
+  board.story?.status === 'waiting' ||
+  board.recentStep.kind === 'violation';

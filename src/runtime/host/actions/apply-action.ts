@@ -5,6 +5,7 @@ import type { ScriptOrigin } from '../../../core/scripts/rehearsal.ts';
 import type { InputJournalEntry, SimulationInput } from '../../../core/sim/types.ts';
 import { assertRunWritable, type LiveRun } from '../live-run.ts';
 import { UserFacingError, unwrapOrReject } from '../rejected-error.ts';
+import { isActionInput } from '../../../core/sim/input-kinds.ts';
 import { pendingInputs } from '../../../core/history/branch.ts';
 
 interface ActionPlacement {
@@ -37,24 +38,50 @@ export const scriptOriginOf = ({ timeline }: LiveRun, at: Micros, { world, check
 export function applyInputs(run: LiveRun, inputs: readonly SimulationInput[], placement: ActionPlacement): AppliedAction {
   const { timeline } = run;
   const shownEvent = timeline.shown.event;
-  const { event = shownEvent, joined = false } = placement;
+  const { event = shownEvent } = placement;
   assertRunWritable(run);
   if (event < shownEvent) run.assertNotBeforeAssignment(event);
   timeline.seek(event);
   try {
     const rejection = run.forbiddenReason(inputs) ?? run.rejectionReason(inputs);
     if (rejection !== null) throw new UserFacingError(rejection);
-    const at = timeline.clampInputTime(placement.at);
-    const continuation = placement.plan ?? (run.isAssignment ? null : planContinuation(scriptOriginOf(run, at), inputs));
-    const action = unwrapOrReject(run.record(continuation ?? inputs.map((input, i) => ({ event: event + i, at, input })), joined));
-    run.advanceTo(event + inputs.length);
-    if (timeline.current.halt !== null) throw new UserFacingError(timeline.stopped()!);
-    return { forked: action.forked ? action.branch.id : null, keptBranch: action.keptBranch, at };
+    const passed = inputs.every(isActionInput) ? goPastViolation(run) : null;
+    return withEarlierFork(recordAndExecute(run, inputs, placement), passed);
   } catch (error) {
     timeline.seek(shownEvent);
     throw error;
   }
 }
+
+function recordAndExecute(run: LiveRun, inputs: readonly SimulationInput[], placement: ActionPlacement): AppliedAction {
+  const { timeline } = run;
+  const { event } = timeline.shown;
+  const at = timeline.clampInputTime(placement.at);
+  const continuation = placement.plan ?? (run.isAssignment ? null : planContinuation(scriptOriginOf(run, at), inputs));
+  const action = unwrapOrReject(run.record(continuation ?? inputs.map((input, i) => ({ event: event + i, at, input })), placement.joined));
+  run.advanceTo(event + inputs.length);
+  if (timeline.current.halt !== null) throw new UserFacingError(timeline.stopped()!);
+  return { forked: action.forked ? action.branch.id : null, keptBranch: action.keptBranch, at };
+}
+
+/**
+ * Executes `go-on` if the displayed state needs it, and records that input first unless the branch has it. Call this before any move or
+ * action that the user has asked for. Returns null if nothing was recorded.
+ */
+export function goPastViolation(run: LiveRun): AppliedAction | null {
+  const { shown, current } = run.timeline;
+  if (!shown.needsGoOn) return null;
+  if (!shown.stops(current.journal)) {
+    run.advanceTo(shown.event + 1);
+    return null;
+  }
+  if (run.readOnlyReason !== null) throw new UserFacingError(`The recorded run ends at this violation. ${run.readOnlyReason}`);
+  return recordAndExecute(run, [{ kind: 'go-on' }], { at: shown.at });
+}
+
+/** Reports the fork that `goPastViolation` has made for an action as that action's fork. */
+export const withEarlierFork = <Reply extends Omit<AppliedAction, 'at'>>(reply: Reply, passed: AppliedAction | null): Reply =>
+  reply.forked === null && passed !== null ? { ...reply, forked: passed.forked, keptBranch: passed.keptBranch } : reply;
 
 /** A proposal that the chapter would make next anyway is no detour. Moves past it, or returns false if the input is anything else. */
 export function advanceToChapterProposal(run: LiveRun, input: SimulationInput): boolean {

@@ -5,7 +5,7 @@ import { planContinuation } from '../../../core/scripts/plan-script.ts';
 import { messageSlotOf, type AnyInFlightMessage, type InputJournalEntry, type SimulationInput } from '../../../core/sim/index.ts';
 import { validateInput } from '../../../core/sim/validate-input.ts';
 import type { LiveRun } from '../live-run.ts';
-import { settingKeyOf } from '../../../core/sim/input-kinds.ts';
+import { isActionInput, settingKeyOf } from '../../../core/sim/input-kinds.ts';
 
 /** Bounds the work of a replay, so that it answers quickly in a run of any length. */
 export const MAX_REPLAY_EVENTS = 10_000;
@@ -59,7 +59,8 @@ class ReplayPlanner {
     const { moment } = this;
     const end = moment.event + 2 * MAX_REPLAY_EVENTS;
     let waiting = entries;
-    while (waiting.length > 0 && moment.event < end && !moment.stops(this.journal)) {
+    while (waiting.length > 0 && moment.event < end) {
+      if (moment.stops(this.journal)) this.apply({ kind: 'go-on' }, moment.at);
       const due = this.findDue(waiting, oldKeys);
       if (due === null && !this.step()) return;
       if (due !== null && validateInput(moment.world, due.input) === null) this.apply(due.input, due.entry.at);
@@ -113,7 +114,7 @@ export function planReplay(run: LiveRun, start: Moment, input: SimulationInput, 
   const overwritesInput = (later: SimulationInput): boolean => setting !== null && settingKeyOf(later) === setting;
   const kept = journal
     .filter(({ event }) => event >= start.event && event < end)
-    .filter((entry) => !isPlannedAgain(entry) && entry.input.kind !== 'go-on' && !overwritesInput(entry.input));
+    .filter((entry) => !isPlannedAgain(entry) && isActionInput(entry.input) && !overwritesInput(entry.input));
 
   const oldKeys = new MessageKeys(start);
   const lastMessageEvent = kept.findLast((entry) => 'flight' in entry.input)?.event ?? 0;

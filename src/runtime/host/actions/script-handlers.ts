@@ -10,7 +10,7 @@ import { protocolStepsOf } from '../../../core/steps/step-context.ts';
 import { chapterOf, scriptOfChapter, type ChapterId } from '../../../core/steps/story/chapters.ts';
 import { findStoryProgress, listChapterEnds, listUnfinishedChapters } from '../../../core/steps/story/progress.ts';
 import { LAST_STEP_INDEX } from '../../../core/view/board/step.ts';
-import { applyInputs, scriptOriginOf } from './apply-action.ts';
+import { applyInputs, goPastViolation, scriptOriginOf, withEarlierFork } from './apply-action.ts';
 import { queueMutation, type HandlerContext, type RequestHandlerMap } from '../handler-context.ts';
 import { assertRunWritable, type LiveRun } from '../live-run.ts';
 import { UserFacingError, unwrapOrReject } from '../rejected-error.ts';
@@ -45,12 +45,13 @@ async function runScript(context: HandlerContext, run: LiveRun, request: ScriptR
   run.assertNotBeforeAssignment(timeline.shown.event);
   // An action before the story's first input would replace its first chapter.
   if (run.isStory && timeline.shown.event === 0) run.advanceTo(1);
+  const passed = goPastViolation(run);
   const origin = scriptOriginOf(run, context.playhead.at(), timeline.momentAt(findScriptStart(run)));
   const press: ButtonPress = { context, run, request, origin, interrupted: findUnfinishedScript(origin) };
 
   // Only the bar of chapters asks for a chapter. An action button never starts one.
-  if (request.asChapter === true && run.isStory) return demonstrate(press, true);
-  return needsScript(press) ? demonstrate(press, false) : applySingleAction(press);
+  const isChapter = request.asChapter === true && run.isStory;
+  return withEarlierFork(isChapter || needsScript(press) ? await demonstrate(press, isChapter) : applySingleAction(press), passed);
 }
 
 function needsScript({ run, request: { script, command }, origin }: ButtonPress): boolean {

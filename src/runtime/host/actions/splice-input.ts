@@ -3,7 +3,7 @@ import type { Micros } from '../../../base/index.ts';
 import type { Moment } from '../../../core/history/moment.ts';
 import { drainGenerator, findPreviousEvent, type EventPredicate } from '../../../core/history/searching.ts';
 import type { InFlightMessageAction, SimulationInput } from '../../../core/sim/types.ts';
-import { applyInputs, type AppliedAction } from './apply-action.ts';
+import { applyInputs, goPastViolation, withEarlierFork, type AppliedAction } from './apply-action.ts';
 import type { LiveRun } from '../live-run.ts';
 import { MAX_REPLAY_EVENTS, planReplay } from './plan-replay.ts';
 import { UserFacingError } from '../rejected-error.ts';
@@ -20,10 +20,11 @@ function replayWith(run: LiveRun, start: Moment, input: SimulationInput, at: Mic
 /** Applies the input at the displayed state. Only an action on a message that has arrived goes back, to just before the arrival. */
 export function spliceInput(run: LiveRun, input: SimulationInput, at: Micros): SplicedAction {
   if ('flight' in input) return actOnMessage(run, input, at);
+  const passed = goPastViolation(run);
   const { shown, atTip } = run.timeline;
   const action = replayWith(run, shown.clone(), input, at);
   // At the tip, a fork only carries the pending inputs over, so the old branch has nothing that the new one lacks.
-  return atTip ? { ...action, keptBranch: undefined } : action;
+  return withEarlierFork(atTip ? { ...action, keptBranch: undefined } : action, passed);
 }
 
 function actOnMessage(run: LiveRun, input: InFlightMessageAction, at: Micros): SplicedAction {

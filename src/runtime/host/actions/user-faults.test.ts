@@ -126,9 +126,9 @@ describe('Make a gap', () => {
     expect(stepOf(page).sentences.join(' ')).toContain('no reply');
   });
 
-  it('ends in a violation if nodes apply past a gap', async () => {
+  it('reaches a violation if nodes apply past a gap', async () => {
     const page = await openWith('story', { kind: 'break-rule', name: 'apply-past-gap' });
     await page.request('run-script', { script: 'gap' });
-    expect((await pressNextUntil(page)).at(-1)!.kind).toBe('violation');
+    expect((await pressNextUntil(page)).map(({ kind }) => kind)).toContain('violation');
   });
 });

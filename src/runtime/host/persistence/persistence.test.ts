@@ -296,7 +296,6 @@ describe('stopping', () => {
     expect(violation).not.toBeNull();
     expect([page.frame.playing, event]).toEqual([false, violation!.event + 1]);
     expect(page.run.marks.at(-1)!.kind).toBe('violation');
-    await expect(page.request('play', { speed: 1 })).rejects.toThrow(/is violated/);
     await page.advance(PAINT_WAIT_MS);
     page.kill();
     const again = await HostTestPage.open(device);
@@ -316,7 +315,6 @@ describe('stopping', () => {
     await page.advance(1500);
     const { violation } = page.frame.frame;
     expect(violation?.invariant).toBe('I9');
-    await page.request('input', { input: { kind: 'go-on' } });
     await page.request('play', { speed: 1 });
     await page.advance(300);
     await page.request('pause');

@@ -6,6 +6,7 @@ import { conditionHolds, parseCondition, type ScenarioCondition } from '../../..
 import { findConditionWarnings } from '../../../core/scenario/warnings.ts';
 import { describeEvent } from '../../../core/narration/describe.ts';
 import { queueMutation, queueQuery, queuePausedMutation, type HandlerContext, type RequestHandlerMap } from '../handler-context.ts';
+import { goPastViolation } from '../actions/apply-action.ts';
 import type { LiveRun } from '../live-run.ts';
 import { UserFacingError, unwrapOrReject } from '../rejected-error.ts';
 import type { EngineReplies, StepGranularity } from '../protocol.ts';
@@ -53,12 +54,14 @@ export const advanceHandlers = {
       const ended = (reached: boolean): EngineReplies['run-until'] => ({ reached, event: run.timeline.shown.event });
       if (from === undefined ? holdsNow(condition, run, null) : await heldSince(context, run, condition, from, generation))
         return { reply: ended(true) };
+      if (run.timeline.shown.stops(run.timeline.current.journal)) {
+        goPastViolation(run);
+        if (holdsNow(condition, run)) return { reply: ended(true) };
+      }
       if (at === null) return { reply: ended(await runUntilUnpaced(context, run, condition, generation)) };
       const reply = new Promise<EngineReplies['run-until']>((resolve) =>
         context.playbackLoop.play(at, {
-          holds: () => holdsNow(condition, run),
-          done: (reached) => resolve(ended(reached)),
-          maxEvents: MAX_RUN_UNTIL_EVENTS,
+          until: { holds: () => holdsNow(condition, run), done: (reached) => resolve(ended(reached)), maxEvents: MAX_RUN_UNTIL_EVENTS },
         }),
       );
       return { reply };
@@ -71,13 +74,18 @@ export const advanceHandlers = {
 
 // Finds the target before advancing, so that a failed search leaves the run unchanged.
 async function stepToNextTarget(context: HandlerContext, run: LiveRun, unit: StepGranularity, generation: number): Promise<void> {
+  const { timeline } = run;
+  if (timeline.shown.stops(timeline.current.journal)) {
+    goPastViolation(run);
+    if (unit === 'event') return;
+  }
   const stuck = run.blockedReason();
   if (stuck !== null) throw new UserFacingError(stuck);
   const { name, matches } = STEP_TARGETS[unit];
-  const to = await context.queue.drive(findStepForwardTarget(run.timeline, matches, MAX_STEP_EVENTS));
+  const to = await context.queue.drive(findStepForwardTarget(timeline, matches, MAX_STEP_EVENTS));
   if (to === null)
     throw new UserFacingError(`No ${name} within the next ${formatInteger(MAX_STEP_EVENTS)} events. The run has not advanced.`);
-  await advanceUntil(context, run, () => run.timeline.shown.event >= to, generation, MAX_STEP_EVENTS);
+  await advanceUntil(context, run, () => timeline.shown.event >= to, generation, MAX_STEP_EVENTS);
 }
 
 // Advances until `isTarget` is true, `bound` events have run or a newer request cancels. Returns true on reaching the target.

@@ -6,6 +6,7 @@ import type { EngineRequest } from '../protocol.ts';
 import type { StepPosition } from '../../../core/view/board/step.ts';
 import { UserFacingError } from '../rejected-error.ts';
 import { previewWriteTime, reportWriteTime } from '../actions/measure-write.ts';
+import { goPastViolation } from '../actions/apply-action.ts';
 import { continueStory } from '../actions/script-handlers.ts';
 import { findStoryProgress } from '../../../core/steps/story/progress.ts';
 import { storedEndOf } from '../../../core/history/branch.ts';
@@ -53,6 +54,8 @@ export const boardHandlers = {
   'show-step': (context, { to }) =>
     queuePausedMutation(context, async (run) => {
       const { timeline, steps } = run;
+      const from = timeline.shown.event;
+      if (to === 'next' && run.isAtLastStepOfViolation) goPastViolation(run);
       const target = findTarget(run, to);
       if (run.isOld && target !== undefined && target.event > storedEndOf(timeline.current)) return { moved: false };
       if (target === undefined) {
@@ -64,7 +67,6 @@ export const boardHandlers = {
       }
       if (target.event > timeline.tipEvent + MAX_EVENTS_AHEAD) throw new UserFacingError('That step lies too far ahead.');
       if (target.event > timeline.tipEvent) assertRunOwned(run);
-      const from = timeline.shown.event;
       run.advanceTo(target.event);
       steps.select(target, from);
       context.playhead.set(timeline.shown.at);

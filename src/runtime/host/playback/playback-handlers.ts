@@ -2,6 +2,7 @@
 import { isPlayedLogDiagram } from '../../../core/sim/config/directed-run.ts';
 import { compareStepPositions, LAST_STEP_INDEX, type StepPosition } from '../../../core/view/board/step.ts';
 import { queueMutation, queuePausedMutation, type HandlerContext, type RequestHandlerMap } from '../handler-context.ts';
+import { goPastViolation } from '../actions/apply-action.ts';
 import type { LiveRun } from '../live-run.ts';
 import type { EngineRequest } from '../protocol.ts';
 import { UserFacingError } from '../rejected-error.ts';
@@ -12,10 +13,13 @@ const DIAGRAM_ENDED_MESSAGE = 'The diagram has ended. Press Home to go back to i
 export const playbackHandlers = {
   play: (context, request) =>
     queueMutation(context, (run) => {
-      const { speed, tempo = null, mayStand = false, pastSummary = false, until } = request;
+      const { speed, tempo = null, mayStand = false, pastSummary = false, readMillis = 0, until } = request;
       // Playback leaves the event unless it goes through another of its steps, and would then miss a stop within the event.
       const isStopInEvent = until?.event === run.timeline.shown.event && compareStepPositions(until, run.steps.position) > 0;
       if (isStopInEvent && (tempo === null || run.steps.nextOfSameEvent() === undefined)) return run.steps.select(until);
+      const { shown, current, header } = run.timeline;
+      // Playback that starts by itself records nothing.
+      if (!mayStand && shown.stops(current.journal) && (tempo === null || run.isAtLastStepOfViolation)) goPastViolation(run);
       const canPlay = run.isWaitingForUser || (tempo !== null && run.steps.nextOfSameEvent() !== undefined);
       const requestedStop = makeStopCondition(context, run, request);
       const diagramEnd = requestedStop === null && !pastSummary ? makeDiagramEndCondition(context, run) : null;
@@ -25,7 +29,9 @@ export const playbackHandlers = {
       if (stuck !== null) throw new UserFacingError(stuck);
       if (run.isWaitingForUser && !mayStand && run.steps.nextOfSameEvent() === undefined)
         context.sender.sendNotice({ id: 'waiting', tone: 'info', title: 'The run waits for you', text: run.blockedReason()! });
-      context.playbackLoop.play(speed, requestedStop ?? diagramEnd, tempo, request.readMillis);
+      // A story, a lesson and a lecture have their own stops.
+      const pausesAtViolation = until === undefined && !pastSummary && header.storyId === undefined;
+      context.playbackLoop.play(speed, { until: requestedStop ?? diagramEnd, tempo, readMillis, pausesAtViolation });
     }),
 
   pause: (context) => queueMutation(context, () => context.playbackLoop.pause()),

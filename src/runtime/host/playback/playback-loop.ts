@@ -27,16 +27,27 @@ export interface PlaybackStopCondition {
   readonly maxEvents?: number;
 }
 
+interface PlayOptions {
+  readonly until?: PlaybackStopCondition | null;
+  readonly tempo?: number | null;
+  readonly readMillis?: number;
+  /** Pauses at the violation's step even if the journal goes on. */
+  readonly pausesAtViolation?: boolean;
+}
+
 interface PlaybackLoopDeps extends Pick<HandlerContext, 'queue' | 'playhead' | 'sender'>, Pick<EngineHostDeps, 'sleep' | 'now' | 'failed'> {
   readonly run: () => LiveRun | null;
   /** Starts the story's next chapter, and resolves to false if that is impossible or needs the user's consent. */
   readonly playNextChapter: (run: LiveRun) => Promise<boolean>;
 }
 
+const hasJustViolated = ({ timeline: { shown } }: LiveRun): boolean => shown.violation?.event === shown.event - 1;
+
 export class PlaybackLoop {
   private readonly deps: PlaybackLoopDeps;
   private stopCondition: PlaybackStopCondition | null = null;
   private eventsLeft = Infinity;
+  private pausesAtViolation = false;
   private isRunning = false;
   /** Playback has stopped only because the run waits for the user, so it continues after the next action. */
   private isSuspended = false;
@@ -52,7 +63,8 @@ export class PlaybackLoop {
   }
 
   /** Starts playback from the displayed state. Call only from the engine host's task queue. */
-  play(speed: number, until: PlaybackStopCondition | null = null, tempo: number | null = null, readMillis = 0): void {
+  play(speed: number, { until = null, tempo = null, readMillis = 0, pausesAtViolation = false }: PlayOptions): void {
+    this.pausesAtViolation = pausesAtViolation;
     this.readMillis = readMillis;
     this.clearStopCondition(false);
     this.isSuspended = false;
@@ -74,7 +86,7 @@ export class PlaybackLoop {
 
   resumeIfSuspended(): void {
     const { speed, tempo } = this.deps.playhead;
-    if (this.isSuspended) this.play(speed, null, tempo);
+    if (this.isSuspended) this.play(speed, { tempo, pausesAtViolation: this.pausesAtViolation });
   }
 
   private async pauseAtEnd(run: LiveRun): Promise<void> {
@@ -160,14 +172,14 @@ export class PlaybackLoop {
       else if (timeline.nextAt()! > horizon) break;
       else {
         const record = run.forward();
-        const { event, violation } = timeline.shown;
-        // The run stops at a violation, so the page must show that step, which is the last of its event.
-        if (violation?.event === event - 1) run.steps.select({ event, index: LAST_STEP_INDEX });
+        // The violation is the last step of its event.
+        if (hasJustViolated(run)) run.steps.select({ event: timeline.shown.event, index: LAST_STEP_INDEX });
         if (record === null) await this.pause();
         else if (this.stopCondition !== null) {
           const reached = this.stopCondition.holds();
           if (reached || --this.eventsLeft <= 0) await this.finishRunUntil(run, reached);
         }
+        if (this.pausesAtViolation && hasJustViolated(run)) await this.finishRunUntil(run, false);
         behind = n % EVENTS_PER_CLOCK_READ === 0 && clock.over();
       }
     }
@@ -209,6 +221,8 @@ export class PlaybackLoop {
       else steps.select(steps.firstPositionOf(position.event + 1, 'played'));
       if (this.readMillis > 0 && steps.isAtStep) this.readMillis = 0;
       if (this.stopCondition?.holds() === true) await this.finishRunUntil(run, true);
+      else if (this.pausesAtViolation && hasJustViolated(run) && steps.nextOfSameEvent() === undefined)
+        await this.finishRunUntil(run, false);
     }
     await this.pauseAtEnd(run);
     return 0;

@@ -2,7 +2,7 @@
 // its file, and a challenge is a scenario where its link is a trace, so the identity is derived from the run and never from the text.
 import { jsonChecksum, sameJson } from '../../../base/index.ts';
 import { pickAnnotations, type Bookmark } from '../../../core/history/run-annotations.ts';
-import type { Run } from '../../../core/history/run.ts';
+import { withoutPlaybackInputs, type Run } from '../../../core/history/run.ts';
 import { parseAssignment } from '../../../core/scenario/assignment.ts';
 import { isChallengeFileText } from '../../../core/scenario/challenge.ts';
 import { listPrivateContent } from '../../../core/scenario/student-copy.ts';
@@ -84,7 +84,8 @@ function toIdentityHeader(header: JsonObject): JsonObject {
 }
 
 /** Changes with everything that a user adds to a run, but not with its title or with playing it. It is '' for an untouched assignment. */
-function workChecksumOf(run: Run): string {
+function workChecksumOf(whole: Run): string {
+  const run = withoutPlaybackInputs(whole);
   const task = findTaskBookmark(run);
   if (task !== undefined && !hasWorkOnTask(run, task)) return '';
   const branches = run.branches.map(({ id, name }) => [id, name, run.journal.get(id) ?? []]);

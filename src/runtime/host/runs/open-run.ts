@@ -5,7 +5,7 @@ import { loadOldRuns } from '../../engines/load-old-runs.ts';
 import { assert, ok, type Result } from '../../../base/index.ts';
 import { restoreTimeline } from '../../../core/history/restore.ts';
 import { makeRunAnnotations, type RunAnnotations } from '../../../core/history/run-annotations.ts';
-import type { Run } from '../../../core/history/run.ts';
+import { withoutPlaybackInputs, type Run } from '../../../core/history/run.ts';
 import { Timeline } from '../../../core/history/timeline.ts';
 import type { InputJournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
 import { loadCodeForRun, loadCodeForStoredRun } from '../../engines/load-protocols.ts';
@@ -134,8 +134,9 @@ export async function updateRunListEntry({ run, library }: Pick<HandlerContext, 
   if (run === null || run.recorder.readOnly) return;
   const { timeline: t, recorder } = run;
   const { title, author, notes, privateNotes, bookmarks } = t.annotations.toAnnotations();
+  const hasOwnBranch = t.branches.size > 1 && withoutPlaybackInputs(t.run()).branches.length > 1;
   const touched =
-    run.userInputCount > 0 || t.branches.size > 1 || author !== '' || notes !== '' || privateNotes !== undefined || bookmarks.length > 0;
+    run.userInputCount > 0 || hasOwnBranch || author !== '' || notes !== '' || privateNotes !== undefined || bookmarks.length > 0;
   const attempt = findAttempt({ author, bookmarks, header: t.header });
   await library?.note(recorder.id, { title, events: t.tipEvent, at: t.live.at, bytes: recorder.store.bytes(), touched, attempt });
 }

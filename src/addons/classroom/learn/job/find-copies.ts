@@ -1,6 +1,6 @@
 // Recognizes copies that have no record of their origin: those that release 0.2.0 opened from a course, and attempts at an assignment that
 // releases up to 0.5.0 opened from a file or a link.
-import type { Run } from '../../../../core/history/run.ts';
+import { withoutPlaybackInputs, type Run } from '../../../../core/history/run.ts';
 import { printAssignment } from '../../../../core/scenario/assignment.ts';
 import { openBrowserRunLibrary } from '../../../../runtime/storage/browser.ts';
 import { nullIfRejected } from '../../homework/job/load-assignment.ts';
@@ -36,7 +36,9 @@ function matchCopy(run: Run, published: Run): FoundCopy['matchedBy'] | null {
 
 function hasWork(run: Run, published: Run): boolean {
   if (findTask(run) === null) return hasOwnWork(run, published);
-  return run.author !== '' || run.notes !== '' || [...run.journal.values()].flat().length > (run.header.scripted ?? 0);
+  return (
+    run.author !== '' || run.notes !== '' || [...withoutPlaybackInputs(run).journal.values()].flat().length > (run.header.scripted ?? 0)
+  );
 }
 
 /** A run that matches several items belongs to none. */

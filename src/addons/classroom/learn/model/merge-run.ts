@@ -10,7 +10,7 @@ import {
   type Bookmark,
   type BranchPoint,
 } from '../../../../core/history/run-annotations.ts';
-import { collectBranchInputs, type Run, type RunBranch } from '../../../../core/history/run.ts';
+import { collectBranchInputs, withoutPlaybackInputs, type Run, type RunBranch } from '../../../../core/history/run.ts';
 import { toStoredConfig } from '../../../../core/sim/config/config.ts';
 import type { TraceFile } from '../../../../core/trace/version.ts';
 import { withoutStory } from '../../../../core/sim/story-id.ts';
@@ -53,12 +53,14 @@ const listOwnBookmarks = (copy: Run, base: Run): readonly Bookmark[] =>
   copy.bookmarks.filter((bookmark) => !base.bookmarks.some((other) => sameJson(other, bookmark)));
 
 /** A branch that was only played beyond the teacher's last event is not the student's own. */
-const listOwnBranches = (copy: Run, base: Run): readonly RunBranch[] =>
-  copy.branches.filter(({ id }) => {
-    const lastInput = copy.journal.get(id)?.at(-1);
+function listOwnBranches(copy: Run, base: Run): readonly RunBranch[] {
+  const { branches, journal } = withoutPlaybackInputs(copy);
+  return branches.filter(({ id }) => {
+    const lastInput = journal.get(id)?.at(-1);
     const hasOwnInput = lastInput !== undefined && !containsPoint(base, copy, { branch: id, event: lastInput.event + 1 });
     return hasOwnInput || !base.branches.some((other) => other.id === id);
   });
+}
 
 /** Whether the student has added anything to the published run `base`. */
 export const hasOwnWork = (copy: Run, base: Run): boolean =>

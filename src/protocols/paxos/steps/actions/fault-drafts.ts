@@ -76,7 +76,7 @@ function draftInput(c: EventContext, input: SimulationInput): Draft[] {
   if (headline === undefined)
     return c.record.worldNotes.flatMap((note) => (note.kind === 'dropped' ? draftLoss(c, note.flight, 'hand') : []));
   if (headline.kind === 'delivery-changed') return [draftDeliveryChange(c, headline)];
-  const isToldByEffects = input.kind === 'propose' || input.kind === 'send' || (input.kind === 'go-on' && c.hasCode);
+  const isToldByEffects = input.kind === 'propose' || input.kind === 'send';
   if (isToldByEffects && headline.kind === 'input') return [];
   return rest[0]?.kind === 'restart' && !c.hasCode ? [{ claims: [headline] }, draftFault(c, rest)] : [draftFault(c, claims)];
 }
