@@ -51,6 +51,11 @@ export const WORKER_JOB_LOADERS = {
       job.kind === 'deck' ? job.lecture.parts : [trace],
     ),
   replayDiagram: async () => withRunCode((await import('../features/export/job/export.ts')).replayDiagram, ({ text }) => [text]),
+  openSideBySide: async () =>
+    withRunCode((await import('../features/side-by-side/job/side-by-side.ts')).openSideBySide, (runs) =>
+      runs.map(({ run }) => run.header.config),
+    ),
+  showSideBySideStop: async () => (await import('../features/side-by-side/job/side-by-side.ts')).showSideBySideStop,
   createHandout: async () => (await import('../addons/classroom/handouts/job/create-handout.ts')).createHandout,
   solveTable: async () => (await import('../addons/tables/job/table-jobs.ts')).solveTable,
   demonstrateTableClaim: async () => (await import('../addons/tables/job/table-jobs.ts')).demonstrateTableClaim,

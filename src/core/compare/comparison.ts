@@ -1,5 +1,5 @@
 // The data that the side-by-side view exchanges with its worker.
-import type { Micros } from '../../base/index.ts';
+import type { ClientId, Micros, NodeId, Slot } from '../../base/index.ts';
 import type { FlattenedRun } from '../trace/exports/replay-events.ts';
 import type { Frame } from '../view/frame.ts';
 
@@ -9,16 +9,44 @@ export type Pair<T> = readonly [left: T, right: T];
 export interface ComparedRun {
   /** The heading of the side, such as "Accept to n3 lost". */
   readonly name: string;
+  /** Inputs of the journal beyond `events` are applied too, as they are when the user presses Next. */
   readonly run: FlattenedRun;
 }
 
+/** Whether the sides are left and right, or top and bottom. Captions name a side by its place. */
+export type Arrangement = 'beside' | 'stacked';
+
+export interface ComparisonCaption {
+  readonly headline: string;
+  readonly detail: string;
+}
+
+/** A part of one side's board. */
+export type BoardPart =
+  | { readonly kind: 'node'; readonly node: NodeId }
+  /** A `node` of null is the row of chosen entries. Paxos for one value has only slot 1. */
+  | { readonly kind: 'cell'; readonly node: NodeId | null; readonly slot: Slot }
+  /** A row of the clients' list, with the fields of its `CommandRow`. */
+  | { readonly kind: 'command'; readonly client: ClientId; readonly operation: string; readonly since: Micros }
+  /** A message in flight, or one that the side's step shows as lost. */
+  | { readonly kind: 'message'; readonly id: number };
+
 /** Both runs at one *stop*, which is a step of either run. */
 export interface ComparisonFrame {
-  /** Index of the stop, in the order of virtual time and then of steps. */
+  /** The comparison opens at stop 0, where the runs part. The stops of their shared past are negative. */
   readonly stop: number;
-  readonly stopCount: number;
+  /** The last stop states the outcome. */
+  readonly lastStop: number;
+  /** True at the start of the runs. The shared past is searched on demand, so its number of stops is unknown. */
+  readonly isFirst: boolean;
+  /** False if nothing visible ever differs. Stop 0 is then the last stop. */
+  readonly everDiffers: boolean;
   readonly at: Micros;
-  /** Each frame has a board. */
+  /** Each frame has a board, with the same columns. `board.step` is null on a side that has no step at this stop. */
   readonly frames: Pair<Frame>;
-  readonly caption: { readonly headline: string; readonly detail: string };
+  /** The parts that differ from the other side. */
+  readonly outlines: Pair<readonly BoardPart[]>;
+  readonly captions: Readonly<Record<Arrangement, ComparisonCaption>>;
 }
+
+export const mapPair = <T, U>([left, right]: Pair<T>, map: (item: T, side: 0 | 1) => U): Pair<U> => [map(left, 0), map(right, 1)];
