@@ -17,6 +17,7 @@ import { practiceManifest } from '../addons/classroom/practice/feature.ts';
 import { ruleEditorManifest } from '../addons/build-paxos/feature.ts';
 import { storedRunsManifest } from '../features/runs/feature.ts';
 import { randomSearchManifest } from '../addons/verification/search/feature.ts';
+import { sideBySideManifest } from '../features/side-by-side/feature.ts';
 import { sweepManifest } from '../addons/experiments/sweep/feature.ts';
 import { userGuideManifest } from '../features/user-guide/feature.ts';
 import { whatIfManifest } from '../addons/experiments/what-if/feature.ts';
@@ -41,6 +42,7 @@ const FEATURES = [
   practiceManifest,
   examManifest,
   handoutsManifest,
+  sideBySideManifest,
   branchesManifest,
   bookmarksManifest,
   storedRunsManifest,

@@ -1,5 +1,6 @@
 // Global key handler, which runs the registered commands. Text fields, dialogs and arrow-key widgets (sliders, menus, lists, tabs) keep
 // their own keys.
+import { closeComparison, useComparisonRequest } from '../features/side-by-side/state/open-comparison.ts';
 import { findShortcut, getCommand, listShortcuts, executeCommand } from '../ui/state/controls/commands.ts';
 import type { CommandId } from '../ui/state/feature-registry.ts';
 import { dismissNotice, showNotice } from '../ui/state/page/notices.ts';
@@ -84,9 +85,12 @@ export function installShortcuts(): () => void {
     const clicked = focus.byPointer;
     if (event.key === 'Tab' || event.key === 'F6') focus.byPointer = false;
     const { dialog, lecture, letterKeys } = useUiState.getState();
+    const isComparing = useComparisonRequest.getState().request !== null;
+    const isCovered = dialog !== null || isComparing;
     // A dialog that is still loading cannot handle Escape itself.
-    if (event.key === 'Escape' && dialog !== null && document.querySelector('[role=dialog]') === null) closeDialog();
-    if (event.defaultPrevented || event.isComposing || dialog !== null || lecture === 'projector') return;
+    if (event.key === 'Escape' && isCovered && !event.defaultPrevented && document.querySelector('[role=dialog]') === null)
+      (isComparing ? closeComparison : closeDialog)();
+    if (event.defaultPrevented || event.isComposing || isCovered || lecture === 'projector') return;
     const target = event.target instanceof Element ? event.target : document.body;
     const match = matchShortcut(event);
     if (match === null) return;

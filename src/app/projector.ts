@@ -14,6 +14,7 @@ import {
 import { getProjectedPlace, goToProjectedPlace } from '../addons/classroom/lecture/state/projected-place.ts';
 import { runTransition } from '../ui/state/playback/transitions.ts';
 import { postToWindow, toggleFullScreen, type ProjectorHandshake } from '../addons/classroom/lecture/state/projector-window.ts';
+import { useShownComparison } from '../features/side-by-side/state/shown-comparison.ts';
 import { useRunState } from '../ui/state/engine/run-state.ts';
 import { AUDIENCE_PAGE_TITLE, formatPageHash } from './url-sync.ts';
 
@@ -74,9 +75,10 @@ export function runProjectorWindow(start: (trace: string | null) => Promise<void
   postHandshake();
 }
 
-function showView({ state, run, frame }: ProjectorView): void {
+function showView({ state, run, frame, comparison }: ProjectorView): void {
   if (state !== undefined) applySharedState(state);
   if (run !== undefined) useRunState.setState({ run });
+  if (comparison !== undefined) useShownComparison.setState({ shown: comparison });
   if (frame === undefined) return;
   if (useRunState.getState().engine !== 'ready') useRunState.setState({ engine: 'ready' });
   frameSource.accept(frame);
@@ -88,6 +90,7 @@ function continueWithOwnEngine(start: (trace: string | null) => Promise<void>, {
   const place = getProjectedPlace();
   history.replaceState(history.state, '', formatPageHash(part) ?? location.pathname);
   preferenceAutosave.on = true;
+  useShownComparison.setState({ shown: null });
   useUiState.setState({ lecture: run === null ? 'off' : 'hall' });
   if (run !== null) initLecture();
   if (place === null) return void start(trace);

@@ -1,5 +1,5 @@
 // Modal dialog that is open while mounted. It traps focus and restores it on close. Use only on user request or to prevent data loss.
-import { useLayoutEffect, useRef, type ReactNode } from 'react';
+import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { X } from 'lucide-react';
 import { Dialog as Radix } from 'radix-ui';
 import { dismissNotice, keepOutOfDialogs } from '../state/page/notices.ts';
@@ -18,16 +18,21 @@ export interface DialogProps {
   readonly title: string;
   /** Description of the dialog, in one or two sentences. */
   readonly text?: string | undefined;
-  /** 'full' fills the available viewport. */
-  readonly width?: 'narrow' | 'wide' | 'full';
+  /** 'full' fills the viewport except for a margin, and 'page' takes the place of the page. */
+  readonly width?: 'narrow' | 'wide' | 'full' | 'page';
+  /** Header buttons, before Close. */
+  readonly tools?: ReactNode;
   readonly children?: ReactNode;
   /** Footer buttons, safest first. */
   readonly actions?: ReactNode;
 }
 
-export function Dialog({ onClose = closeDialog, title, text, width = 'narrow', children, actions }: DialogProps) {
+export function Dialog({ onClose = closeDialog, title, text, width = 'narrow', tools, children, actions }: DialogProps) {
   const returnFocus = useRef<FocusChain>([]);
-  const notices = useRunState((s) => s.notices).filter(({ showsInDialog }) => showsInDialog);
+  const allNotices = useRunState((s) => s.notices);
+  const [earlierNotices] = useState(allNotices);
+  // A dialog in the page's place also hides the page's notices, so it shows every new one.
+  const notices = allNotices.filter((notice) => notice.showsInDialog === true || (width === 'page' && !earlierNotices.includes(notice)));
   useCloseOnBack(onClose);
   // The tooltip of a control behind the dialog would consume the first Escape.
   useLayoutEffect(hideTooltip, []);
@@ -53,6 +58,7 @@ export function Dialog({ onClose = closeDialog, title, text, width = 'narrow', c
             <Radix.Title asChild>
               <h2>{title}</h2>
             </Radix.Title>
+            {tools}
             <Radix.Close asChild>
               <ToolButton icon={X} label="Close" keys="clear" />
             </Radix.Close>

@@ -75,6 +75,8 @@ export interface BoardArea {
   readonly fontSize: number;
   /** The smallest size of text, for print and the projector. */
   readonly minFontSize?: number;
+  /** Keeps the log below the cluster, however wide the area is. */
+  readonly isStacked?: boolean;
   /** Set where the page lays its controls over the disk card. */
   readonly controls?: CardControlsRoom | undefined;
 }

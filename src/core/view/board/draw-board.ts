@@ -31,7 +31,7 @@ const GAP_BESIDE = 2.2;
 /** Returns the areas of the cluster and of the log, with the log's top left corner. */
 export function splitBoard(area: BoardArea, nodeCount: number): Readonly<Record<'cluster' | 'log', BoardArea>> & Point {
   const { width, height, fontSize } = area;
-  if (width < height * 1.55) {
+  if (area.isStacked === true || width < height * 1.55) {
     const split = height * (nodeCount > 5 ? CLUSTER_SHARE.aboveManyRows : CLUSTER_SHARE.above);
     const y = split + fontSize * 0.2;
     return { cluster: { ...area, height: split - fontSize * 0.3 }, log: { ...area, height: height - split - fontSize * 0.2 }, x: 0, y };

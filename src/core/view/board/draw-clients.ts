@@ -9,10 +9,16 @@ import { isAwaited, listCommands, type CommandRow } from './command-rows.ts';
 import { drawCommandRows, hasRoomForBars } from './draw-command-rows.ts';
 import { operationsOf } from './step.ts';
 
+export interface PlacedCommand {
+  readonly row: CommandRow;
+  readonly box: CenteredBox;
+}
+
 interface ClientsDrawing {
   readonly shapes: readonly ImageShape[];
   /** The box of each listed client. */
   readonly rows: readonly (readonly [ClientId, CenteredBox])[];
+  readonly commands: readonly PlacedCommand[];
   /** The size of the title and the rows. */
   readonly width: number;
   readonly height: number;
@@ -104,7 +110,7 @@ export function drawClients(scene: BoardScene, layout: ClusterLayout): ClientsDr
   // Under load, the other clients' commands change too fast to read, and would bury the write that the user follows.
   const isFollowing = frame.board?.zoom === 'in' && scene.traffic === undefined && all.some(({ client }) => client === USER_CLIENT_ID);
   const commands = isFollowing ? all.filter(({ client }) => client === USER_CLIENT_ID) : all;
-  if (isPrinted === true && commands.length === 0) return { shapes: [], rows: [], width: box.w, height: box.h };
+  if (isPrinted === true && commands.length === 0) return { shapes: [], rows: [], commands: [], width: box.w, height: box.h };
   const others = new Set(frame.clients.map(({ id }) => id).filter((id) => id !== USER_CLIENT_ID));
   const isUserOnly = others.size === 0 || isFollowing;
   const { titleHeight, pitch, capacity } = measureRows(scene, layout);
@@ -155,5 +161,5 @@ export function drawClients(scene: BoardScene, layout: ClusterLayout): ClientsDr
     ...list.shapes,
     ...footer,
   ];
-  return { shapes, rows, width, height };
+  return { shapes, rows, commands: shown.map((row, i) => ({ row, box: { ...rowBox(i), w: width - margin } })), width, height };
 }

@@ -4,7 +4,7 @@ import { makeGroupShape, type CenteredBox, type ImageShape } from '../drawing/sh
 import type { BoardArea, BoardScene } from './board-scene.ts';
 import { enlargeClients, fitClients, layOutCluster, type ClusterLayout } from './cluster-layout.ts';
 import { drawClusterTexts, listRepairTargets, placeClusterTexts, type RepairTarget } from './cluster-texts.ts';
-import { clientRowsBoxOf, countExtraClientRows, drawClients } from './draw-clients.ts';
+import { clientRowsBoxOf, countExtraClientRows, drawClients, type PlacedCommand } from './draw-clients.ts';
 import { drawClientLinks, drawCounts, drawCuts, drawLinks, MAX_TOKENS } from './draw-flows.ts';
 import { drawPartition, drawQuorums, listGroupNotes } from './draw-groups.ts';
 import { drawLabels, drawMessages } from './draw-messages.ts';
@@ -16,6 +16,8 @@ export interface BoardCluster {
   readonly shapes: readonly ImageShape[];
   /** The box of each node, and of each listed client. */
   readonly cards: ReadonlyMap<Address, CenteredBox>;
+  /** The rows of the clients' list. Paxos for one value has no clients. */
+  readonly commands?: readonly PlacedCommand[];
   readonly layout: ClusterLayout;
   readonly tokens: readonly MessageToken[];
   readonly repairs: readonly RepairTarget[];
@@ -49,6 +51,7 @@ export function drawBoardCluster(scene: BoardScene, area: BoardArea, isAlone = f
   return {
     shapes: layers.map((shapes) => makeGroupShape(0, 0, shapes)),
     cards: new Map([...layout.nodes, ...clients.rows]),
+    commands: clients.commands,
     layout,
     tokens,
     repairs: listRepairTargets(layout, texts.lines),

@@ -10,14 +10,14 @@ const NOTICE_ID = 'open-question';
 useBookmarkResponses.subscribe(() => dismissNotice(NOTICE_ID));
 
 /** Shows a notice and returns true if a question is open. The author may act while editing, but not in front of a class. */
-export function refuseDuringQuestion(): boolean {
+export function refuseDuringQuestion(text = 'You can act on the cluster once the answer is shown.'): boolean {
   // The displayed step belongs to a run that is being replaced. An action would change the next run at a step that nobody has seen.
   if (useRunState.getState().held !== undefined) return true;
   if (getCurrentBookmark()?.isOpen !== true || (useUiState.getState().lecture === 'off' && editorShowsAnswers())) return false;
   showNotice({
     id: NOTICE_ID,
     title: 'The question comes first',
-    text: 'You can act on the cluster once the answer is shown.',
+    text,
     action: { label: 'Reveal the answer', run: () => void revealAnswer() },
   });
   return true;

@@ -10,6 +10,7 @@ import { engine } from '../../../../ui/state/engine/engine-client.ts';
 import { frameSource, type ViewUpdateMessage } from '../../../../ui/state/engine/frame-source.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { useBookmarkResponses, type BookmarkResponse } from '../../../../ui/state/lecture/open-question.ts';
+import { useShownComparison, type ShownComparison } from '../../../../features/side-by-side/state/shown-comparison.ts';
 import { formatPartHeading, useProjectedPart } from './part-heading.ts';
 import { getOpenPart, useOpenLecture } from '../../../../ui/state/lecture/open-lecture.ts';
 import { makeThrottle } from '../../../../ui/state/page/throttle.ts';
@@ -20,6 +21,7 @@ export interface ProjectorView {
   readonly state?: SharedLectureState;
   readonly run?: RunViewModel | null;
   readonly frame?: ViewUpdateMessage;
+  readonly comparison?: ShownComparison | null;
 }
 
 export type ToProjectorMessage =
@@ -69,12 +71,14 @@ export function connectProjector(to: Window): void {
   const postTrace = makeThrottle(() => void postUnstoredRun(post), MIN_SAVE_INTERVAL_MS);
   const postEverything = (): void => {
     const frame = frameSource.latestMessage();
-    postView({ state: getSharedState(), run: useRunState.getState().run, ...(frame && { frame: withoutMotion(frame) }) });
+    const comparison = useShownComparison.getState().shown;
+    postView({ state: getSharedState(), run: useRunState.getState().run, comparison, ...(frame && { frame: withoutMotion(frame) }) });
     void postUnstoredRun(post);
   };
   postEverything();
   const unsubscribers = [
     frameSource.onFrame((frame) => postView({ frame })),
+    useShownComparison.subscribe(({ shown }) => postView({ comparison: shown })),
     ...[useUiState, useBookmarkResponses, usePseudocodeVisibility, useStepMotion, useNotation, useOpenLecture].map((store) =>
       store.subscribe(postState),
     ),

@@ -38,11 +38,32 @@ import { DetourButton } from '../../../../ui/panels/DetourButton.tsx';
 import { useDetour } from '../../../../ui/state/runs/detour.ts';
 import { StartProgress } from './StartProgress.tsx';
 import { SpeedControl } from '../../../../ui/panels/transport/SpeedControls.tsx';
+import { useShownComparison } from '../../../../features/side-by-side/state/shown-comparison.ts';
+import { ComparisonOverlay } from '../../../../features/side-by-side/ui/ComparisonOverlay.tsx';
+import { ProjectedComparison } from '../../../../features/side-by-side/ui/ProjectedComparison.tsx';
 
 export function AudienceView() {
+  const isProjector = useUiState((c) => c.lecture === 'projector');
+  const { shown: comparison } = useShownComparison();
+  const isAsking = useCurrentBookmark()?.isOpen === true;
+  if (isProjector && comparison !== null && !isAsking)
+    return (
+      <main className="hall">
+        <ProjectedComparison shown={comparison} />
+        <FullScreenButton />
+      </main>
+    );
+  return (
+    <>
+      <PresentedRun isProjector={isProjector} />
+      <ComparisonOverlay />
+    </>
+  );
+}
+
+function PresentedRun({ isProjector }: { readonly isProjector: boolean }) {
   const frame = useRunState((s) => s.frame);
   const questionRoom = useRunState(findQuestionRoom);
-  const isProjector = useUiState((c) => c.lecture === 'projector');
   const isStarting = useLecture((s) => s.isStarting);
   const shown = isStarting ? null : frame;
   const partHeading = usePartHeading(isProjector);

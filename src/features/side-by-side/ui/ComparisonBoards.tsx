@@ -1,0 +1,79 @@
+// The parts of a comparison that both the page and the projector show: the outcome, the two boards and the caption.
+import { TriangleAlert } from 'lucide-react';
+import type { ReactNode } from 'react';
+import type { Arrangement, ComparisonFrame, Pair } from '../../../core/compare/comparison.ts';
+import { findNameColors } from '../../../core/view/board/caption-colors.ts';
+import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
+import { FittedText } from '../../../ui/kit/FittedText.tsx';
+import { useLayoutMode, usePhoneLayout } from '../../../ui/kit/layout-mode.ts';
+import { ColoredText } from '../../../ui/panels/guided/ColoredText.tsx';
+import type { ShownComparison } from '../state/shown-comparison.ts';
+import { ComparedSide, type ComparedView } from './ComparedSide.tsx';
+import './comparison.css';
+
+export function useArrangement(): Arrangement {
+  const [mode, shape] = [useLayoutMode(), usePhoneLayout()];
+  return mode === 'tablet' || (mode === 'phone' && shape !== 'lying') ? 'stacked' : 'beside';
+}
+
+/** `children` follow the verdict's first sentence. */
+export function ComparisonOutcome({ shown, children }: { readonly shown: ShownComparison; readonly children?: ReactNode }) {
+  const { verdict: [outcome] = [], warnings = [] } = shown;
+  return (
+    <div className="comparison-outcome">
+      {(outcome !== undefined || Boolean(children)) && (
+        <p>
+          {outcome !== undefined && <b>Outcome: </b>}
+          {outcome} {children}
+        </p>
+      )}
+      {warnings.length > 0 && (
+        <p className="comparison-warning">
+          <TriangleAlert className="kit-icon" role="img" aria-label="Warning" />
+          <span>{warnings.join(' ')}</span>
+        </p>
+      )}
+    </div>
+  );
+}
+
+interface ComparisonBoardsProps {
+  readonly shown: ShownComparison;
+  readonly view: ComparedView;
+  /** Shown beside the names. */
+  readonly buttons?: Pair<ReactNode>;
+}
+
+export function ComparisonBoards({ shown: { frame, names }, view, buttons }: ComparisonBoardsProps) {
+  const arrangement = useArrangement();
+  return (
+    <div className="comparison-boards" data-arrangement={arrangement}>
+      {([0, 1] as const).map((side) => (
+        <ComparedSide key={side} comparison={frame} name={names[side]} {...{ side, arrangement, view }}>
+          {buttons?.[side]}
+        </ComparedSide>
+      ))}
+    </div>
+  );
+}
+
+export function ComparisonCaption({ frame }: { readonly frame: ComparisonFrame }) {
+  const { headline, detail } = frame.captions[useArrangement()];
+  const [left, right] = frame.frames.map((side) => findNameColors(side.board!.step?.claims ?? [], side, CSS_THEME_COLORS));
+  // A value can have the color of another ballot on each side, and then gets neither.
+  const colors = new Map(
+    [...left!, ...right!].filter(([name, color]) => [left!, right!].every((own) => (own.get(name) ?? color) === color)),
+  );
+  return (
+    <section className="comparison-caption" aria-label="The difference">
+      <FittedText>
+        <h3>
+          <ColoredText text={headline} colors={colors} />
+        </h3>
+        <p>
+          <ColoredText text={detail} colors={colors} />
+        </p>
+      </FittedText>
+    </section>
+  );
+}
