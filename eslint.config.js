@@ -45,7 +45,7 @@ const ADDON_ORDER = ['experiments', 'verification', 'diagrams', 'tables', 'build
 /** The folders that hold several features, each with its features, lowest first. */
 const FEATURE_ORDER = {
   features: ['bookmarks', 'user-guide', 'export', 'side-by-side', 'branches', 'runs'],
-  'addons/experiments': ['sweep', 'what-if', 'compare', 'import-log'],
+  'addons/experiments': ['sweep', 'what-if', 'compare', 'durability', 'import-log'],
   'addons/verification': ['model', 'explore', 'search'],
   'addons/classroom': ['lessons', 'homework', 'exam', 'practice', 'learn', 'handouts', 'lecture'],
 };

@@ -2,6 +2,7 @@
 import { bookmarksManifest } from '../features/bookmarks/feature.ts';
 import { branchesManifest } from '../features/branches/feature.ts';
 import { compareManifest } from '../addons/experiments/compare/feature.ts';
+import { durabilityManifest } from '../addons/experiments/durability/feature.ts';
 import { examManifest } from '../addons/classroom/exam/feature.ts';
 import { exploreManifest } from '../addons/verification/explore/feature.ts';
 import { exportManifest } from '../features/export/feature.ts';
@@ -52,6 +53,7 @@ const FEATURES = [
   sweepManifest,
   whatIfManifest,
   compareManifest,
+  durabilityManifest,
   exportManifest,
   importLogManifest,
   paletteManifest,

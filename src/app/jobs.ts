@@ -22,6 +22,7 @@ export const WORKER_JOB_LOADERS = {
   explore: async () =>
     withRunCode((await import('../addons/verification/explore/job/explore.ts')).runModelCheckerJob, ({ trace }) => [trace]),
   sweep: async () => (await import('../addons/experiments/sweep/job/sweep.ts')).measureSweep,
+  measureDurability: async () => (await import('../addons/experiments/durability/job/durability.ts')).measureDurabilityTable,
   compareProtocols: async () =>
     withRunCode((await import('../addons/experiments/compare/job/compare-protocols.ts')).compareProtocols, ({ cluster }) => [cluster]),
   gradeClass: async () =>

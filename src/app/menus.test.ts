@@ -21,7 +21,7 @@ it('sorts the entries of all features into sections', () => {
     ['worlds', 'votes', 'newRun'],
     ['runs', 'open'],
   ]);
-  expect(listMenuSections('Compare')).toEqual([['whatIf', 'measure', 'branches', 'compare']]);
+  expect(listMenuSections('Compare')).toEqual([['whatIf', 'measure', 'branches', 'compare', 'durabilityTable']]);
   expect(listMenuSections('Present')).toEqual([['lecture', 'lectureOnOneScreen']]);
   expect(listMenuSections('Homework')).toEqual([['makeAssignment', 'grade', 'handouts']]);
 });

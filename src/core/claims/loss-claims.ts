@@ -56,12 +56,11 @@ function describeAcknowledgment(writes: readonly ClientCommand[]): string {
 export const LOSS_CLAIMS = {
   'write-lost': lasting('outcome', 'neutral', ({ writes, isReplaced }, t) => {
     const named = writes.filter(({ client }) => client === writes[0]!.client).slice(0, MAX_NAMED_COMMANDS);
-    const others = writes.length - named.length;
     return {
       label: 'Write lost',
       text: [
         `${describeAcknowledgment(named)}, but no ${isReplaced ? `log or ${t.checkpoint.singular}` : 'disk'} has ${agree(named, 'it now: the write is', 'them now: the writes are')} lost.`,
-        ...(others === 0 ? [] : [`At least ${pluralize(others, 'more acknowledged write is', 'more acknowledged writes are')} lost too.`]),
+        ...(named.length === writes.length ? [] : [`In all, at least ${pluralize(writes.length, 'acknowledged write')} are lost.`]),
       ],
     };
   }),

@@ -15,6 +15,8 @@ const EXPECTED_VIOLATIONS: Readonly<Record<string, string>> = {
   'under-load': 'I5',
   'raft-under-load': 'R4',
   'one-phase': 'I6',
+  'durability-background': 'I6',
+  'durability-lying-disk': 'I6',
   phantom: 'I9',
   'own-value': 'I5',
   'disjoint-quorums': 'I5',
@@ -34,6 +36,8 @@ const VIOLATIONS_IN_SETUP: Readonly<Record<string, string>> = {
   'under-load': 'I4',
   'phantom-write': 'I9',
   'diverged-replica': 'I12',
+  'durability-background': 'I4',
+  'durability-lying-disk': 'I4',
 };
 /** The conditions that must hold, in order, when each scenario continues without inputs. */
 const EXPECTED_CONDITIONS: Readonly<Record<string, readonly string[]>> = {
@@ -77,6 +81,11 @@ const EXPECTED_CONDITIONS: Readonly<Record<string, readonly string[]>> = {
   'heavy-tail': ['election', 'step-down n1', 'acknowledged 20'],
   'nearest-quorum': ['applied 2 on n3'],
   'slow-minority': ['applied 3 on n2'],
+  'durability-each': [],
+  'durability-group': [],
+  'durability-background': [],
+  'durability-battery': [],
+  'durability-lying-disk': [],
   'power-loss': ['election', 'acknowledged y=2'],
   busy: ['acknowledged 30'],
   phantom: ['violation I9'],

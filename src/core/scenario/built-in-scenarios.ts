@@ -5,6 +5,8 @@ import { FIRST_VISIT_FILES, toBuiltInScenario, type BuiltInScenario, type Scenar
 
 export { DEFAULT_SCENARIO, type BuiltInScenario } from './first-visit-scenarios.ts';
 
+const DURABILITY_IDS = ['durability-each', 'durability-group', 'durability-background', 'durability-battery', 'durability-lying-disk'];
+
 /** The IDs in display order, with one array for each group. */
 const ORDER = [
   [
@@ -41,6 +43,7 @@ const ORDER = [
   ['five-reads', 'lease-drift', 'follower-read'],
   ['transfer', 'ballot-takeover', 'flexible-quorums', 'thrifty-leader', 'witness'],
   ['slow-minority', 'blocking-fsync', 'disk-full', 'torn-write', 'wiped-disk', 'power-loss'],
+  DURABILITY_IDS,
   ['retried-request', 'race', 'busy'],
   ['batched-writes', 'leader-busy', 'card-full', 'past-capacity'],
   ['phantom-right', 'slow-follower'],
@@ -66,6 +69,8 @@ const UNLISTED_IDS: ReadonlySet<string> = new Set([
   'raft-intro',
   // Raft's first story offers it.
   'raft-under-load',
+  // The table "Durability against throughput" opens them.
+  ...DURABILITY_IDS,
   // Variations of a listed scenario. `leader-dies` is the default of the full set of panels.
   'leader-dies',
   'minority',

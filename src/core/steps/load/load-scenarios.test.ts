@@ -36,7 +36,7 @@ eachByTier(it, { slow: 1 }, ['raft-under-load', 'under-load'])('%s tells each ph
       /now reply before their fsync, which is unsafe/,
       /keeps up with 180 .* latency of [34](\.\d)? ms.*no reply waits for a disk/,
       /The power has failed/,
-      /the writes? (is|are) lost\. At least \d more acknowledged write/,
+      /the writes? (is|are) lost\. In all, at least \d+ acknowledged writes/,
     ].map((pattern): unknown => expect.stringMatching(pattern)),
   );
 });

@@ -1,4 +1,5 @@
-// The way back after the user has left a story, a lesson, an assignment, a lecture or a recorded run.
+// The way back after the user has left a story, a lesson, an assignment, a lecture, a recorded run or a table of runs.
+import { create } from 'zustand';
 import { branchPathOf } from '../../../core/history/lecture.ts';
 import type { BookmarkLocation, BranchPoint } from '../../../core/history/run-annotations.ts';
 import { LAST_STEP_INDEX } from '../../../core/view/board/step.ts';
@@ -23,9 +24,16 @@ export function rememberRecordedEnd(end?: BranchPoint): void {
   recordedEnd = end ?? (run && { branch: currentBranchOf(run), event: run.tipEvent });
 }
 
+const useOfferedWayBack = create<{ readonly offered: Detour | undefined }>()(() => ({ offered: undefined }));
+scopeToRun(() => useOfferedWayBack.setState({ offered: undefined }));
+
+/** Offers the way back to the place that has opened the run, for as long as that run is open. */
+export const offerWayBack = (offered: Detour): void => useOfferedWayBack.setState({ offered });
+
 export function useDetour(): Detour | undefined {
   const state = useRunState();
   const { guide } = useSequenceGuide();
+  const { offered } = useOfferedWayBack();
   const isInLesson = useUiState((ui) => ui.lesson !== '');
   const { run, frame } = state;
   if (run === null || frame === null) return undefined;
@@ -35,7 +43,7 @@ export function useDetour(): Detour | undefined {
     return isOnCurrentBranchPath(run, assignment) ? undefined : { from: 'assignment', goBack: () => goToBookmark(assignment) };
   const lectureDetour = findLectureDetour(run, frame);
   if (lectureDetour !== undefined || lectureOf(run).end !== undefined) return lectureDetour;
-  if (frame.board?.story === undefined) return findRecordingDetour(run);
+  if (frame.board?.story === undefined) return offered ?? findRecordingDetour(run);
   return guide === null ? findStoryDetour(state, frame) : undefined;
 }
 
