@@ -1,84 +1,93 @@
-// The caption of a stop: what happens there, and how the sides differ.
-import { capitalize, endSentence, groupBy, sameJson, type Terms } from '../../base/index.ts';
-import type { Arrangement, ComparisonCaption, Pair } from './comparison.ts';
-import { weightOf, type Difference } from './difference.ts';
+// The caption of a stop: what happens there, and how the sides differ. A new difference is the headline, and otherwise the step is.
+import { endSentence, sameJson, USER_CLIENT_ID, type Terms } from '../../base/index.ts';
+import { clientOfSession } from '../../consensus/index.ts';
+import { joinClauses } from '../claims/parts.ts';
+import { mapPair, type Arrangement, type ComparisonCaption, type Pair } from './comparison.ts';
+import { harmOf, isCommandDifference, weightOf, type Difference, type DifferenceOf } from './difference.ts';
 import { isSameStep, type Stop } from './stops.ts';
-import { topicOf, wordTopic } from './word-difference.ts';
+import { listTopics, wordCommand, wordSide, type Topic } from './word-difference.ts';
+import { wordAbsentHarm } from './word-harm.ts';
 
 const PLACES: Readonly<Record<Arrangement, Pair<string>>> = {
-  beside: ['on the left', 'on the right'],
-  stacked: ['at the top', 'at the bottom'],
+  beside: ['On the left', 'On the right'],
+  stacked: ['At the top', 'At the bottom'],
 };
-/** A further difference joins the detail only if the line stays this short. */
-const MAX_DETAIL_LENGTH = 220;
-
-type Topic = readonly Difference[];
 
 export interface CaptionFacts {
   readonly steps: Stop['steps'];
   readonly terms: Pair<Terms>;
   /** The most important first. */
   readonly differences: readonly Difference[];
-  /** Those of the previous stop. */
+  /** The differences at the previous stop. */
   readonly previous: readonly Difference[];
-  /** `same-so-far`: nothing has differed yet. */
-  readonly history: 'same-so-far' | 'has-differed';
+  /** Where the stop lies, relative to the one at which the runs part. Runs that never differ are always `before`. */
+  readonly parting: 'before' | 'at' | 'after';
   /** Set at the last stop. It is `cut` if something still happens after it. */
   readonly end: 'settled' | 'cut' | null;
 }
 
-/** Returns the differences by topic, in the order in which the caption names them. `leads` is true if the first gets the headline. */
-export function orderTopics({ differences, previous, end }: CaptionFacts): { readonly topics: readonly Topic[]; readonly leads: boolean } {
-  const topics = [...groupBy(differences, topicOf).values()];
-  const isMajor = ([first]: Topic): boolean => weightOf(first!) === 'major';
-  if (end !== null) return { topics, leads: topics.some(isMajor) };
+const isMajor = ([first]: Topic): boolean => weightOf(first!) === 'major';
+const isSameState = (differences: readonly Difference[]): boolean => differences.every((difference) => weightOf(difference) === 'past');
+
+/** Returns the topic that is the headline, if any, and the others in the order of their importance. */
+export function orderTopics({ differences, previous, parting, end }: CaptionFacts): {
+  readonly lead: Topic | null;
+  readonly others: readonly Topic[];
+} {
+  const topics = listTopics(differences);
   const isNew = (difference: Difference): boolean => !previous.some((old) => old.kind === difference.kind && sameJson(old, difference));
-  const news = topics.find((topic) => isMajor(topic) && topic.some(isNew));
-  return news === undefined ? { topics, leads: false } : { topics: [news, ...topics.filter((topic) => topic !== news)], leads: true };
+  const lead = topics.find((topic) => (end !== null ? isMajor(topic) : parting === 'at' || (isMajor(topic) && topic.some(isNew))));
+  return { lead: lead ?? null, others: topics.filter((topic) => topic !== lead) };
 }
 
 export function wordCaption(facts: CaptionFacts, arrangement: Arrangement): ComparisonCaption {
-  const places = PLACES[arrangement].map(capitalize);
-  const { topics, leads } = orderTopics(facts);
-  const differences = topics.slice(0, 3).map((topic) => {
-    const clauses = wordTopic(topic, facts.terms);
-    // A clause such as “it is not” refers to the other one, so a side with nothing to report comes second.
-    const order = hasNothingToReport(topic[0]!, 0) ? [1, 0] : [0, 1];
-    return order.map((side) => `${places[side]}, ${clauses[side]}.`).join(' ');
+  const { steps, terms, differences, parting, end } = facts;
+  const places = PLACES[arrangement];
+  const { lead, others } = orderTopics(facts);
+  const happenings = isSameStep(...steps)
+    ? [`On both sides: ${endSentence(steps[0]!.headline)}`]
+    : steps.flatMap((step, side) => (step === null ? [] : `${places[side]}: ${endSentence(step.headline)}`));
+  const next = others.slice(0, 1).map((topic) => wordTopic(topic, terms, places));
+  // The summary of one side says nothing about the other.
+  const isSummary = steps.every((step) => step === null || step.kind === 'summary');
+  const context = end === null ? happenings : [...(isSummary ? [] : happenings), ENDINGS[end]];
+  const caption = (headline: string, ...detail: readonly string[]): ComparisonCaption => ({ headline, detail: detail.join(' ') });
+
+  const [first] = lead ?? [];
+  if (first?.kind === 'harm') return caption(...wordHarmOnBothSides(first, facts, places), ...context);
+  if (lead !== null) return caption(wordTopic(lead, terms, places), ...(end !== null && isSummary ? next : []), ...context);
+  if (end !== null) return caption(wordEqualOutcome(facts), ...next, ...context);
+  if (!isSameState(differences)) return caption(happenings[0]!, ...happenings.slice(1), ...next);
+  if (!isSameState(facts.previous)) return caption('Both sides are in the same state again.', ...happenings, ...next);
+  const sameness = parting === 'before' ? 'The two runs are the same up to here.' : 'Both sides are in the same state.';
+  return caption(happenings[0]!, ...happenings.slice(1), sameness);
+}
+
+const ENDINGS = { settled: 'Nothing more happens on either side.', cut: 'The comparison ends here, although the runs go on.' } as const;
+
+function wordEqualOutcome({ parting, differences }: CaptionFacts): string {
+  if (parting === 'before') return 'The two runs never differ in anything that the board shows.';
+  return isSameState(differences) ? 'Both runs end in the same state.' : 'Both runs have the same outcome, and differ only in details.';
+}
+
+function wordTopic(topic: Topic, terms: Pair<Terms>, places: Pair<string>): string {
+  const clauses = mapPair(terms, (t, side) => wordSide(topic, side, t));
+  const only = clauses.includes(null) ? ' only' : '';
+  return clauses.flatMap((clause, side) => (clause === null ? [] : `${places[side]}${only}, ${clause}.`)).join(' ');
+}
+
+/** Returns the harm, and what the other side has instead. For a missed write, that is what became of the write and the read there. */
+function wordHarmOnBothSides(difference: DifferenceOf<'harm'>, { terms, differences }: CaptionFacts, places: Pair<string>): Pair<string> {
+  const [side, other] = difference.sides[0] === null ? ([1, 0] as const) : ([0, 1] as const);
+  const harm = harmOf(difference);
+  const commands = harm.kind === 'missed-write' ? [harm.earlier, harm.read] : [];
+  const instead = commands.flatMap(({ session, sequence }) => {
+    if (clientOfSession(session) !== USER_CLIENT_ID) return [];
+    const found = differences
+      .filter(isCommandDifference)
+      .find(({ sides }) => sides[side]?.session === session && sides[side].sequence === sequence);
+    return found === undefined ? [] : wordCommand(found, other, false);
   });
-  const [left, right] = facts.steps;
-  const happenings = isSameStep(left, right)
-    ? [`On both sides: ${endSentence(left!.headline)}`]
-    : facts.steps.flatMap((step, side) => (step === null ? [] : `${places[side]}: ${endSentence(step.headline)}`));
-  const isSame = topics.every(([first]) => weightOf(first!) === 'past');
-
-  if (facts.end !== null) {
-    const ending = facts.end === 'cut' ? ['The comparison ends here, although the runs go on.'] : [];
-    const lastSteps = facts.steps.every((step) => step === null || step.kind === 'summary') ? [] : happenings;
-    if (leads) return makeCaption(`In the end, ${lowerPlace(differences[0]!)}`, [...lastSteps, ...ending], differences.slice(1));
-    const headline =
-      facts.history === 'same-so-far'
-        ? 'The two runs never differ in anything that the board shows.'
-        : isSame
-          ? 'Both runs end in the same state.'
-          : 'The runs end with only small differences.';
-    return makeCaption(headline, [...lastSteps, ...ending], differences);
-  }
-  if (leads) return makeCaption(differences[0]!, happenings, differences.slice(1));
-  const sameness = facts.history === 'same-so-far' ? 'The two runs are the same up to here.' : 'Both sides are in the same state.';
-  return makeCaption(happenings[0]!, [...happenings.slice(1), isSame ? sameness : differences[0]!], differences.slice(isSame ? 0 : 1));
-}
-
-const lowerPlace = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
-
-function hasNothingToReport(difference: Difference, side: 0 | 1): boolean {
-  if (difference.kind === 'lost' || difference.kind === 'in-flight') return difference.sides[side].length === 0;
-  if (difference.kind === 'entry-state') return difference.sides[side] === 'synced';
-  return difference.kind === 'network' && difference.sides[side].cuts.length + difference.sides[side].losses.length === 0;
-}
-
-/** The detail has all of `required`, and the first of `optional` if it fits. */
-function makeCaption(headline: string, required: readonly string[], [optional]: readonly string[]): ComparisonCaption {
-  const longer = [...required, ...(optional === undefined ? [] : [optional])].join(' ');
-  return { headline, detail: required.length === 0 || longer.length <= MAX_DETAIL_LENGTH ? longer : required.join(' ') };
+  const clause = instead.length > 0 ? joinClauses(instead) : wordAbsentHarm(harm, terms[other]);
+  return [`${places[side]}, ${wordSide([difference], side, terms[side])}.`, `${places[other]}, ${clause}.`];
 }

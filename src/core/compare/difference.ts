@@ -1,11 +1,12 @@
 // The ways in which the two sides of a comparison can differ, and the parts of the board that show each.
 import { USER_CLIENT_ID, type Address, type Micros, type NodeId, type Slot } from '../../base/index.ts';
-import { formatOperation, type Operation, type OperationResult } from '../../consensus/index.ts';
+import { formatOperation, type CommandId, type Operation, type OperationResult } from '../../consensus/index.ts';
+import type { Harm } from '../harm/harm.ts';
 import type { StandingLoss } from '../sim/cluster/standing-loss.ts';
 import type { MessageViewModel, NodeStatus, NodeViewModel } from '../view/frame.ts';
 import type { BoardPart, Pair } from './comparison.ts';
 
-export interface CommandState {
+export interface CommandState extends CommandId {
   readonly since: Micros;
   readonly retries: number;
   /** Null while the user waits. */
@@ -24,17 +25,21 @@ interface Of<Kind extends string, Value> {
 type OfNode<Kind extends string, Value> = Of<Kind, Value> & { readonly node: NodeId };
 type OfCell<Kind extends string, Value> = OfNode<Kind, Value> & { readonly slot: Slot };
 
+/** A command of the user has another result, is further on one side, or has taken longer. It is null on a side that has not sent it. */
+export type CommandDifference = Of<'result' | 'progress' | 'latency', CommandState | null> & { readonly operation: Operation };
+
 /** `sides` has the value of each side. Entries, ballots and values are written as the board writes them. */
 export type Difference =
   /** The engine or the rule code has failed, so the side stays at its last state. */
   | Of<'halted', boolean>
-  /** A command of the user, which is null on a side that has not sent it. It has a different result, or only one side has its reply. */
-  | (Of<'result' | 'progress' | 'latency', CommandState | null> & { readonly operation: Operation })
+  /** Only one side has done a harm of this kind. */
+  | Of<'harm', Harm | null>
+  | CommandDifference
   /** Only Paxos for one value lists more than one value. */
   | (Of<'chosen', readonly string[]> & { readonly slot: Slot })
-  /** The messages that only this side has lost since the previous stop, or has in flight. */
+  /** The messages that only this side loses in its step, or has in flight. */
   | Of<'lost' | 'in-flight', readonly ComparedMessage[]>
-  | OfNode<'status', NodeStatus | 'absent'>
+  | OfNode<'status', NodeStatus>
   /** The faults that only this side has. */
   | Of<'network', { readonly cuts: readonly (readonly [Address, Address])[]; readonly losses: readonly StandingLoss[] }>
   | Of<'leader', NodeId | null>
@@ -51,10 +56,17 @@ export type Difference =
   | OfNode<'promise', string | null>
   /** The value of the first key that differs in the node's state machine, or null if it is absent. */
   | (OfNode<'value', string | null> & { readonly key: string })
+  /** The number of nodes. */
+  | Of<'size', number>
+  /** The slots with a chosen no-op. Set only if the logs are compared without them. */
+  | Of<'no-ops', readonly Slot[]>
   /** The number of replies that the simulated clients have received. */
   | Of<'replies', number>;
 
-export type DifferenceOf<Kind extends Difference['kind']> = Difference & { readonly kind: Kind };
+export type DifferenceOf<Kind extends Difference['kind']> = Extract<Difference, { readonly kind: Kind }>;
+export type NodeDifference = Extract<Difference, { readonly node: NodeId }>;
+
+export const isCommandDifference = (difference: Difference): difference is CommandDifference => 'operation' in difference;
 
 /**
  * A `major` difference gets the headline when it appears, and always has an outline. A `minor` one is a detail, or passes quickly. A `past`
@@ -62,6 +74,7 @@ export type DifferenceOf<Kind extends Difference['kind']> = Difference & { reado
  */
 const WEIGHTS: Readonly<Record<Difference['kind'], 'major' | 'minor' | 'past'>> = {
   halted: 'major',
+  harm: 'major',
   result: 'major',
   chosen: 'major',
   progress: 'major',
@@ -80,6 +93,8 @@ const WEIGHTS: Readonly<Record<Difference['kind'], 'major' | 'minor' | 'past'>> 
   'entry-ballot': 'minor',
   'in-flight': 'minor',
   replies: 'minor',
+  size: 'minor',
+  'no-ops': 'minor',
   latency: 'past',
 };
 const KINDS = Object.keys(WEIGHTS);
@@ -93,11 +108,34 @@ export function sortDifferences(differences: readonly Difference[]): Difference[
   return differences.toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
-export const slotOf = (difference: Difference): Slot | null => ('slot' in difference ? difference.slot : null);
+export const harmOf = ({ sides }: DifferenceOf<'harm'>): Harm => sides[0] ?? sides[1]!;
+
+export function slotOf(difference: Difference): Slot | null {
+  const subject = difference.kind === 'harm' ? harmOf(difference) : difference;
+  return subject.kind === 'ran-twice' ? subject.second.slot : 'slot' in subject ? subject.slot : null;
+}
+
+/** A missed write is shown by the read's row, whose result is a difference of its own. */
+function listHarmParts(harm: Harm): BoardPart[] {
+  switch (harm.kind) {
+    case 'missed-write':
+      return [];
+    case 'diverged':
+      return harm.groups.flatMap(({ nodes }) => nodes.map((node): BoardPart => ({ kind: 'node', node })));
+    case 'ran-twice':
+      return [harm.first, harm.second].map(({ slot }) => ({ kind: 'cell', node: null, slot }));
+    case 'two-chosen':
+      return [{ kind: 'cell', node: null, slot: harm.slot }];
+    case 'two-leaders':
+      return harm.nodes.map((node) => ({ kind: 'node', node }));
+  }
+}
 
 /** Returns the parts of one side's board that show a difference. */
 export function listParts(difference: Difference, side: 0 | 1): BoardPart[] {
   switch (difference.kind) {
+    case 'harm':
+      return difference.sides[side] === null ? [] : listHarmParts(harmOf(difference));
     case 'result':
     case 'progress':
     case 'latency': {
@@ -114,8 +152,14 @@ export function listParts(difference: Difference, side: 0 | 1): BoardPart[] {
     case 'lost':
     case 'in-flight':
       return difference.sides[side].map(({ id }) => ({ kind: 'message', id }));
+    case 'size':
+      return Array.from({ length: difference.sides[side] - Math.min(...difference.sides) }, (_, i) => ({
+        kind: 'node',
+        node: difference.sides[side] - i,
+      }));
+    case 'no-ops':
+      return difference.sides[side].map((slot) => ({ kind: 'cell', node: null, slot }));
     case 'status':
-      return difference.sides[side] === 'absent' ? [] : [{ kind: 'node', node: difference.node }];
     case 'role':
     case 'checkpoint':
     case 'decision':

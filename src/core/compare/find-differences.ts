@@ -1,9 +1,11 @@
 // Compares the states of the two sides at one stop. It reads the data that the boards draw, so a difference is something a viewer can see.
 import { formatDuration, groupBy, sameJson, USER_CLIENT_ID, type NodeId, type Slot } from '../../base/index.ts';
 import { formatEntry, ONE_VALUE_SLOT, sameEntry, spellOperation } from '../../consensus/index.ts';
+import { listHarms } from '../harm/harm-tracker.ts';
 import type { Moment } from '../history/moment.ts';
 import { isSameLoss } from '../sim/cluster/standing-loss.ts';
-import { messageContentOf } from '../sim/index.ts';
+import { messageContentOf, type AnyInFlightMessage } from '../sim/index.ts';
+import type { Step } from '../view/board/step.ts';
 import type { DiskCell } from '../view/disk-contents.ts';
 import type { Frame, LogCellViewModel, NodeViewModel } from '../view/frame.ts';
 import { isKnownChosen, spellOutCell } from '../view/labels.ts';
@@ -12,7 +14,7 @@ import { buildLogFrame } from '../view/project-log.ts';
 import { frameBuilderOf } from '../view/protocol-view.ts';
 import { mapPair, type Pair } from './comparison.ts';
 import { sortDifferences, type CommandState, type ComparedMessage, type Difference, type EntryState } from './difference.ts';
-import type { LostMessage, UserCommand } from './side-replay.ts';
+import type { UserCommand } from './side-replay.ts';
 
 /** The number of slots whose cells are compared. */
 const COMPARED_SLOTS = 32;
@@ -20,8 +22,9 @@ const COMPARED_SLOTS = 32;
 export interface SideState {
   readonly moment: Moment;
   readonly commands: readonly UserCommand[];
-  /** The messages that the side has lost since the previous stop. */
-  readonly losses: readonly LostMessage[];
+  readonly step: Step | null;
+  /** The messages that the side has lost since the shared past. */
+  readonly losses: readonly AnyInFlightMessage[];
   readonly isHalted: boolean;
 }
 
@@ -32,15 +35,13 @@ export function findDifferences(states: Pair<SideState>): Difference[] {
   const moments = mapPair(states, ({ moment }) => moment);
   const viewport = chooseComparedSlots(moments);
   const frames = mapPair(moments, ({ world, checks }) => buildPictureFrame(world, buildLogFrame(world, viewport, checks), checks, {}));
-  const lost = mapPair(states, ({ losses }) =>
-    losses.map(({ flight: { id, from, to, message } }) => ({ id, from, to, content: messageContentOf(message) })),
-  );
   const inFlight = mapPair(frames, ({ flights }) => flights.filter(({ shape }) => shape !== 'heartbeat'));
   const candidates: Difference[] = [
     { kind: 'halted', sides: mapPair(states, ({ isHalted }) => isHalted) },
+    ...compareHarms(moments),
     ...compareCommands(states),
     ...compareChosen(frames),
-    { kind: 'lost', sides: withoutSharedMessages(lost) },
+    compareLosses(states),
     { kind: 'in-flight', sides: withoutSharedMessages(inFlight) },
     compareNetworks(frames),
     { kind: 'leader', sides: mapPair(frames, ({ leader }) => leader?.node ?? null) },
@@ -68,6 +69,15 @@ function chooseComparedSlots(moments: Pair<Moment>): { readonly firstSlot: Slot;
   return { firstSlot: Math.max(1, end - COMPARED_SLOTS + 1), slots: Math.max(1, Math.min(end, COMPARED_SLOTS)) };
 }
 
+/** Returns the latest harm of each kind that the other side has not done. */
+function compareHarms(moments: Pair<Moment>): Difference[] {
+  const kinds = mapPair(moments, (moment) => groupBy(listHarms(moment), ({ kind }) => kind));
+  return [...new Set([...kinds[0].keys(), ...kinds[1].keys()])].toReversed().flatMap((kind) => {
+    const sides = mapPair(kinds, (harms) => harms.get(kind)?.at(-1) ?? null);
+    return sides.includes(null) ? { kind: 'harm', sides } : [];
+  });
+}
+
 /** Session IDs depend on the timing of a run, so the nth command with an operation is matched with the nth of the other side. */
 function compareCommands(states: Pair<SideState>): Difference[] {
   const groups = mapPair(states, ({ commands }) => groupBy(commands, ({ operation }) => spellOperation(operation)));
@@ -85,7 +95,9 @@ function compareCommands(states: Pair<SideState>): Difference[] {
     });
 }
 
-const toCommandState = ({ since, reply, session }: UserCommand, { world }: Moment): CommandState => ({
+const toCommandState = ({ since, reply, session, sequence }: UserCommand, { world }: Moment): CommandState => ({
+  session,
+  sequence,
   since,
   retries: reply?.retries ?? world.session(session)!.attempt - 1,
   reply: reply && { result: reply.result, micros: reply.micros },
@@ -101,18 +113,42 @@ function classifyCommandDifference([left, right]: Pair<CommandState | null>): 'r
 
 /** Returns a cell's entry, null if it is empty, or undefined if a checkpoint has replaced it. */
 const entryOf = (cell: LogCellViewModel): string | null | undefined =>
-  cell.state === 'folded' ? undefined : cell.text === '' ? null : spellOutCell(cell);
+  cell.state === 'folded' ? undefined : cell.noop ? 'a no-op' : cell.text === '' ? null : spellOutCell(cell);
+
+/**
+ * A Raft leader starts with a no-op, which moves all later entries. Logs of different protocols are therefore compared by the entries that
+ * they have, if they are complete, and not slot by slot.
+ */
+const ignoresSlots = (frames: Pair<Frame>): boolean =>
+  frames[0].config.protocol !== frames[1].config.protocol &&
+  frames.every(({ log }) => log.first === 1 && log.last <= log.count && log.rows.every(({ disk }) => disk.checkpoint === null));
+
+/** Returns the entries of a row on both sides. If slots are ignored, only the entries that the other side lacks remain. */
+function listEntries(rows: Pair<readonly LogCellViewModel[]>, frames: Pair<Frame>): Pair<ReturnType<typeof entryOf>[]> {
+  if (!ignoresSlots(frames)) return mapPair(rows, (cells) => cells.map(entryOf));
+  const count = (cells: readonly LogCellViewModel[], { text }: LogCellViewModel): number =>
+    cells.filter((cell) => cell.text === text).length;
+  return mapPair(rows, (cells, side) =>
+    cells.map((cell, i) => (!cell.noop && count(cells.slice(0, i + 1), cell) > count(rows[1 - side]!, cell) ? entryOf(cell) : null)),
+  );
+}
 
 function compareChosen(frames: Pair<Frame>): Difference[] {
   if (frames.every(({ chosenValues }) => chosenValues !== undefined))
     return [
       { kind: 'chosen', slot: ONE_VALUE_SLOT, sides: mapPair(frames, ({ chosenValues }) => chosenValues!.map(({ value }) => value)) },
     ];
-  return frames[0].log.truth.flatMap((_, column): Difference | [] => {
-    const entries = mapPair(frames, ({ log }) => entryOf(log.truth[column]!));
+  const rows = listEntries(
+    mapPair(frames, ({ log }) => log.truth),
+    frames,
+  );
+  const chosen = rows[0].flatMap((_, column): Difference | [] => {
+    const entries = mapPair(rows, (row) => row[column]);
     if (entries.includes(undefined)) return [];
     return { kind: 'chosen', slot: frames[0].log.first + column, sides: mapPair(entries, (entry) => (entry ? [entry] : [])) };
   });
+  const noOps = mapPair(frames, ({ log }) => log.truth.flatMap(({ noop }, column) => (noop ? log.first + column : [])));
+  return ignoresSlots(frames) && noOps[0].length !== noOps[1].length ? [...chosen, { kind: 'no-ops', sides: noOps }] : chosen;
 }
 
 /** Removes the messages that both sides have. Their IDs and times need not agree. */
@@ -124,6 +160,19 @@ function withoutSharedMessages(lists: Pair<readonly ComparedMessage[]>): Pair<Co
       .flatMap(([key, messages]) => messages.slice(groups[1 - side]!.get(key)?.length ?? 0))
       .map(({ id, from, to, content }) => ({ id, from, to, content })),
   );
+}
+
+/** A loss counts at the step that shows it, unless the other side has lost the same message by then. */
+function compareLosses(states: Pair<SideState>): Difference {
+  const shown = mapPair(states, ({ step }) => step?.messages ?? []);
+  const isOnShownLink = ({ from, to }: AnyInFlightMessage): boolean => shown.flat().some((each) => each.from === from && each.to === to);
+  const lost = mapPair(states, ({ losses }) =>
+    losses.filter(isOnShownLink).map(({ id, from, to, message }) => ({ id, from, to, content: messageContentOf(message) })),
+  );
+  const sides = mapPair(withoutSharedMessages(lost), (messages, side) =>
+    messages.filter(({ id }) => shown[side].some((each) => each.id === id)),
+  );
+  return { kind: 'lost', sides };
 }
 
 function compareNetworks(frames: Pair<Frame>): Difference {
@@ -141,16 +190,20 @@ function compareNetworks(frames: Pair<Frame>): Difference {
 }
 
 function compareNodes(frames: Pair<Frame>, moments: Pair<Moment>): Difference[] {
-  const size = Math.min(...frames.map(({ nodes }) => nodes.length));
-  const ids = Array.from({ length: Math.max(...frames.map(({ nodes }) => nodes.length)) }, (_, i) => i + 1);
+  const sizes = mapPair(frames, ({ nodes }) => nodes.length);
+  const size = Math.min(...sizes);
   return [
-    { kind: 'members', sides: mapPair(frames, ({ members }) => members.filter((node) => node <= size)) },
-    ...ids.flatMap((node): Difference[] => {
-      const [left, right] = mapPair(frames, ({ nodes }) => nodes[node - 1]);
-      const status: Difference = { kind: 'status', node, sides: [left?.status ?? 'absent', right?.status ?? 'absent'] };
-      if (left === undefined || right === undefined) return [status];
-      const isRunning = [left, right].every((each) => each.status === 'up' || each.status === 'paused');
-      return [status, ...compareDisks(frames, node), ...(isRunning ? compareMemory([left, right], frames, moments) : [])];
+    { kind: 'size', sides: sizes },
+    ...(differ(sizes) ? [] : [{ kind: 'members', sides: mapPair(frames, ({ members }) => members) } as const]),
+    ...frames[0].nodes.slice(0, size).flatMap(({ id: node }): Difference[] => {
+      const nodes = mapPair(frames, (frame) => frame.nodes[node - 1]!);
+      const statuses = mapPair(nodes, ({ status }) => status);
+      const hasMemory = statuses.every((status) => status === 'up' || status === 'paused');
+      return [
+        { kind: 'status', node, sides: statuses },
+        ...compareDisks(frames, node),
+        ...(hasMemory ? compareMemory(nodes, frames, moments) : []),
+      ];
     }),
   ];
 }
@@ -185,10 +238,14 @@ function compareDisks(frames: Pair<Frame>, node: NodeId): Difference[] {
   // A ballot cannot be compared with a term.
   const comparesBallots = frames[0].config.protocol === frames[1].config.protocol;
   const promises = mapPair(disks, (disk) => (disk.unsyncedPromise ?? disk.syncedPromise)?.ballot.text ?? null);
+  const rows = listEntries(
+    mapPair(disks, ({ cells }) => cells),
+    frames,
+  );
   const cellDifferences = disks[0].cells.flatMap((_, column): Difference | [] => {
     const cells = mapPair(disks, (disk) => disk.cells[column]!);
     const slot = frames[0].log.first + column;
-    const [entry, other] = mapPair(cells, entryOf);
+    const [entry, other] = mapPair(rows, (row) => row[column]);
     if (entry === undefined || other === undefined) return [];
     if (entry === null || entry !== other) return { kind: 'entry', node, slot, sides: [entry, other] };
     const states = mapPair(cells, stateOf);

@@ -6,15 +6,16 @@ import { BLOCK_EVENTS } from '../steps/step-detector.ts';
 import { StepIndex } from '../steps/step-index.ts';
 import { findBranchStory } from '../steps/story/stories.ts';
 import type { FlattenedRun } from '../trace/exports/replay-events.ts';
-import { isSteppedStep, type Step } from '../view/board/step.ts';
+import { isSteppedStep, LAST_STEP_INDEX, type Step } from '../view/board/step.ts';
 import { mapPair, type Pair } from './comparison.ts';
 import { plannedEventsOf, SideReplay } from './side-replay.ts';
 
 /** A comparison executes at most this many events of each run before it looks for the end. */
 export const MAX_COMPARED_EVENTS = 1_000_000;
-/** After the later run's end, both get this many timeouts to settle. If one never does, the comparison shows only the first few. */
-const TIMEOUTS_AFTER_END = { toSettle: 20, unsettled: 4 } as const;
-const MAX_EVENTS_AFTER_END = 50_000;
+/** A run counts as settling if its last step comes within this many steps and events after its end. */
+const TO_SETTLE = { steps: 100, events: 25_000 } as const;
+/** If a run does not settle, both go on for this many election timeouts after the later end, or for this many events if that is sooner. */
+const UNSETTLED = { timeouts: 5, events: 50_000 } as const;
 /** The share of the progress at which the replay is complete. Finding the steps takes the rest. */
 const REPLAY_SHARE = 0.4;
 
@@ -59,46 +60,41 @@ export function* replayRuns(runs: Pair<FlattenedRun>): Generator<number, Replaye
   }
   const sharedEvents = Math.min(shared, left.events);
   for (const side of [0, 1] as const) yield* advance(replays[side], planned[side]);
-  const endAt = Math.max(left.timeOf(left.events), right.timeOf(right.events));
-  const timeout = Math.max(...replays.flatMap(({ config }) => [config.electionTimeoutMicros, config.clientTimeoutMicros]));
-  const canSettle = replays.every(({ config }) => config.clients === 0);
-  const unsettledEndAt = endAt + TIMEOUTS_AFTER_END.unsettled * timeout;
-  let horizon = canSettle ? endAt + TIMEOUTS_AFTER_END.toSettle * timeout : unsettledEndAt;
-  for (const replay of replays) {
-    const reachesEnd = yield* advance(replay, MAX_COMPARED_EVENTS, Math.min(endAt, horizon));
-    const reachesHorizon = reachesEnd && (yield* advance(replay, replay.events + MAX_EVENTS_AFTER_END, horizon));
-    if (!reachesHorizon) horizon = replay.timeOf(replay.events);
-  }
 
   // A story leaves out steps and rewords others, so the sides are comparable only if both tell it.
   const [story, otherStory] = mapPair(runs, ({ header, journal }) => findBranchStory(header, journal));
   const indexes = mapPair(replays, (replay) => new StepIndex(replay, story === otherStory ? story : undefined));
+  const endAt = Math.max(left.timeOf(left.events), right.timeOf(right.events));
+  const timeout = Math.max(left.config.electionTimeoutMicros, right.config.electionTimeoutMicros);
+  const settledAt = mapPair(replays, (replay, side) => findSettlingTime(replay, indexes[side]));
+  let lastAt = Math.max(endAt, ...settledAt.map((at) => at ?? endAt + UNSETTLED.timeouts * timeout));
+  for (const replay of replays) {
+    const reachesEnd = yield* advance(replay, MAX_COMPARED_EVENTS, Math.min(endAt, lastAt));
+    if (!reachesEnd || !(yield* advance(replay, replay.events + UNSETTLED.events, lastAt))) lastAt = replay.timeOf(replay.events);
+  }
+
   const steps: Pair<Step[]> = [[], []];
   for (const side of [0, 1] as const)
-    for (const share of collectSteps(indexes[side], sharedEvents + 1, replays[side].lastEventAt(horizon), steps[side]))
+    for (const share of collectSteps(indexes[side], sharedEvents + 1, replays[side].lastEventAt(lastAt), steps[side]))
       yield REPLAY_SHARE + ((1 - REPLAY_SHARE) * (side + share)) / 2;
-
-  const settledAt = mapPair(steps, (list, side) => findSettlingTime(list, replays[side]));
-  const lastAt = Math.max(...settledAt.map((at) => at ?? unsettledEndAt));
-  const shownSteps = mapPair(steps, (list) => list.filter(({ at }) => at <= lastAt));
-  return { replays, indexes, sharedEvents, steps: shownSteps, isSettled: !settledAt.includes(null) };
+  return { replays, indexes, sharedEvents, steps, isSettled: settledAt.every((at) => at !== null && at <= lastAt) };
 }
 
 /** Adds the steps from event `from` through event `to`, and yields the share that is done. */
 function* collectSteps(index: StepIndex, from: EventNumber, to: EventNumber, steps: Step[]): Generator<number, void> {
   for (let block = blockIndexOfEvent(from); from <= to && block <= blockIndexOfEvent(to); block++) {
     const [first, last] = [Math.max(from, block === 0 ? 0 : block * BLOCK_EVENTS + 1), Math.min(to, (block + 1) * BLOCK_EVENTS)];
-    steps.push(...[...index.between(first, last, 'stepped')].filter(isComparedStep));
+    steps.push(...[...index.between(first, last, 'stepped')].filter(isSteppedStep));
     yield (last - from + 1) / (to - from + 1);
   }
 }
 
-/** A comparison goes past a violation by itself, so the input that does so is no step of it. */
-export const isComparedStep = (step: Step): boolean =>
-  isSteppedStep(step) && !step.claims.some((claim) => claim.kind === 'input' && claim.input.kind === 'go-on');
-
-/** Returns the time of a side's last step if no other can follow, and otherwise null. */
-function findSettlingTime(steps: readonly Step[], { ending }: SideReplay): Micros | null {
-  const last = steps.at(-1);
-  return last === undefined || last.kind === 'summary' || ending !== null ? (last?.at ?? 0) : null;
+/** Returns the time after which a side has no step, or null if it keeps going, as it does with simulated clients or in a livelock. */
+function findSettlingTime(replay: SideReplay, index: StepIndex): Micros | null {
+  const { events, config } = replay;
+  if (config.clients > 0 && !config.oneValue && replay.ending === null) return null;
+  const later = index.after({ event: events, index: LAST_STEP_INDEX }, TO_SETTLE.steps + 1, 2 * TO_SETTLE.events, 'stepped');
+  const last = later.at(-1);
+  if (last === undefined) return replay.timeOf(events);
+  return later.length <= TO_SETTLE.steps && last.event <= events + TO_SETTLE.events && isSteppedStep(last) ? last.at : null;
 }

@@ -74,9 +74,10 @@ export class RunComparison {
       terms: mapPair(moments, ({ world }) => termsOf(world.config)),
       differences: stop < 0 ? [] : findDifferences(states),
       previous: this.differencesAt(stop - 1),
-      history: everDiffers && stop >= 0 ? 'has-differed' : 'same-so-far',
+      parting: !everDiffers || stop < 0 ? 'before' : stop === 0 ? 'at' : 'after',
       end: stop < lastStop ? null : this.runs.isSettled ? 'settled' : 'cut',
     };
+    const { lead, others } = orderTopics(facts);
     const isEarliestFound = index + this.sharedStops.length === 0;
     return {
       stop,
@@ -84,7 +85,7 @@ export class RunComparison {
       isFirst: isEarliestFound && (this.hasAllSharedStops || this.runs.sharedEvents < 0 || shown.events.includes(0)),
       everDiffers,
       at: shown.at,
-      frames: buildSideFrames(this.runs, shown, moments, orderTopics(facts).topics.flat()),
+      frames: buildSideFrames(this.runs, shown, moments, [...(lead ?? []), ...others.flat()]),
       outlines: listOutlines(facts.differences),
       captions: { beside: wordCaption(facts, 'beside'), stacked: wordCaption(facts, 'stacked') },
     };
@@ -100,12 +101,13 @@ export class RunComparison {
   }
 
   private statesAt(index: number): Pair<SideState> {
-    const { events, at } = this.stopAt(index);
+    const { events, steps } = this.stopAt(index);
     return mapPair(this.runs.replays, (replay, side) => ({
       moment: replay.momentAt(events[side]),
       commands: replay.listCommands(events[side]),
-      losses: replay.listLosses(this.ownStops[index - 1]?.events[side] ?? this.runs.sharedEvents, events[side]),
-      isHalted: replay.ending === 'error' && events[side] === replay.events && at >= replay.timeOf(replay.events),
+      losses: replay.listLosses(this.runs.sharedEvents, events[side]),
+      step: steps[side],
+      isHalted: replay.ending === 'error' && events[side] === replay.events,
     }));
   }
 }

@@ -26,7 +26,7 @@ export interface UserCommand extends Command {
   } | null;
 }
 
-export interface LostMessage {
+interface LostMessage {
   /** The first state without the message. */
   readonly event: EventNumber;
   readonly flight: AnyInFlightMessage;
@@ -119,9 +119,9 @@ export class SideReplay implements StepSource {
   }
 
   /** Returns the messages that are lost after the state `from`, up to the state `to`. */
-  listLosses(from: EventNumber, to: EventNumber): LostMessage[] {
+  listLosses(from: EventNumber, to: EventNumber): AnyInFlightMessage[] {
     const countUpTo = (event: EventNumber): number => partitionPoint(this.losses.length, (i) => this.losses[i]!.event <= event);
-    return this.losses.slice(countUpTo(from), countUpTo(to));
+    return this.losses.slice(countUpTo(from), countUpTo(to)).map(({ flight }) => flight);
   }
 
   private executeEvent(): void {

@@ -2,7 +2,7 @@
 import { groupBy, type EventNumber, type Micros } from '../../base/index.ts';
 import { compareStepPositions, LAST_STEP_INDEX, type Step, type StepPosition } from '../view/board/step.ts';
 import { mapPair, type Pair } from './comparison.ts';
-import { isComparedStep, type ReplayedRuns } from './replay-runs.ts';
+import type { ReplayedRuns } from './replay-runs.ts';
 
 export interface Stop {
   readonly at: Micros;
@@ -59,19 +59,15 @@ export function listStops({ steps, replays, sharedEvents }: ReplayedRuns): Stop[
 /** Returns the stop of the shared past that precedes `later`, or the last one if `later` is null. It finds only the steps near that stop. */
 export function findSharedStop({ indexes, sharedEvents }: ReplayedRuns, later: Stop | null): Stop | null {
   if (sharedEvents < 0) return null;
-  let end: StepPosition = later?.steps.find((step) => step !== null) ?? { event: sharedEvents, index: LAST_STEP_INDEX };
-  for (;;) {
-    const before = end;
-    const candidates = mapPair(indexes, (index) =>
-      index.upTo(before, 2, Infinity, 'stepped').findLast((step) => compareStepPositions(step, before) < 0),
-    );
-    const latest = candidates
-      .filter((step) => step !== undefined)
-      .toSorted(compareStepPositions)
-      .at(-1);
-    if (latest === undefined) return null;
-    const steps = mapPair(candidates, (step) => (step !== undefined && compareStepPositions(step, latest) === 0 ? step : null));
-    if (isComparedStep(latest)) return { at: latest.at, steps, events: [latest.event, latest.event] };
-    end = latest;
-  }
+  const end: StepPosition = later?.steps.find((step) => step !== null) ?? { event: sharedEvents, index: LAST_STEP_INDEX };
+  const candidates = mapPair(indexes, (index) =>
+    index.upTo(end, 2, Infinity, 'stepped').findLast((step) => compareStepPositions(step, end) < 0),
+  );
+  const latest = candidates
+    .filter((step) => step !== undefined)
+    .toSorted(compareStepPositions)
+    .at(-1);
+  if (latest === undefined) return null;
+  const steps = mapPair(candidates, (step) => (step !== undefined && compareStepPositions(step, latest) === 0 ? step : null));
+  return { at: latest.at, steps, events: [latest.event, latest.event] };
 }

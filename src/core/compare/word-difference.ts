@@ -2,165 +2,151 @@
 import {
   formatAddress,
   formatDuration,
-  formatInSlot,
-  formatInteger,
+  formatPossessive,
   formatWordList,
   groupBy,
   nameRange,
   nodeName,
   pluralize,
-  USER_CLIENT_ID,
+  type Address,
   type NodeId,
-  type Slot,
   type Terms,
 } from '../../base/index.ts';
-import { formatStateItem, type Operation } from '../../consensus/index.ts';
+import { formatStateItem } from '../../consensus/index.ts';
 import { nameKey, nameOperation } from '../claims/entry-names.ts';
 import { agree, joinClauses, nodesAndVerb } from '../claims/parts.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import { formatStandingLoss } from '../sim/cluster/standing-loss.ts';
-import { mapPair, type Pair } from './comparison.ts';
-import { slotOf, type CommandState, type ComparedMessage, type Difference, type DifferenceOf } from './difference.ts';
+import {
+  slotOf,
+  type CommandDifference,
+  type ComparedMessage,
+  type Difference,
+  type DifferenceOf,
+  type NodeDifference,
+} from './difference.ts';
+import { inSlot, wordHarm } from './word-harm.ts';
 
-/** Differences with the same topic are worded together, such as the cells of one slot. */
-export function topicOf(difference: Difference): unknown {
-  if (!('node' in difference)) return difference;
-  return JSON.stringify([
-    difference.kind,
-    slotOf(difference),
-    'entry' in difference && difference.entry,
-    'key' in difference && difference.key,
-  ]);
+/** Differences that are worded together, such as the cells of one slot. They have the same kind. */
+export type Topic = readonly Difference[];
+
+/** Keeps the order of the differences. */
+export function listTopics(differences: readonly Difference[]): Topic[] {
+  const keyOf = (d: Difference): unknown =>
+    'node' in d ? JSON.stringify([d.kind, slotOf(d), 'entry' in d && d.entry, 'key' in d && d.key]) : d;
+  return [...groupBy(differences, keyOf).values()];
 }
 
-/** `topic` has differences with one `topicOf`. */
-export const wordTopic = (topic: readonly Difference[], terms: Pair<Terms>): Pair<string> =>
-  mapPair(terms, (t, side) => wordSide(topic, side, t));
-
-/** Returns ` in slot 3`, or '' if the protocol has only one slot. */
-const inSlot = (slot: Slot, t: Terms): string => (t.onlySlot === undefined ? ` ${formatInSlot(slot, t)}` : '');
-
-const nameCell = (entry: string): string => entry;
-
-function wordSide(topic: readonly Difference[], side: 0 | 1, t: Terms): string {
+/** Returns null if the side has nothing to report, such as no entry or no lost message. The other side then has something. */
+export function wordSide(topic: Topic, side: 0 | 1, t: Terms): string | null {
   const first = topic[0]!;
-  /** Groups the nodes by their value. Nodes with the `usual` value are left out if others remain. */
-  function wordNodes<Value>(
-    { sides: _ }: { readonly sides: Pair<Value> },
-    usual: Value | undefined,
-    word: (nodes: readonly NodeId[], value: Value) => string,
-  ): string {
-    const all = (topic as readonly unknown[] as readonly { node: NodeId; sides: Pair<Value> }[]).map(({ node, sides }) => ({
-      node,
-      value: sides[side],
-    }));
-    const unusual = all.filter(({ value }) => value !== usual);
-    const groups = groupBy(unusual.length > 0 ? unusual : all, ({ value }) => value);
-    return joinClauses(
-      [...groups].map(([value, items]) =>
-        word(
-          items.map(({ node }) => node),
-          value,
-        ),
-      ),
-    );
-  }
-  const have = (nodes: readonly NodeId[]): string => nodesAndVerb(nodes, 'has', 'have');
-
+  if ('node' in first) return wordNodeTopic(first, topic, side, t);
   switch (first.kind) {
     case 'halted':
-      return first.sides[side] ? 'an error has stopped the run' : 'the run goes on';
+      return first.sides[side] ? 'an error has stopped the run' : null;
+    case 'harm':
+      return first.sides[side] && wordHarm(first.sides[side], t);
     case 'result':
     case 'progress':
     case 'latency':
-      return wordCommand(first.operation, first.sides[side], first.kind === 'latency');
+      return wordCommand(first, side, first.kind === 'latency');
     case 'chosen': {
       const values = first.sides[side];
-      const subject = values.length === 0 ? 'nothing' : formatWordList(values.map(nameCell));
-      return `${subject} ${values.length > 1 ? 'are both' : 'is'} ${t.choose.participle}${inSlot(first.slot, t)}`;
+      return values.length === 0
+        ? null
+        : `${formatWordList(values)} ${agree(values, 'is', 'are')} ${t.choose.participle}${inSlot(first.slot, t)}`;
     }
     case 'lost':
-      return wordMessages(first.sides, side, 'lost');
+      return wordMessages(first.sides[side], 'lost');
     case 'in-flight':
-      return wordMessages(first.sides, side, 'in flight');
-    case 'status':
-      return wordNodes(first, 'up', (nodes, status) => nodesAndVerb(nodes, STATUS_VERBS[status][0], STATUS_VERBS[status][1]));
+      return wordMessages(first.sides[side], 'in flight');
     case 'network':
       return wordNetwork(first, side);
-    case 'leader': {
-      const leader = first.sides[side];
-      return leader === null ? 'there is no leader' : `${nodeName(leader)} is the leader`;
-    }
+    case 'leader':
+      return first.sides[side] === null ? 'there is no leader' : `${nodeName(first.sides[side])} is the leader`;
     case 'members':
       return `the members are ${formatNodeNames(first.sides[side])}`;
-    case 'role':
-      return wordNodes(first, 'follower', (nodes, role) => {
-        const [singular, plural] = (t.onlySlot === undefined ? ROLE_VERBS : ONE_VALUE_ROLE_VERBS)[role];
-        return nodesAndVerb(nodes, singular, plural);
-      });
-    case 'entry':
-      return wordNodes(first, null, (nodes, entry) => {
-        if (t.onlySlot !== undefined) return `${have(nodes)} ${t.voteFor.participle} ${entry ?? 'nothing'}`;
-        return `${have(nodes)} ${entry === null ? 'nothing' : nameCell(entry)}${inSlot(first.slot, t)}`;
-      });
-    case 'checkpoint':
-      return wordNodes(first, 0, (nodes, last) =>
-        last === 0
-          ? `${have(nodes)} no ${t.checkpoint.singular}`
-          : `${have(nodes)} ${t.checkpoint.withArticle} of ${nameRange(t.slot, 1, last)}`,
-      );
-    case 'decision':
-      return wordNodes(first, null, (nodes, value) =>
-        value === null
-          ? `${nodesAndVerb(nodes, 'knows', 'know')} of no chosen value`
-          : `${nodesAndVerb(nodes, 'knows', 'know')} that ${value} is chosen`,
-      );
-    case 'entry-state':
-      return wordNodes(first, undefined, (nodes, state) => {
-        const entry = nameCell(first.entry);
-        if (state === 'chosen') return `${nodesAndVerb(nodes, 'knows', 'know')} that ${entry} is ${t.choose.participle}`;
-        if (state === 'damaged') return `${have(nodes)} a damaged record of ${entry}`;
-        if (state === 'unsynced') return `${have(nodes)} not synced ${entry} yet`;
-        const isKnownElsewhere = topic.every(({ sides }) => sides.includes('chosen' as never));
-        return isKnownElsewhere ? `${nodesAndVerb(nodes, 'has', 'have')} only stored it` : `${have(nodes)} synced ${entry}`;
-      });
-    case 'entry-ballot':
-      return wordNodes(first, undefined, (nodes, ballot) => `${have(nodes)} ${nameCell(first.entry)} from ${t.nameBallot(ballot)}`);
-    case 'promise':
-      return wordNodes(first, undefined, (nodes, ballot) =>
-        ballot === null ? `${have(nodes)} seen no ${t.ballot.singular}` : `${have(nodes)} ${t.describePromiseMade(ballot)}`,
-      );
-    case 'value':
-      return wordNodes(first, undefined, (nodes, value) =>
-        value === null ? `${have(nodes)} no value for ${first.key}` : `${have(nodes)} applied ${formatStateItem(first.key, value)}`,
-      );
+    case 'size':
+      return `the cluster has ${pluralize(first.sides[side], 'node')}`;
+    case 'no-ops':
+      return first.sides[side].length === 0 ? null : `the log has ${pluralize(first.sides[side].length, 'no-op')}`;
     case 'replies':
       return `the other clients have received ${pluralize(first.sides[side], 'reply', 'replies')}`;
   }
 }
 
 const STATUS_VERBS = {
-  up: ['is running', 'are running'],
   crashed: ['is down', 'are down'],
   paused: ['is paused', 'are paused'],
   damaged: ['cannot use its disk', 'cannot use their disks'],
-  absent: ['does not exist', 'do not exist'],
 } as const;
 
-/** The leader of a side is another kind of difference, so this one is a node that a higher ballot has replaced. */
-const ROLE_VERBS = {
-  follower: ['is a follower', 'are followers'],
-  candidate: ['is a candidate', 'are candidates'],
-  leader: ['still acts as a leader', 'still act as leaders'],
-} as const;
+/** The leader of a side is another kind of difference, so a `leader` here is one that a higher ballot has replaced. */
+const ROLE_VERBS = { candidate: ['is a candidate', 'are candidates'], leader: ['still acts as a leader', 'still act as leaders'] } as const;
+const ONE_VALUE_ROLE_VERBS = { candidate: ['is in Phase 1', 'are in Phase 1'], leader: ['is in Phase 2', 'are in Phase 2'] } as const;
 
-const ONE_VALUE_ROLE_VERBS = {
-  follower: ['is not proposing', 'are not proposing'],
-  candidate: ['is in Phase 1', 'are in Phase 1'],
-  leader: ['is in Phase 2', 'are in Phase 2'],
-} as const;
+const have = (nodes: readonly NodeId[]): string => nodesAndVerb(nodes, 'has', 'have');
+const know = (nodes: readonly NodeId[]): string => nodesAndVerb(nodes, 'knows', 'know');
+const conjugate = (nodes: readonly NodeId[], [singular, plural]: readonly [string, string]): string =>
+  nodesAndVerb(nodes, singular, plural);
 
-function wordCommand(operation: Operation, state: CommandState | null, showsLatency: boolean): string {
+function wordNodeTopic(first: NodeDifference, topic: Topic, side: 0 | 1, t: Terms): string | null {
+  /** Words the nodes that have the same value together. `word` returns null for the usual value. */
+  function byValue<D extends NodeDifference>(
+    { kind }: D,
+    word: (nodes: readonly NodeId[], value: D['sides'][0 | 1]) => string | null,
+  ): string | null {
+    const groups = groupBy(
+      topic.filter((d): d is D => d.kind === kind),
+      ({ sides }): D['sides'][0 | 1] => sides[side],
+    );
+    const clauses = [...groups].flatMap(
+      ([value, group]) =>
+        word(
+          group.map(({ node }) => node),
+          value,
+        ) ?? [],
+    );
+    return clauses.length === 0 ? null : joinClauses(clauses);
+  }
+  const hasLog = t.onlySlot === undefined;
+  switch (first.kind) {
+    case 'status':
+      return byValue(first, (nodes, status) => (status === 'up' ? null : conjugate(nodes, STATUS_VERBS[status])));
+    case 'role':
+      return byValue(first, (nodes, role) =>
+        role === 'follower' ? null : conjugate(nodes, (hasLog ? ROLE_VERBS : ONE_VALUE_ROLE_VERBS)[role]),
+      );
+    case 'entry':
+      return byValue(
+        first,
+        (nodes, entry) => entry && `${have(nodes)} ${hasLog ? entry + inSlot(first.slot, t) : `${t.voteFor.participle} ${entry}`}`,
+      );
+    case 'checkpoint':
+      return byValue(first, (nodes, last) =>
+        last === 0 ? null : `${have(nodes)} ${t.checkpoint.withArticle} of ${nameRange(t.slot, 1, last)}`,
+      );
+    case 'decision':
+      return byValue(first, (nodes, value) => value && `${know(nodes)} that ${value} is ${t.choose.participle}`);
+    case 'entry-state':
+      return byValue(first, (nodes, state) => {
+        if (state === 'chosen') return `${know(nodes)} that ${first.entry} is ${t.choose.participle}`;
+        if (state === 'damaged') return `${have(nodes)} a damaged record of ${first.entry}`;
+        return state === 'unsynced' ? `${have(nodes)} not synced ${first.entry} yet` : null;
+      });
+    case 'entry-ballot':
+      return byValue(first, (nodes, ballot) => `${have(nodes)} ${first.entry} from ${t.nameBallot(ballot)}`);
+    case 'promise':
+      return byValue(first, (nodes, ballot) => ballot && `${have(nodes)} ${t.describePromiseMade(ballot)}`);
+    case 'value':
+      return byValue(first, (nodes, value) =>
+        value === null ? null : `${have(nodes)} ${formatStateItem(first.key, value)} in ${agree(nodes, 'its', 'their')} state`,
+      );
+  }
+}
+
+export function wordCommand({ operation, sides }: CommandDifference, side: 0 | 1, showsLatency: boolean): string {
+  const state = sides[side];
   if (state === null) return `you have not sent ${nameOperation(operation)}`;
   const name = operation.op === 'get' ? `your read of ${nameKey(operation)}` : nameOperation(operation);
   const retries = state.retries === 0 ? '' : pluralize(state.retries, 'retry', 'retries');
@@ -173,43 +159,38 @@ function wordCommand(operation: Operation, state: CommandState | null, showsLate
   return `${name} ${operation.op === 'cas' ? 'has failed' : 'found no such key'}${after}`;
 }
 
-/** Names messages of one sender and content, such as `the Accept for x=1 from n1 to n2 and n3`. */
-function nameMessages(messages: readonly ComparedMessage[]): string {
-  const { from, content } = messages[0]!;
-  const { name, detail } = content;
-  const value =
-    detail?.kind === 'entries' && detail.count === 1
-      ? detail.listed[0]!.value
-      : detail?.kind === 'command' || (detail?.kind === 'value' && !content.isReply)
-        ? detail.value
-        : '';
-  const receivers = formatNodeNames([...new Set(messages.map(({ to }) => to))]);
-  const subject = `${name}${value && ` for ${value}`}`;
-  return from === USER_CLIENT_ID ? `your ${subject} to ${receivers}` : `${formatAddress(from)}’s ${subject} to ${receivers}`;
+/** Returns the one command or value that a message carries, or ''. */
+function valueIn({ detail, isReply }: ComparedMessage['content']): string {
+  if (detail?.kind === 'entries') return detail.count === 1 ? detail.listed[0]!.value : '';
+  return detail?.kind === 'command' || (detail?.kind === 'value' && !isReply) ? detail.value : '';
 }
 
-function wordMessages(sides: Pair<readonly ComparedMessage[]>, side: 0 | 1, fate: string): string {
-  const messages = sides[side];
-  if (messages.length === 0) return sides[1 - side]!.length === 1 ? 'it is not' : 'they are not';
+/** Names the first message with its copies to other receivers, as in `n1’s Accept for x=1 to n2 and n3`, and counts the others. */
+function wordMessages(messages: readonly ComparedMessage[], fate: string): string | null {
   const [named] = groupBy(messages, ({ from, content }) => JSON.stringify([from, content])).values();
-  const others = messages.length - named!.length;
-  if (others === 0) return `${nameMessages(named!)} is ${fate}`;
-  return `${nameMessages(named!)} and ${formatInteger(others)} more ${agree(messages.slice(named!.length), 'message', 'messages')} are ${fate}`;
+  if (named === undefined) return null;
+  const { from, content } = named[0]!;
+  const value = valueIn(content);
+  const subject = `${formatPossessive(from)} ${content.name}${value && ` for ${value}`} to ${formatNodeNames([...new Set(named.map(({ to }) => to))])}`;
+  const others = messages.length - named.length;
+  return others === 0
+    ? `${subject} is ${fate}`
+    : `${subject} is ${fate}, and so ${others === 1 ? 'is' : 'are'} ${pluralize(others, 'other message')}`;
 }
 
 const MAX_NAMED_LINKS = 3;
 
-function wordNetwork({ sides }: DifferenceOf<'network'>, side: 0 | 1): string {
+function wordNetwork({ sides }: DifferenceOf<'network'>, side: 0 | 1): string | null {
   const { cuts, losses } = sides[side];
   if (losses.length > 0) return `the network drops every ${formatWordList(losses.map(formatStandingLoss))}`;
-  if (cuts.length === 0) return sides[1 - side]!.losses.length > 0 ? 'it does not' : 'they get through';
-  const isCut = (from: number, to: number): boolean => cuts.some((cut) => cut[0] === from && cut[1] === to);
-  const hub = cuts[0]!.find((address) => cuts.every(([from, to]) => (from === address || to === address) && isCut(to, from)));
+  const isCut = (from: Address, to: Address): boolean => cuts.some((cut) => cut[0] === from && cut[1] === to);
+  const hub = cuts[0]?.find((address) => cuts.every(([from, to]) => (from === address || to === address) && isCut(to, from)));
   if (hub !== undefined)
-    return `no messages pass between ${formatAddress(hub)} and ${cuts.length > 2 ? 'any of ' : ''}${formatNodeNames(cuts.flatMap(([from, to]) => (from === hub ? to : [])))}`;
+    return `${formatAddress(hub)} is cut off from ${formatNodeNames(cuts.flatMap(([from, to]) => (from === hub ? to : [])))}`;
   const links = cuts.flatMap(([from, to]) => {
     if (!isCut(to, from)) return `from ${formatAddress(from)} to ${formatAddress(to)}`;
     return from < to ? `between ${formatAddress(from)} and ${formatAddress(to)}` : [];
   });
-  return `no messages pass ${links.length > MAX_NAMED_LINKS ? `over ${pluralize(links.length, 'link')}` : links.join(', or ')}`;
+  if (links.length === 0) return null;
+  return links.length > MAX_NAMED_LINKS ? `${pluralize(links.length, 'link')} are cut` : `no messages pass ${links.join(', or ')}`;
 }
