@@ -1,4 +1,5 @@
 // Tests every read mode against the linearizability checker, and how a non-linearizable history is displayed.
+import { findBuiltInScenario } from '../../src/core/scenario/built-in-scenarios.ts';
 import { KeyboardPageDriver } from '../support/keyboard-user.ts';
 import { expect, test, findPageText } from '../support/lab.ts';
 
@@ -47,8 +48,7 @@ test('reads in each mode are answered and labeled, and the history is linearizab
 
 test('a read without a quorum violates I10, and the failing window shows the crash and the unknown outcome', async ({ lab, page }) => {
   const user = new KeyboardPageDriver(lab);
-  await lab.open();
-  await user.world('A stale read violates linearizability');
+  await lab.openWorld(findBuiltInScenario('read-asks-nobody')!.text);
   await expect(findPageText(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
   await user.runUntil('violation');
   await expect(findPageText(page, /^Violated at event .*\(I10\)/)).toBeVisible();
@@ -83,8 +83,7 @@ test('a read without a quorum violates I10, and the failing window shows the cra
 
 test('the phantom write is acknowledged but cannot be read', async ({ lab, page }) => {
   const user = new KeyboardPageDriver(lab);
-  await lab.open();
-  await user.world('Phantom write (reply early)');
+  await lab.openWorld(findBuiltInScenario('phantom')!.text);
   await user.runUntil('violation');
   await expect(findPageText(page, /^Violated at event .*\(I9\)/)).toBeVisible();
   await page.keyboard.press('Shift+G');

@@ -38,7 +38,7 @@ describe('the palette’s entries', () => {
     ['install', 'Scenario slow-follower'],
     ['split brain', 'Scenario split-brain'],
     ['livelock', 'Scenario livelock'],
-    ['linearizability', 'Scenario read-asks-nobody'],
+    ['linearizability', 'Scenario deposed-leader-read'],
     ['linearizability', 'Command invariants'],
     ['reconfiguration', 'Scenario members-queue'],
     ['compaction', 'Scenario slow-follower'],

@@ -10,7 +10,7 @@ const MAX_STEPS_TO_POINT = 15;
 
 /**
  * The claim that makes each scenario's point. `by-hand` and `two-proposers` have none, because they wait for the user. The scenarios
- * under heavy load are in `load-scenarios.test.ts`.
+ * under heavy load are in `load-scenarios.test.ts`, and those with a rule off in `rule-off-scenarios.test.ts`.
  */
 const POINTS: Readonly<Record<string, ClaimKind>> = {
   failover: 'fill',
@@ -50,20 +50,9 @@ const POINTS: Readonly<Record<string, ClaimKind>> = {
   'wiped-disk': 'not-awaited',
   'power-loss': 'adopt',
   race: 'answered',
-  'phantom-right': 'retry',
   'slow-follower': 'checkpoint-installed',
   'retried-request': 'stored-reply',
-  'own-value': 'violation',
-  'disjoint-quorums': 'violation',
-  'runs-twice': 'executed-again',
-  'read-asks-nobody': 'wrong-reply',
-  'lease-no-bound': 'wrong-reply',
   'raft-figure-7': 'suffix-deleted',
-  'raft-early-commit': 'violation',
-  'raft-forget-vote': 'second-vote',
-  'raft-always-truncate': 'truncated',
-  'raft-trust-heartbeat': 'unchecked-commit',
-  'raft-longest-log': 'vote-for-old-log',
   'raft-joint': 'joint',
 };
 

@@ -40,6 +40,13 @@ describe('runs with all rules on', () => {
       'one-phase': ['quorum', 'agreement'],
       'own-value': ['adoption', 'agreement'],
       'disjoint-quorums': ['agreement', 'results', 'digest', 'linearizability'],
+      'phantom-write': ['answered-early', 'linearizability'],
+      'diverged-replica': ['checkpoint', 'digest', 'results'],
+      'overwritten-slot': ['adoption', 'agreement', 'results', 'digest', 'linearizability'],
+      'two-quorums': ['agreement', 'results', 'digest', 'linearizability'],
+      'repeated-command': ['linearizability', 'exactly-once'],
+      'deposed-leader-read': ['linearizability'],
+      'expired-lease': ['linearizability'],
       'under-load': expect.arrayContaining(['sent-before-sync']),
     });
   });

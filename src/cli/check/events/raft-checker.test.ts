@@ -97,6 +97,11 @@ describe('Raft runs with a disabled rule', () => {
     const verdicts = scenarios.map(({ id, text }) => [id, violatedRules(scenarioRun(text, 150)).sort()] as const);
     expect(Object.fromEntries(verdicts.filter(([, rules]) => rules.length > 0))).toEqual({
       'raft-under-load': expect.arrayContaining(['sent-before-sync']),
+      'raft-overwritten-commit': expect.arrayContaining(['current-term', 'state-machine-safety']),
+      'raft-two-leaders': expect.arrayContaining(['one-vote', 'election-safety']),
+      'raft-deleted-entry': expect.arrayContaining(['conflict-only', 'linearizability']),
+      'raft-diverged-replica': expect.arrayContaining(['state-machine-safety']),
+      'raft-outdated-leader': expect.arrayContaining(['up-to-date-log', 'linearizability']),
       'raft-early-commit': expect.arrayContaining(['leader-completeness']),
       'raft-forget-vote': expect.arrayContaining(['sent-before-sync', 'durability', 'one-vote', 'election-safety']),
       'raft-always-truncate': expect.arrayContaining(['leader-completeness']),
