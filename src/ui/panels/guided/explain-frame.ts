@@ -5,7 +5,7 @@ import { describeLeadership } from '../../../core/view/describe-cluster.ts';
 import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { suggestTransfer } from '../../../core/view/transfer-suggestion.ts';
-import { formatSimulationStatus } from '../start/describe-status.ts';
+import { findPlayingStep, formatSimulationStatus } from '../start/describe-status.ts';
 
 interface ExplanationOptions {
   /** A guide's text for a position without a step. */
@@ -48,7 +48,8 @@ export function explainFrame(
   playing: boolean,
   { caption, hidesBallots = false, suggestsAutoSpeed = false, suggestsExperiment = false }: ExplanationOptions = {},
 ): FrameExplanation {
-  const step = frame.board?.recentStep ?? null;
+  const recentStep = frame.board?.recentStep ?? null;
+  const step = playing ? findPlayingStep(frame) : recentStep;
   const isAtStep = (frame.board?.step ?? null) !== null;
   if (!isAtStep && caption !== undefined && (!playing || hidesBallots)) return { headline: '', sentences: [caption] };
   if (frame.openingCaption !== undefined) return { headline: frame.openingCaption.title, sentences: [frame.openingCaption.description] };
@@ -56,7 +57,7 @@ export function explainFrame(
     if (playing)
       return {
         headline: formatSimulationStatus(frame, true),
-        sentences: suggestsAutoSpeed ? ['Set the speed to auto to read each step.'] : [],
+        sentences: suggestsAutoSpeed && recentStep === null ? ['Set the speed to auto to read each step.'] : [],
       };
     const leadership = describeLeadership(frame);
     return { headline: leadership.endsWith('.') ? leadership : `${leadership}.`, sentences: [formatSimulationStatus(frame, playing)] };

@@ -7,11 +7,12 @@ import { deliverInFlightMessage, sendSimInput, stepForward } from '../../state/c
 import { useUiState, openDrawer } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
 import { Button, ToolButton } from '../../kit/Button.tsx';
-import { formatSimulationStatus, describeOpeningProgress } from './describe-status.ts';
+import { findPlayingStep, formatSimulationStatus, describeOpeningProgress } from './describe-status.ts';
 import { suggestNextAction, type SuggestedAction } from './suggest.ts';
 import { useInstructionPanel } from '../../state/feature-registry.ts';
 import { HIDDEN_EXPLANATION_MESSAGE, useIsHiddenByQuestion } from '../../state/lecture/open-question.ts';
 import { SuggestionsSlot, useShowsSuggestions } from './SuggestionsSlot.tsx';
+import { useIsCaptionDimmed } from '../../state/playback/step-motion.ts';
 import './start.css';
 
 /** Number of characters of status text that reliably fit on two lines next to the suggested action. */
@@ -25,11 +26,12 @@ export function StatusStrip() {
   const fallback = engine === 'stopped' ? 'The engine is not running.' : 'The cluster is starting.';
   const status = frame === null ? fallback : (frame.openingCaption?.description ?? formatSimulationStatus(frame, playing));
   const sentence = opening === null ? status : describeOpeningProgress(opening);
+  const isDimmed = useIsCaptionDimmed(frame) && playing && frame !== null && findPlayingStep(frame) !== null;
   const showsSuggestions = useShowsSuggestions();
   const isHidden = useIsHiddenByQuestion('explanation');
   return (
     <div className="now" data-part="now" data-suggestions={showsSuggestions || undefined}>
-      <Sentence key={sentence} text={isHidden ? HIDDEN_EXPLANATION_MESSAGE : sentence} />
+      <Sentence key={sentence} text={isHidden ? HIDDEN_EXPLANATION_MESSAGE : sentence} isDimmed={isDimmed} />
       {!isHidden && <SuggestionHint />}
       <SuggestionsSlot />
     </div>
@@ -37,12 +39,13 @@ export function StatusStrip() {
 }
 
 /** Not a live region, because the page has its own throttled one. On phones, tapping expands truncated text. */
-function Sentence({ text }: { readonly text: string }) {
+function Sentence({ text, isDimmed }: { readonly text: string; readonly isDimmed: boolean }) {
   const [expanded, setExpanded] = useState(false);
   return (
     <p
       className="now-sentence"
       data-long={text.length > MAX_TWO_LINE_CHARS || undefined}
+      data-dimmed={isDimmed || undefined}
       data-whole={expanded || undefined}
       onClick={() => setExpanded(!expanded)}
     >

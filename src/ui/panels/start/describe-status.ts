@@ -4,12 +4,22 @@ import { violatedInvariantName } from '../../../core/view/labels.ts';
 import { formatNodeList, formatInteger, nodeName } from '../../../base/index.ts';
 import { hasFlexibleQuorums, configuredQuorumSize } from '../../../core/sim/config/quorums.ts';
 import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
+import type { Step } from '../../../core/view/board/step.ts';
 import type { RunOpeningStatus } from '../../state/engine/run-state.ts';
 import { protocolUsesSetting, modeOf, termsOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import { describeStandingLosses, describeLeadership } from '../../../core/view/describe-cluster.ts';
 
+/**
+ * Returns the step whose caption is shown during playback. A report on the load is followed by the next one only after a whole
+ * interval, so the cluster's state replaces it once it is out of date. Any other caption is only dimmed until the next step.
+ */
+export function findPlayingStep({ board }: Frame): Step | null {
+  const step = board?.recentStep ?? null;
+  return step?.kind === 'load' && board?.isCaptionPast === true ? null : step;
+}
+
 export function formatSimulationStatus(frame: Frame, playing: boolean): string {
-  const step = playing ? frame.board?.recentStep : frame.board?.step;
+  const step = playing ? findPlayingStep(frame) : frame.board?.step;
   if (step && frame.violation === null) return step.headline;
   if (playing) return describeClusterState(frame);
   const { violation } = frame;
