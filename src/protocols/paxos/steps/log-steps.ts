@@ -54,9 +54,10 @@ type Note<K extends MultiPaxos['note']['kind']> = NoteOfKind<MultiPaxos, K>;
 export function explainNewProposals(c: Context, proposals: readonly Note<'propose'>[]): Claims {
   const { config } = c.world;
   const claims = explainProposal(c, proposals[0]!.ballot, proposals.map(toSlotEntry), false);
-  return claims.length === 1
-    ? [...claims, ...claimIdeaOnce(c, 'one-phase', config.election !== 'basic' && !config.switches.includes('skip-phase-1'))]
-    : claims;
+  // A command that has waited for the election has not saved a Prepare.
+  const isAtElection = c.record.notes.some(({ kind }) => kind === 'lead');
+  const savesPrepare = !isAtElection && config.election !== 'basic' && !config.switches.includes('skip-phase-1');
+  return claims.length === 1 ? [...claims, ...claimIdeaOnce(c, 'one-phase', savesPrepare)] : claims;
 }
 
 /** Explains the no-ops that bring a membership change into effect (rule M3). */
