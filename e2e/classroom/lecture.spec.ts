@@ -249,12 +249,8 @@ test('single-screen mode, stable layout on hover, and reversing each kind of ste
     const presenter = page.getByRole('region', { name: 'Lecture', exact: true });
     await expect(presenter).toContainText('The browser blocked the projector window');
     await lab.openDrawer('Scenarios');
-    await lab
-      .drawer('Scenarios')
-      .getByRole('button', { name: /^Three nodes, calm/ })
-      .first()
-      .click();
-    await expect.poll(async () => (await lab.run()).title).toMatch(/^Three nodes, calm/);
+    await lab.drawer('Scenarios').getByRole('button', { name: 'Phase 1 is skipped' }).first().click();
+    await expect.poll(async () => (await lab.run()).title).toBe('Phase 1 is skipped');
     await lab.waitUntilPaused();
     await presenter.getByRole('button', { name: 'Use this window' }).click();
     await expect(page.getByRole('group', { name: 'Lecture' })).toBeVisible();

@@ -2,12 +2,10 @@
 import { LISTED_SCENARIOS } from '../../src/core/scenario/built-in-scenarios.ts';
 import { HEALTHY_SCENARIO, expect, test } from '../support/lab.ts';
 
-test('Scenarios: ten are shown, the fold has the others, and one from each group opens paused and plays', async ({ lab, page }) => {
+test('Scenarios: the fold has all, and one from each group opens paused and plays', async ({ lab, page }) => {
   await lab.openPaused();
-  const drawer = await lab.openDrawer('Scenarios');
-  expect(LISTED_SCENARIOS.length).toBeGreaterThanOrEqual(8);
-  await expect(drawer.locator('.kit-list-card-button:visible')).toHaveCount(10);
-  await drawer.getByText(/more scenarios/).click();
+  const drawer = (await lab.openDrawer('Scenarios')).locator('.scenarios-more');
+  await drawer.getByText(/scenarios, by subject/).click();
   await expect(drawer.locator('.kit-list-card-button:visible')).toHaveCount(LISTED_SCENARIOS.length);
   for (const world of LISTED_SCENARIOS.filter((w, i) => LISTED_SCENARIOS.findIndex((other) => other.group === w.group) === i))
     await test.step(world.title, async () => {
@@ -33,6 +31,7 @@ test('Scenarios: ten are shown, the fold has the others, and one from each group
 test('Scenarios: the open scenario’s card is plain text, and keeps the focus', async ({ lab, page }) => {
   await lab.openPaused();
   const drawer = await lab.openDrawer('Scenarios');
+  await drawer.getByText(/scenarios, by subject/).click();
   const title = 'A new leader finds four cases';
   const card = drawer.locator('.kit-list-card').filter({ has: page.getByText(title, { exact: true }) });
   await card.getByRole('button').press('Enter');

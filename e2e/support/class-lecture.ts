@@ -39,7 +39,9 @@ async function typeInto(lab: LabPage, name: string, text: string): Promise<void>
 
 /** Opens a scenario, and then the drawer that lists its steps. */
 export async function openScenarioForLecture(lab: LabPage, scenario: string): Promise<Locator> {
-  await (await lab.openDrawer('Scenarios')).getByRole('button', { name: scenario, exact: true }).first().click();
+  const drawer = await lab.openDrawer('Scenarios');
+  await drawer.getByRole('textbox', { name: 'Search scenarios' }).fill(scenario);
+  await drawer.getByRole('button', { name: scenario, exact: true }).first().click();
   await expect.poll(async () => (await lab.run()).title).toBe(scenario);
   return (await lab.openDrawer('Lecture and notes')).getByRole('list', { name: 'Steps of the lecture' });
 }

@@ -40,7 +40,7 @@ describe('the palette’s entries', () => {
     ['livelock', 'Scenario livelock'],
     ['linearizability', 'Scenario deposed-leader-read'],
     ['linearizability', 'Command invariants'],
-    ['reconfiguration', 'Scenario members-queue'],
+    ['reconfiguration', 'Scenario membership-pause'],
     ['compaction', 'Scenario slow-follower'],
     ['dueling', 'Scenario livelock'],
     ['epoch', 'Glossary glossary/epoch'],
@@ -63,8 +63,33 @@ describe('the palette’s entries', () => {
     ['open trace', 'Command open'],
     ['perfetto', 'Command export'],
     ['phantom', 'Lesson phantom'],
+    ['scalability', 'Lesson phase-one'],
   ])('for “%s” have %s among the first five', (query, expected) => {
     expect(findFirst(5, query)).toContain(expected);
+  });
+
+  it.each([
+    ['skip Phase 1', 'Scenario phase-1-once'],
+    ['async', 'Command durabilityTable'],
+    ['battery', 'Command durabilityTable'],
+    ['lying disk', 'Command durabilityTable'],
+    ['disk lies', 'Command durabilityTable'],
+  ])('for “%s” begin with %s', (query, expected) => {
+    expect(findFirst(1, query)).toEqual([expected]);
+  });
+
+  it.each([
+    ['no-op', 'gap-no-op'],
+    ['hole', 'gap-no-op'],
+    ['split brain', 'two-leaders'],
+    ['snapshot', 'log-truncation'],
+    ['WAL', 'recovery-replay'],
+    ['group commit', 'fsync-bottleneck'],
+    ['reconfiguration', 'membership-pause'],
+    ['stale read', 'stale-follower-read'],
+    ['dueling leaders', 'leader-churn'],
+  ])('for “%s” have the idea %s first, except for the definition or the setting of that name', (query, id) => {
+    expect(findFirst(5, query).find((entry) => !/^(Glossary|Setting)/.test(entry))).toBe(`Scenario ${id}`);
   });
 
   it.each(['what is a ballot', 'why no-op'])('for “%s” begin with a definition', (query) => {
@@ -76,7 +101,6 @@ describe('the palette’s entries', () => {
     ['multi-paxos vs raft', 'relatives'],
     ['persistent state', 'persist-first'],
     ['pending requests', 'leader-dies'],
-    ['scalability', 'phase-one'],
     ['phantom write', 'phantom'],
     ['stale checkpoint', 'stale-checkpoint'],
     ['sync bottleneck', 'sync-bottleneck'],

@@ -248,7 +248,7 @@ const isNamedBy = (slug: string, { id, title }: { readonly id: string; readonly 
   id === slug || titleToUrlSlug(title) === slug;
 
 const findBuiltInScenario = async (slug: string): Promise<BuiltInScenario | undefined> =>
-  (await import('../core/scenario/built-in-scenarios.ts')).BUILT_IN_SCENARIOS.find((scenario) => isNamedBy(slug, scenario));
+  (await import('../core/scenario/start-ideas.ts')).ADDRESSABLE_SCENARIOS.find((scenario) => isNamedBy(slug, scenario));
 
 /** Returns the kind of run that was opened, 'unknown' if the slug names none, or 'failed' if the run did not open. */
 async function openBuiltInRun(slug: string, isAssignment: boolean): Promise<'scenario' | 'assignment' | 'unknown' | 'failed'> {

@@ -1,9 +1,9 @@
 // Collects everything that the command palette can find.
 import { once, withNotation } from '../../base/index.ts';
 import { glossaryEntries } from '../../protocols/glossary.ts';
-import { LISTED_SCENARIOS } from '../../core/scenario/built-in-scenarios.ts';
+import { START_IDEAS } from '../../core/scenario/start-ideas.ts';
 import { closeDrawerOnPhone } from '../../ui/kit/layout-mode.ts';
-import { toSearchableScenario } from '../../ui/panels/start/find-scenarios.ts';
+import { SEARCHED_ENTRIES, toSearchDocument } from '../../ui/panels/start/find-scenarios.ts';
 import {
   getCommand,
   listMenuSections,
@@ -84,6 +84,7 @@ function listCommandEntries(): readonly PaletteEntry[] {
       kind: 'Command',
       title: menu === undefined ? resolveAppCommandText(shortcut?.description ?? label, terms) : label,
       keywords: `${label} ${menu?.name ?? ''} ${keywords}`,
+      aliases: listIdeaAliases(id),
       description: findLockReason(state, needs) ?? resolveAppCommandText(tooltip, terms),
       command: id,
       disabled: isEnabled?.(state) === false || findLockReason(state, needs) !== undefined,
@@ -91,12 +92,16 @@ function listCommandEntries(): readonly PaletteEntry[] {
     }));
 }
 
+const listIdeaAliases = (id: CommandId): readonly string[] =>
+  START_IDEAS.find((idea) => 'command' in idea && idea.command === id)?.aliases ?? [];
+
+/** An idea that runs a command is listed as that command. */
 const listScenarioEntries = (): readonly PaletteEntry[] =>
-  LISTED_SCENARIOS.map((scenario) => ({
-    ...toSearchableScenario(scenario),
-    id: scenario.id,
+  SEARCHED_ENTRIES.filter((entry) => 'scenario' in entry).map((entry) => ({
+    ...toSearchDocument(entry),
+    id: entry.id,
     kind: 'Scenario',
-    run: () => void openBuiltInScenario(scenario).then(({ ok }) => ok && closeDrawerOnPhone()),
+    run: () => void openBuiltInScenario(entry.scenario).then(({ ok }) => ok && closeDrawerOnPhone()),
   }));
 
 /** Build Paxos is listed as a command. */

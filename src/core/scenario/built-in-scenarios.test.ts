@@ -68,6 +68,8 @@ const EXPECTED_CONDITIONS: Readonly<Record<string, readonly string[]>> = {
   'under-load': ['election'],
   'raft-under-load': ['election'],
   failover: ['election n1', 'no-op 4'],
+  'phase-1-once': ['applied 3 everywhere'],
+  'gap-no-op': ['retry you', 'acknowledged y=2'],
   'four-cases': ['applied 4 on n2 and applied 4 on n3'],
   calm: ['election', 'applied 3 everywhere'],
   'leader-dies': ['chosen 7 in fact', 'candidacy', 'filling 8', 'adoption 9', 'applied 9 everywhere', 'retry', 'acknowledged 9'],

@@ -9,21 +9,23 @@ const DURABILITY_IDS = ['durability-each', 'durability-group', 'durability-backg
 
 /** The IDs in display order, with one array for each group. */
 const ORDER = [
-  [
-    'five-chapters',
-    'raft-five-chapters',
-    'story',
-    'raft-story',
-    'intro',
-    'raft-intro',
-    'under-load',
-    'raft-under-load',
-    'failover',
-    'four-cases',
-    'calm',
-  ],
+  ['five-chapters', 'raft-five-chapters', 'story', 'raft-story', 'intro', 'raft-intro'],
   ['one-phase', 'late-proposer', 'livelock', 'two-proposers'],
-  ['leader-dies', 'by-hand', 'paused', 'churn', 'short-timeout', 'lazy', 'basic-writes', 'basic'],
+  [
+    'calm',
+    'phase-1-once',
+    'failover',
+    'gap-no-op',
+    'four-cases',
+    'leader-dies',
+    'by-hand',
+    'paused',
+    'churn',
+    'short-timeout',
+    'lazy',
+    'basic-writes',
+    'basic',
+  ],
   [
     'lost-accept',
     'minority',
@@ -53,7 +55,7 @@ const ORDER = [
   ['slow-minority', 'blocking-fsync', 'disk-full', 'torn-write', 'wiped-disk', 'power-loss'],
   DURABILITY_IDS,
   ['retried-request', 'race', 'busy'],
-  ['batched-writes', 'leader-busy', 'card-full', 'past-capacity'],
+  ['under-load', 'raft-under-load', 'batched-writes', 'leader-busy', 'card-full', 'past-capacity'],
   ['phantom-write', 'diverged-replica', 'overwritten-slot', 'two-quorums', 'repeated-command', 'deposed-leader-read', 'expired-lease'],
   ['phantom', 'phantom-right', 'stale-checkpoint', 'own-value', 'disjoint-quorums', 'runs-twice', 'read-asks-nobody', 'lease-no-bound'],
   [

@@ -1,6 +1,6 @@
 // The built-in scenarios that a first visit needs. The page and the engine worker load the others on demand.
 import { loadTextFiles, withoutLeadingComment } from '../../base/text-files.ts';
-import { withNotation, fillPhrases, type Notation } from '../../base/index.ts';
+import { withNotation, fillPhrases, type EventNumber, type Notation } from '../../base/index.ts';
 
 export interface BuiltInScenario {
   /** The ID used in URLs, such as `leader-dies`. */
@@ -14,6 +14,8 @@ export interface BuiltInScenario {
   readonly suggestions: readonly string[];
   /** The scenario source text, which is sent in the `open-scenario` request. */
   readonly text: string;
+  /** Set for a variant that opens at another event than the text says. Its prose then replaces that of the text. */
+  readonly openingEvent?: EventNumber;
 }
 
 export type ScenarioProse = Pick<BuiltInScenario, 'title' | 'description' | 'suggestions'>;

@@ -11,7 +11,9 @@ export interface SearchDocument {
   readonly title: string;
   /** The title without its qualifier, such as "ballot" for "ballot (Paxos)". */
   readonly name?: string;
-  /** Other names, such as an ID or a category. They are not displayed. */
+  /** Other names of the item. A query for one of them counts like a query for the title. They are not displayed. */
+  readonly aliases?: readonly string[];
+  /** Related words, such as an ID or a category. They are not displayed. */
   readonly keywords?: string;
   readonly description?: string;
   readonly details?: string;
@@ -85,7 +87,7 @@ export class SearchIndex {
     const start = index.documentCount;
     if (start < documents.length) {
       const batch = documents.slice(start, start + DOCUMENTS_PER_BATCH);
-      index.addAll(batch.map((document, i) => ({ id: start + i, title: document.name ?? document.title, text: fullTextOf(document) })));
+      index.addAll(batch.map((document, i) => ({ id: start + i, title: namesOf(document).join(' '), text: fullTextOf(document) })));
       return true;
     }
     this.vocabulary ??= new IndexedWords([...documents.map(fullTextOf), ...SYNONYM_GROUPS.flatMap(({ terms }) => terms), ...STOP_WORDS]);
@@ -110,11 +112,12 @@ export class SearchIndex {
     const phrasesByDocument = groupBy(phraseMatches, ({ id }) => id as number);
     const wordMatches = clauses.flatMap((clause) => this.matchClause(clause));
     return [...groupBy(wordMatches, (match) => match.documentId)].map(([id, matches]) => {
-      const { itemIndex, passageIndex, title, name = title, keywords = '' } = this.documents[id]!;
+      const document = this.documents[id]!;
+      const { itemIndex, passageIndex, title, keywords = '' } = document;
       const score = sumScores(matches) + PHRASE_WEIGHT * sumScores(phrasesByDocument.get(id) ?? []);
       const coverage = matches.length / clauses.length;
       const isSameQuestion = hasStopWords && containsPhrase(`${title} ${keywords}`, words);
-      const boost = isSameQuestion || toStems(name).join() === stems.join() ? SAME_WORDS_BOOST : 1;
+      const boost = isSameQuestion || namesOf(document).some((name) => toStems(name).join() === stems.join()) ? SAME_WORDS_BOOST : 1;
       const stemScores = new Map(matches.flatMap((match) => match.stems.map((stem) => [stem, match.score / match.stems.length])));
       return { itemIndex, passageIndex, score: score * coverage * boost, stemScores };
     });
@@ -144,8 +147,10 @@ export class SearchIndex {
   }
 }
 
-const fullTextOf = ({ title, keywords = '', description = '', details = '' }: SearchDocument): string =>
-  [title, keywords, description, details].join(' ');
+const namesOf = ({ title, name = title, aliases = [] }: SearchDocument): readonly string[] => [name, ...aliases];
+
+const fullTextOf = ({ title, aliases = [], keywords = '', description = '', details = '' }: SearchDocument): string =>
+  [title, ...aliases, keywords, description, details].join(' ');
 
 const containsPhrase = (text: string, words: readonly string[]): boolean =>
   ` ${splitWords(text).join(' ')}`.includes(` ${words.join(' ')}`);

@@ -15,6 +15,7 @@ import {
   lectureSchema,
   authorSchema,
   bookmarkSchema,
+  introductionSchema,
   journalEntrySchema,
   notationSchema,
   runNotesSchema,
@@ -119,6 +120,8 @@ const requestSchema = v.variant('type', [
     scenario: text(REQUEST_LIMITS.scenario),
     ignoresStory: v.optional(v.boolean()),
     hasIntroduction: v.optional(v.boolean()),
+    // Replaces the scenario's own opening and its prose.
+    introduction: v.optional(introductionSchema),
   }),
   // `at` is the virtual time to display first. Defaults to the start. With `electsLeader`, n1 starts an election before any timer fires.
   withFields('open-config', {

@@ -31,8 +31,8 @@ import { timelineFromScenario } from './open-scenario.ts';
 const MAX_LINK_DIGESTS = 8;
 
 export const openHandlers = {
-  'open-scenario': async (context, { title, scenario, ignoresStory = false, hasIntroduction = false }) => {
-    await replaceRun(context, () => timelineFromScenario(context, title, scenario, { ignoresStory, hasIntroduction }));
+  'open-scenario': async (context, { title, scenario, ignoresStory = false, hasIntroduction = false, introduction }) => {
+    await replaceRun(context, () => timelineFromScenario(context, title, scenario, { ignoresStory, hasIntroduction, introduction }));
   },
 
   'open-config': async (context, { title, config, at = 0, electsLeader = false, storyId }) => {

@@ -1,6 +1,6 @@
 // Builds the timeline of a scenario's text. It is part of the second stage, together with the scenario language.
 import { printNotation } from '../../../base/index.ts';
-import { makeRunAnnotations } from '../../../core/history/run-annotations.ts';
+import { makeRunAnnotations, type Introduction } from '../../../core/history/run-annotations.ts';
 import { looksLikeJsonObject } from '../../../core/scenario/engine-line.ts';
 import { executeScenario, type LinePrinter } from '../../../core/scenario/execute-scenario.ts';
 import { parseScenario } from '../../../core/scenario/parse-scenario.ts';
@@ -15,6 +15,8 @@ import { timelineFromHeader, type SliceSource, type TimelineToOpen } from './ope
 export interface ScenarioOpeningOptions {
   readonly ignoresStory?: boolean;
   readonly hasIntroduction?: boolean;
+  /** Replaces the scenario's own opening and its prose. Its event can be after the scenario's end. */
+  readonly introduction?: Introduction | undefined;
   /** Receives a warning for each input that a node refused, even if the scenario fails. */
   readonly warn?: LinePrinter;
 }
@@ -27,7 +29,7 @@ export async function timelineFromScenario(
   context: SliceSource,
   title: string,
   text: string,
-  { ignoresStory = false, hasIntroduction = false, warn }: ScenarioOpeningOptions = {},
+  { ignoresStory = false, hasIntroduction = false, introduction: replacement, warn }: ScenarioOpeningOptions = {},
 ): Promise<TimelineToOpen> {
   const parse = looksLikeJsonObject(text) ? readScenarioJson : parseScenario;
   const scenario = unwrapOrReject(parse(text));
@@ -36,12 +38,14 @@ export async function timelineFromScenario(
   for (const refusal of refusals) warn?.(refusal);
   if (stuck !== null) throw new UserFacingError(stuck);
   const header = ignoresStory ? withoutStory(s.header) : s.header;
-  const introduction = hasIntroduction ? makeIntroduction(s) : undefined;
+  const introduction = replacement ?? (hasIntroduction ? makeIntroduction(s) : undefined);
   const about = { ...makeRunAnnotations(s.title || 'A scenario', printNotation(s.notation)), introduction };
   const story = s.startEvent === 0 ? setUpStory(header) : null;
   if (story !== null) return timelineFromHeader(context, about, story.header, story.journal, () => true, 0);
-  const created = await timelineFromHeader(context, about, header, s.journal, (t) => t.tipEvent >= s.startEvent, s.startAt);
+  const endEvent = Math.max(s.startEvent, replacement?.event ?? 0);
+  const created = await timelineFromHeader(context, about, header, s.journal, (t) => t.tipEvent >= endEvent, s.startAt);
   if (ignoresStory) return created;
-  created.timeline.seek(s.opening.event);
-  return { ...created, at: Math.min(s.opening.at, created.at) };
+  const { timeline } = created;
+  timeline.seek((replacement ?? s.opening).event);
+  return { ...created, at: replacement === undefined ? Math.min(s.opening.at, created.at) : timeline.shown.at };
 }

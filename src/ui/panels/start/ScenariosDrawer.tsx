@@ -1,5 +1,5 @@
-// Lists ten built-in scenarios, and folds the others. Only search results and the open scenario show their descriptions, to keep the list short.
-import { useState } from 'react';
+// Lists the stories and the ideas, and folds the list of all scenarios. Only search results and the open scenario's card show descriptions.
+import { useState, type ReactNode } from 'react';
 import { Play, RotateCcw, Table2 } from 'lucide-react';
 import { notateProse, pluralize } from '../../../base/index.ts';
 import { LISTED_SCENARIOS, describeBuiltInScenario, type BuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
@@ -13,20 +13,15 @@ import { TextField } from '../../kit/Field.tsx';
 import { closeDrawerOnPhone, useLayoutMode } from '../../kit/layout-mode.ts';
 import { ListCard, TextList } from '../../kit/Lists.tsx';
 import { Status } from '../../kit/Status.tsx';
-import {
-  FEATURED_SCENARIOS,
-  FEATURED_SUBJECTS,
-  FOLDED_SCENARIOS,
-  groupBuiltInScenarios,
-  searchBuiltInScenarios,
-} from './find-scenarios.ts';
+import { START_ENTRIES, groupBuiltInScenarios, searchGallery, toSearchDocument, type GalleryEntry } from './find-scenarios.ts';
 import './start.css';
+import { runCommand } from '../../state/controls/commands.ts';
 import { startPlayback } from '../../state/playback/playback.ts';
 import { notateForOtherRun } from '../../state/page/other-run-notation.ts';
 
 export function ScenariosDrawer() {
   const [search, setSearch] = useState('');
-  const found = searchBuiltInScenarios(search);
+  const found = searchGallery(search);
   const isSearching = search.trim() !== '';
   return (
     <div className="scenarios">
@@ -57,10 +52,10 @@ export function ScenariosDrawer() {
       <Status className="unseen" skipInitial>
         {pluralize(found.length, 'scenario')}
       </Status>
-      {isSearching && found.length > 0 && <ScenarioGroup name="Best matches" scenarios={found} showsDescriptions />}
+      {isSearching && found.length > 0 && <SearchResults entries={found} />}
       {!isSearching && (
         <>
-          <ScenarioGroup name="Start here" scenarios={FEATURED_SCENARIOS} />
+          <StartList />
           <FoldedScenarios />
         </>
       )}
@@ -70,53 +65,103 @@ export function ScenariosDrawer() {
 
 const useOpenTitle = (): string => useRunState((s) => s.run?.title ?? '');
 
-/** Starts unfolded if it contains the open scenario. */
+async function openScenarioFromList(scenario: BuiltInScenario): Promise<void> {
+  if ((await openBuiltInScenario(scenario)).ok) closeDrawerOnPhone();
+}
+
+const openEntry = (entry: GalleryEntry): void =>
+  'command' in entry ? runCommand(entry.command) : void openScenarioFromList(entry.scenario);
+
+function EntryGroup({
+  name,
+  isSpaced = false,
+  children,
+}: {
+  readonly name: string;
+  readonly isSpaced?: boolean;
+  readonly children: ReactNode;
+}) {
+  return (
+    <section aria-label={name}>
+      <h3 className="scenarios-group">{name}</h3>
+      <ul className={isSpaced ? 'kit-stack-tight' : undefined}>{children}</ul>
+    </section>
+  );
+}
+
+/** No row expands, so that all stay in view. A click on the open one starts it over. */
+function StartList() {
+  const openTitle = useOpenTitle();
+  return (
+    <EntryGroup name="Start here">
+      {START_ENTRIES.map((entry) => {
+        const { title, description = '' } = toSearchDocument(entry);
+        return (
+          <ListCard
+            key={entry.id}
+            title={title}
+            description={notateForOtherRun(description)}
+            isCompact
+            isCurrent={isEntryOpen(entry, openTitle)}
+            onOpen={() => openEntry(entry)}
+          />
+        );
+      })}
+    </EntryGroup>
+  );
+}
+
+const isEntryOpen = (entry: GalleryEntry, openTitle: string): boolean => 'scenario' in entry && entry.scenario.title === openTitle;
+
+function SearchResults({ entries }: { readonly entries: readonly GalleryEntry[] }) {
+  return (
+    <EntryGroup name="Best matches" isSpaced>
+      {entries.map((entry) =>
+        'scenario' in entry ? (
+          <ScenarioRow key={entry.id} scenario={entry.scenario} showDescription />
+        ) : (
+          <ListCard
+            key={entry.id}
+            title={entry.label}
+            description={toSearchDocument(entry).description ?? ''}
+            onOpen={() => openEntry(entry)}
+          />
+        ),
+      )}
+    </EntryGroup>
+  );
+}
+
+/** Starts unfolded if only this list has the open scenario. */
 function FoldedScenarios() {
   const openTitle = useOpenTitle();
-  const [startsOpen] = useState(() => FOLDED_SCENARIOS.some(({ title }) => title === openTitle));
+  const [startsOpen] = useState(
+    () => LISTED_SCENARIOS.some(({ title }) => title === openTitle) && !START_ENTRIES.some((entry) => isEntryOpen(entry, openTitle)),
+  );
   return (
     <details className="scenarios-more" open={startsOpen}>
-      <summary>{`${FOLDED_SCENARIOS.length} more scenarios, by subject`}</summary>
+      <summary>{`All ${LISTED_SCENARIOS.length} scenarios, by subject`}</summary>
       <div className="scenarios">
-        {groupBuiltInScenarios(FOLDED_SCENARIOS).map(({ group, scenarios }) => (
-          <ScenarioGroup key={group} name={group} scenarios={scenarios} />
+        {groupBuiltInScenarios(LISTED_SCENARIOS).map(({ group, scenarios }) => (
+          <EntryGroup key={group} name={group}>
+            {scenarios.map((scenario) => (
+              <ScenarioRow key={scenario.id} scenario={scenario} />
+            ))}
+          </EntryGroup>
         ))}
       </div>
     </details>
   );
 }
 
-interface ScenarioGroupProps {
-  readonly name: string;
-  readonly scenarios: readonly BuiltInScenario[];
-  readonly showsDescriptions?: boolean;
-}
-
-function ScenarioGroup({ name, scenarios, showsDescriptions = false }: ScenarioGroupProps) {
-  const openTitle = useOpenTitle();
-  return (
-    <section aria-label={name}>
-      <h3 className="scenarios-group">{name}</h3>
-      <ul className={showsDescriptions ? 'kit-stack-tight' : undefined}>
-        {scenarios.map((scenario) => (
-          <ScenarioRow key={scenario.id} scenario={scenario} current={scenario.title === openTitle} showDescription={showsDescriptions} />
-        ))}
-      </ul>
-    </section>
-  );
-}
-
 interface ScenarioRowProps {
   readonly scenario: BuiltInScenario;
-  readonly current: boolean;
-  readonly showDescription: boolean;
+  readonly showDescription?: boolean;
 }
 
-function ScenarioRow({ scenario, current, showDescription }: ScenarioRowProps) {
-  const open = async (): Promise<void> => {
-    const opened = await openBuiltInScenario(scenario);
-    if (opened.ok) closeDrawerOnPhone();
-  };
+function ScenarioRow({ scenario, showDescription = false }: ScenarioRowProps) {
+  const current = useOpenTitle() === scenario.title;
+  const open = (): Promise<void> => openScenarioFromList(scenario);
   // On a phone, the drawer covers the open scenario, so a tap on its card closes the drawer.
   const onOpenCurrent = useLayoutMode() === 'phone' ? closeDrawerOnPhone : undefined;
   const { title, description } = describeBuiltInScenario(scenario);
@@ -124,7 +169,7 @@ function ScenarioRow({ scenario, current, showDescription }: ScenarioRowProps) {
     <ListCard
       title={title}
       description={current ? notateProse(description) : notateForOtherRun(description)}
-      status={current ? <span className="kit-current-badge">open</span> : FEATURED_SUBJECTS.get(scenario.id)}
+      status={current && <span className="kit-current-badge">open</span>}
       isCompact={!current && !showDescription}
       isCurrent={current}
       onOpen={current ? onOpenCurrent : () => void open()}

@@ -1,3 +1,4 @@
+// The entries of the scenario list, and their search.
 import { groupBy, perNotation } from '../../../base/index.ts';
 import {
   describeBuiltInScenario,
@@ -6,37 +7,43 @@ import {
   type BuiltInScenario,
 } from '../../../core/scenario/built-in-scenarios.ts';
 import { SearchIndex, type SearchDocument } from '../../../core/text-search/search-index.ts';
+import { START_IDEAS, START_STORY_IDS, scenarioOfIdea, type StartIdea } from '../../../core/scenario/start-ideas.ts';
 
-/** The subjects of the scenarios that the browser shows without unfolding, by their IDs. Together they cover a first course. */
-export const FEATURED_SUBJECTS: ReadonlyMap<string, string> = new Map([
-  ['five-chapters', 'Overview'],
-  ['calm', 'Election'],
-  ['failover', 'Failover'],
-  ['four-cases', 'Failover'],
-  ['split-brain', 'Partition'],
-  ['torn-write', 'Recovery'],
-  ['slow-minority', 'Slow disk'],
-  ['under-load', 'Load'],
-  ['phantom-write', 'Safety'],
-  ['raft-five-chapters', 'Overview'],
-]);
-
-export const FEATURED_SCENARIOS: readonly BuiltInScenario[] = [...FEATURED_SUBJECTS.keys()].map((id) => findBuiltInScenario(id)!);
-
-export const FOLDED_SCENARIOS: readonly BuiltInScenario[] = LISTED_SCENARIOS.filter(({ id }) => !FEATURED_SUBJECTS.has(id));
-
-export function toSearchableScenario(scenario: BuiltInScenario): SearchDocument {
-  const { title, description, suggestions } = describeBuiltInScenario(scenario);
-  return { title, keywords: `${scenario.id} ${scenario.group}`, description, details: suggestions.join('\n') };
+interface ScenarioEntry {
+  readonly id: string;
+  readonly aliases: readonly string[];
+  readonly scenario: BuiltInScenario;
 }
 
-const scenarioIndex = perNotation(() => new SearchIndex(LISTED_SCENARIOS.map(toSearchableScenario)));
+export type GalleryEntry = ScenarioEntry | Extract<StartIdea, { command: unknown }>;
 
-/** Returns the listed scenarios that match the query, best first. A blank query matches all. */
-export function searchBuiltInScenarios(query: string): readonly BuiltInScenario[] {
-  if (query.trim() === '') return LISTED_SCENARIOS;
-  const { hits } = scenarioIndex().search(query);
-  return hits.map(({ itemIndex }) => LISTED_SCENARIOS[itemIndex]!);
+const toEntry = (scenario: BuiltInScenario, aliases: readonly string[] = []): ScenarioEntry => ({ id: scenario.id, aliases, scenario });
+
+/** The list “Start here”. */
+export const START_ENTRIES: readonly GalleryEntry[] = [
+  ...START_STORY_IDS.map((id) => toEntry(findBuiltInScenario(id)!)),
+  ...START_IDEAS.map((idea) => ('command' in idea ? idea : toEntry(scenarioOfIdea(idea), idea.aliases))),
+];
+
+export const SEARCHED_ENTRIES: readonly GalleryEntry[] = [
+  ...START_ENTRIES,
+  ...LISTED_SCENARIOS.filter(({ id }) => !START_ENTRIES.some((entry) => entry.id === id)).map((scenario) => toEntry(scenario)),
+];
+
+export function toSearchDocument(entry: GalleryEntry): SearchDocument {
+  if ('command' in entry) return { title: entry.label, aliases: entry.aliases, description: entry.description };
+  const { scenario, aliases } = entry;
+  const { title, description, suggestions } = describeBuiltInScenario(scenario);
+  return { title, aliases, keywords: `${scenario.id} ${scenario.group}`, description, details: suggestions.join('\n') };
+}
+
+const galleryIndex = perNotation(() => new SearchIndex(SEARCHED_ENTRIES.map(toSearchDocument)));
+
+/** Returns the entries that match the query, best first. A blank query matches all. */
+export function searchGallery(query: string): readonly GalleryEntry[] {
+  if (query.trim() === '') return SEARCHED_ENTRIES;
+  const { hits } = galleryIndex().search(query);
+  return hits.map(({ itemIndex }) => SEARCHED_ENTRIES[itemIndex]!);
 }
 
 export const groupBuiltInScenarios = (

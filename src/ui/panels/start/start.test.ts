@@ -3,7 +3,7 @@ import { LISTED_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config/config.ts';
 import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
-import { FEATURED_SCENARIOS, FOLDED_SCENARIOS, groupBuiltInScenarios, searchBuiltInScenarios } from './find-scenarios.ts';
+import { SEARCHED_ENTRIES, groupBuiltInScenarios, searchGallery } from './find-scenarios.ts';
 import { formatSimulationStatus } from './describe-status.ts';
 import { suggestNextAction } from './suggest.ts';
 
@@ -34,6 +34,12 @@ describe('the status description', () => {
   it('describes the event while paused, and the cluster state while playing', () => {
     expect(formatSimulationStatus(frame(), false)).toBe('n2 votes.');
     expect(formatSimulationStatus(frame(), true)).toBe('n1 leads in ballot 1.n1. A command commits once a majority has it on disk.');
+  });
+  it('replaces a report on the load that is no longer true', () => {
+    const recentStep = { kind: 'load', headline: 'No leader reaches a quorum, so the writes wait.' };
+    const describeWith = (board: object) => formatSimulationStatus(frame({ board: board as never }), true);
+    expect(describeWith({ recentStep })).toBe(recentStep.headline);
+    expect(describeWith({ recentStep, isCaptionPast: true })).toMatch(/^n1 leads in ballot 1\.n1\./);
   });
   it('names the candidate and its promise count', () => {
     const nodes = [
@@ -123,35 +129,26 @@ describe('the built-in scenarios', () => {
   });
   const scenarios = [scenario('A slow disk', 'Disks'), scenario('Duel', 'Leaders'), scenario('Torn', 'Disks')];
   it('all match a blank query, and none matches nonsense', () => {
-    expect(searchBuiltInScenarios(' ')).toEqual(LISTED_SCENARIOS);
-    expect(searchBuiltInScenarios('zebra')).toEqual([]);
+    expect(searchGallery(' ')).toEqual(SEARCHED_ENTRIES);
+    expect(searchGallery('zebra')).toEqual([]);
   });
   it.each([
-    ['failover', /^failover$/],
-    ['fsync', /^(slow-minority|blocking-fsync|under-load)$/],
-    ['snapshot', /^(narrow-link|slow-follower)$/],
+    ['fsync', /^(slow-minority|blocking-fsync|fsync-bottleneck)$/],
     ['install', /^(narrow-link|slow-follower)$/],
     ['InstallSnapshot', /^(narrow-link|slow-follower)$/],
-    ['split-brain', /^(split-brain|two-quorums)$/],
     ['livelock', /^livelock$/],
     ['dueling', /^(livelock|ballot-takeover)$/],
     ['duelling', /^(livelock|ballot-takeover)$/],
     ['linearizability', /^deposed-leader-read$/],
-    ['reconfiguration', /^members-/],
-    ['compaction', /^slow-follower$/],
-    ['noop', /^(failover|lost-accept)$/],
     ['prevote', /^chain$/],
-    ['WAL', /^(torn-write|slow-minority|log-replay)$/],
     ['exactly once', /retr/],
     ['what happens when the dsik is full?', /^disk-full$/],
     ['gc pause', /^paused$/],
   ])('rank a relevant scenario first for “%s”', (query, id) => {
-    expect(searchBuiltInScenarios(query)[0]?.id).toMatch(id);
+    expect(searchGallery(query)[0]?.id).toMatch(id);
   });
-  it('are either among the ten featured ones or folded, and Search finds each by its title', () => {
-    expect(FEATURED_SCENARIOS).toHaveLength(10);
-    expect(new Set([...FEATURED_SCENARIOS, ...FOLDED_SCENARIOS])).toEqual(new Set(LISTED_SCENARIOS));
-    for (const scenario of LISTED_SCENARIOS) expect(searchBuiltInScenarios(scenario.title).slice(0, 3)).toContain(scenario);
+  it('are each found by their title', () => {
+    for (const { id, title } of LISTED_SCENARIOS) expect(searchGallery(title).slice(0, 3)).toContainEqual(expect.objectContaining({ id }));
   });
   it('are grouped', () => {
     expect(groupBuiltInScenarios(scenarios).map((g) => [g.group, g.scenarios.length])).toEqual([

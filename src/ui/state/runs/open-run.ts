@@ -16,6 +16,9 @@ import { assignedBookmark } from '../lecture/bookmark-queries.ts';
 import { isMotionReduced } from '../../kit/reduced-motion.ts';
 import type { BuiltInScenario } from '../../../core/scenario/first-visit-scenarios.ts';
 import type { StoryId } from '../../../core/sim/story-id.ts';
+import type { EngineRequest } from '../../../runtime/host/protocol.ts';
+
+type OpenScenarioRequest = Omit<Extract<EngineRequest, { type: 'open-scenario' }>, 'type'>;
 
 /** Result of opening a run. On failure, `error` is a message for the caller to display. */
 export type OpenRunResult = { readonly ok: true } | { readonly ok: false; readonly error: string };
@@ -134,10 +137,17 @@ export const replayScenario = (title: string, text: string, rewind: () => Promis
 export const openScenarioAtTime = (title: string, text: string, at: Micros): Promise<OpenRunResult> =>
   replayScenario(title, text, () => engine.request('seek-time', { at }));
 
+export const toOpenRequest = ({ title, text, description, suggestions, openingEvent }: BuiltInScenario): OpenScenarioRequest => ({
+  title,
+  scenario: text,
+  hasIntroduction: true,
+  ...(openingEvent !== undefined && { introduction: { event: openingEvent, description, suggestions: [...suggestions] } }),
+});
+
 /** Opens a built-in scenario with its description as the caption, and leaves it paused. */
-export const openBuiltInScenario = ({ title, text }: BuiltInScenario): Promise<OpenRunResult> =>
-  replaceRun(`“${title}”`, async () => {
-    await engine.request('open-scenario', { title, scenario: text, hasIntroduction: true });
+export const openBuiltInScenario = (scenario: BuiltInScenario): Promise<OpenRunResult> =>
+  replaceRun(`“${scenario.title}”`, async () => {
+    await engine.request('open-scenario', toOpenRequest(scenario));
     await engine.request('pause');
   });
 
