@@ -50,7 +50,7 @@ it('answers every action, and a move past the end, with the offer to continue', 
   const actions = [...featureRegistry.commands].filter(
     ([id, { needs, shortcut }]) => isCommandOffered(id) && (needs !== undefined || shortcut?.causesFault === true),
   );
-  for (const id of [...actions.map(([name]) => name), 'goOn', 'undo', 'play', 'singleEvent'] as const) {
+  for (const id of [...actions.map(([name]) => name), 'undo', 'play', 'singleEvent'] as const) {
     act(() => useRunState.setState({ notices: [] }));
     await act(async () => executeCommand(id, 2));
     expect(listOffers(), id).toEqual(['Continue on engine 7']);

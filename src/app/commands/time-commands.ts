@@ -1,6 +1,6 @@
 // Commands that move the playhead or change the playback speed.
-import { ChevronsRight, CornerUpRight, FastForward, Goal, SkipBack, StepBack, Undo2 } from 'lucide-react';
-import { seekToEvent, sendSimInput, stepBack, stepForward, stepPlayhead, undoLastChange } from '../../ui/state/controls/actions.ts';
+import { ChevronsRight, CornerUpRight, Goal, SkipBack, StepBack, Undo2 } from 'lucide-react';
+import { seekToEvent, stepBack, stepForward, stepPlayhead, undoLastChange } from '../../ui/state/controls/actions.ts';
 import { isRunReady, type AppCommand } from '../../ui/state/controls/commands.ts';
 import { openDialogAfterTransitions } from '../../ui/state/runs/run-scope.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
@@ -95,13 +95,6 @@ export const PLAYBACK_COMMANDS = {
     shortcut: { key: 'G', group: 'Time', description: 'Run until a condition holds', inAudienceView: false },
     isEnabled: isRunReady,
     run: () => openDialogAfterTransitions('until'),
-  },
-  goOn: {
-    label: 'Continue anyway',
-    icon: FastForward,
-    tooltip: 'Continue the run to see the consequences of the violation',
-    shortcut: { key: 'Shift+G', group: 'Time', description: 'Continue past a violation' },
-    run: () => sendSimInput({ kind: 'go-on' }),
   },
   start: {
     label: 'Go to the start',

@@ -122,14 +122,14 @@ function ProtocolMenu() {
   );
 }
 
-/** Appears when an invariant is violated, or when a lesson says to look at the checks. */
+/** Appears when a lesson says to look at the checks. */
 function InvariantStatus() {
   const count = useRunState((s) => s.frame?.checks.length ?? 0);
   const violated = useRunState((s) => violatedInvariantName(s.frame));
   const isHighlighted = useUiState((c) => c.lessonHighlight?.panel === 'checks');
   const isHidden = useIsHiddenByQuestion('checks');
   const isViolated = useShownViolation() !== null;
-  if (isHidden || !(isViolated || (isHighlighted && count > 0))) return null;
+  if (isHidden || !isHighlighted || count === 0) return null;
   const text = isViolated ? 'Invariant violated' : `${count} invariants${violated === '' ? ' hold' : ''}`;
   return (
     <div className="shell-checks" data-part="checks">

@@ -15,10 +15,12 @@ interface BannerProps {
   readonly shortTitle?: string;
   readonly broken?: boolean;
   readonly action?: CommandId | NoticeAction | false | undefined;
+  /** Makes a command's button the next thing to press. */
+  readonly isPrimary?: boolean;
   readonly children?: ReactNode;
 }
 
-export function Banner({ tone, icon: Icon, title, shortTitle = title, broken = false, action, children }: BannerProps) {
+export function Banner({ tone, icon: Icon, title, shortTitle = title, broken = false, action, isPrimary = false, children }: BannerProps) {
   const ref = useRef<HTMLDivElement>(null);
   // The whole text opens over the page, so that it moves nothing.
   const [expanded, setExpanded] = useState(false);
@@ -31,7 +33,7 @@ export function Banner({ tone, icon: Icon, title, shortTitle = title, broken = f
         <span>{children}</span>
         {shortTitle !== title && <strong>{shortTitle}</strong>}
       </p>
-      {typeof action === 'string' && <CommandButton className="band-action" command={action} size="sm" />}
+      {typeof action === 'string' && <CommandButton className="band-action" command={action} size="sm" variant={isPrimary ? 'primary' : 'plain'} />}
       {typeof action === 'object' && (
         <Button className="band-action" size="sm" onClick={action.run}>
           {action.label}

@@ -18,7 +18,7 @@ import { isElectionTimeoutTooShort } from '../../core/sim/config/election-time.t
 import { CONTINUE_OLD_RUN, OLD_RUN_EXPLANATION, OLD_RUN_TITLE } from '../../ui/state/runs/old-run.ts';
 
 // These banners need the settings table and the help texts, which the first step does not.
-const BrokenWorldBanner = lazyComponent(async () => (await import('./BrokenWorldBanner.tsx')).BrokenWorldBanner);
+const RuleOffBanner = lazyComponent(async () => (await import('./RuleOffBanner.tsx')).RuleOffBanner);
 const RuleCodeBanner = lazyComponent(async () => (await import('./RuleCodeBanner.tsx')).RuleCodeBanner);
 const TimeoutBanner = lazyComponent(async () => (await import('./TimeoutBanner.tsx')).TimeoutBanner);
 
@@ -29,7 +29,7 @@ export function StatusBanners() {
   const isTimeoutTooShort = useRunState((s) => s.frame !== null && isElectionTimeoutTooShort(s.frame));
   return (
     <div role="region" aria-label="Run status" data-part="bands">
-      <NoticeBoundary>{(isUnsafe || hasOriginalRun) && <BrokenWorldBanner />}</NoticeBoundary>
+      <NoticeBoundary>{(isUnsafe || hasOriginalRun) && <RuleOffBanner />}</NoticeBoundary>
       <NoticeBoundary>{isTimeoutTooShort && <TimeoutBanner />}</NoticeBoundary>
       <NoticeBoundary>{hasCode && <RuleCodeBanner />}</NoticeBoundary>
       <HaltedBanner />
@@ -50,37 +50,23 @@ export function StatusRow({ place }: { readonly place: 'row' | 'header' }) {
   );
 }
 
+/** Only All panels has this banner. On the board, the violation is a step with a caption. */
 function ViolationBanner() {
-  const guided = useUiState((c) => c.view === 'guided' || c.embed);
+  const showsBoard = useUiState((c) => c.view === 'guided' || c.embed);
   const violation = useShownViolation();
   const event = useRunState((s) => s.frame?.event ?? 0);
-  const continued = useRunState((s) => s.frame?.wentOn === true);
-  const stopped = useRunState((s) => s.live && !s.run?.readOnly && !isOldRun(s) && !continued);
   const invariant = useRunState((s) => violatedInvariantName(s.frame));
-  const expectedByLesson = useUiState((c) => c.isViolationExpected);
-  // A lesson for beginners tells what went wrong in its own words.
-  const isForBeginners = useUiState((c) => c.hidesBallots);
-  const board = useRunState((s) => (guided && !expectedByLesson ? s.frame?.board : undefined));
   const isHidden = useIsHiddenByQuestion('checks');
-  if (violation === null || isHidden || (isForBeginners && expectedByLesson)) return null;
-  // The Violation step has the details.
-  const isAtViolation = event === violation.event + 1;
-  const hasStep = board !== undefined && (board.step !== null || !isAtViolation);
-  if (expectedByLesson)
-    return (
-      <Banner tone="bad" icon={OctagonAlert} title={`Violated: ${invariant}.`}>
-        The lesson causes this violation on purpose.
-      </Banner>
-    );
+  if (violation === null || showsBoard || isHidden) return null;
   return (
     <Banner
       tone="bad"
       icon={OctagonAlert}
       title={`Violated at event ${formatEventNumber(violation.event)}: ${invariant}.`}
       shortTitle={`Violated: ${invariant}`}
-      action={isAtViolation ? stopped && 'goOn' : { label: 'Go to the violation', run: () => void goToViolation(violation) }}
+      action={event !== violation.event + 1 && { label: 'Go to the violation', run: () => void goToViolation(violation) }}
     >
-      {hasStep ? undefined : `${violation.says} ${continued ? 'Later events show the consequences.' : violation.facts.join(' ')}`}
+      {[violation.says, ...violation.facts].join(' ')}
     </Banner>
   );
 }

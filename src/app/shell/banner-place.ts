@@ -23,8 +23,7 @@ useRunState.subscribe(({ run, frame }, before) => {
     run.readOnly ||
     isOldRun({ run }) ||
     isUnsafeConfig(frame.config) ||
-    isElectionTimeoutTooShort(frame) ||
-    run.marks.some(({ kind }) => kind === 'violation');
+    isElectionTimeoutTooShort(frame);
   useOpenedRun.setState({ session: run.session, hadBanner });
 });
 

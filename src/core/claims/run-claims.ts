@@ -12,7 +12,8 @@ import {
 } from '../../base/index.ts';
 import type { Ballot } from '../../consensus/index.ts';
 import { lowercaseFirst } from '../narration/describe-input.ts';
-import { describeRuleSwitch, type Violation } from '../sim/index.ts';
+import { describeSwitchBug } from '../sim/config/switches.ts';
+import type { Violation } from '../sim/types.ts';
 import { MAX_NAMED_COMMANDS, nameCommand } from './client-claims.ts';
 import {
   describeValues,
@@ -127,8 +128,6 @@ const UNSAFE_SETTINGS = {
   'disjoint-quorums': 'its Phase 1 and Phase 2 quorums do not always intersect',
 } as const;
 
-const describeViolation = ({ says, facts }: Violation): string[] => [`Invariant violated: ${says}`, ...facts];
-
 const highlightViolation = ({ nodes, slot }: Violation): Omit<Wording, 'text'> => ({ nodes, slots: slot === null ? [] : [slot] });
 
 /** Returns the predicate of a sentence about the node that skips a rule. */
@@ -197,7 +196,7 @@ export const RUN_CLAIMS = {
     const more = causes.length > 1 ? ` (and ${causes.length - 1} more)` : '';
     if (first === 'replies-before-sync' || first === 'disjoint-quorums')
       return { text: `The run has an unsafe setting${more}: ${UNSAFE_SETTINGS[first]}.` };
-    const description = isBrief ? '.' : `: ${lowercaseFirst(describeRuleSwitch({ protocol, oneValue: t.oneValue }, first))}`;
+    const description = isBrief ? '.' : `: ${lowercaseFirst(describeSwitchBug({ protocol, oneValue: t.oneValue }, first))}`;
     return { text: `On purpose, the nodes skip ${nameRemovedLine(first, t)}${more}${description}` };
   }),
   routine: lasting('routine', 'built-in', ({ slots, commands, isChosen }, t) => ({
@@ -285,7 +284,7 @@ export const RUN_CLAIMS = {
       label: 'Missing rule',
       text: [
         `${node === null ? 'Each node' : nodeName(node)} ${describeUnsafeAction(claim, t)}.`,
-        `In this run, ${lowercaseFirst(describeRuleSwitch({ protocol, oneValue: t.oneValue }, ruleSwitch))}`,
+        `In this run, ${lowercaseFirst(describeSwitchBug({ protocol, oneValue: t.oneValue }, ruleSwitch))}`,
         ...(node === null || difference === '' ? [] : [`With the rule, ${nodeName(node)} would ${difference}.`]),
         'This was the rule’s last chance to prevent the violation.',
       ],
@@ -303,7 +302,8 @@ export const RUN_CLAIMS = {
       ...highlightViolation(violation),
       label: 'Violation',
       episode: 'Violation',
-      text: fact === undefined ? describeViolation(violation) : `Invariant violated: ${fact}.`,
+      // The violation's facts have event numbers and digests, so Show the rule lists them.
+      text: `Invariant violated: ${fact === undefined ? violation.says : `${fact}.`}`,
     };
   }),
 } satisfies ClaimRows<RunClaims>;

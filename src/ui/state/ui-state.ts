@@ -76,8 +76,6 @@ export interface UiState extends StoredPreferences {
   rules: readonly string[];
   /** The elements that the lesson highlights. */
   lessonHighlight: ActiveHighlight | null;
-  /** True while the run is a lesson's own, which the student has not changed. */
-  isViolationExpected: boolean;
   /** True while a lesson's text describes the board. The board then draws the state and all messages instead of one step. */
   hasPlainBoard: boolean;
   /** True while a lesson asks the board to omit ballots. */
@@ -125,7 +123,6 @@ export const useUiState = create<UiState>(() => ({
   lesson: '',
   lessonAt: null,
   lessonHighlight: null,
-  isViolationExpected: false,
   hasPlainBoard: false,
   hidesBallots: false,
   writing: '',

@@ -3,12 +3,13 @@ import { protocolHelpOf } from '../protocol/protocol-catalog.ts';
 import { ENGINE_VERSION, isOldEngine } from '../engines.ts';
 import { OLD_ENGINES } from '../old-engines.ts';
 import { PROTOCOL_NAMES, type ProtocolName, type AnyRuleSwitch, type HasProtocolName } from '../protocol/protocol-registry.ts';
+import type { RuleSwitchText } from '../protocol/protocol-texts.ts';
 import { once } from '../../../base/index.ts';
 
 /** A protocol's name, or a configuration, which also selects the mode. */
 type SwitchSource = ProtocolName | HasProtocolName;
 
-const descriptionsOf = (source: SwitchSource): Readonly<Partial<Record<AnyRuleSwitch, string>>> =>
+const descriptionsOf = (source: SwitchSource): Readonly<Partial<Record<AnyRuleSwitch, RuleSwitchText>>> =>
   protocolHelpOf(typeof source === 'string' ? { protocol: source } : source).switches;
 
 /** The current engine lacks the rule of this switch. It has a description only for old runs. */
@@ -27,7 +28,16 @@ export type LivenessSwitch = 'skip-no-op';
 export const breaksSafety = <Name extends AnyRuleSwitch>(name: Name): name is Exclude<Name, LivenessSwitch> => name !== 'skip-no-op';
 
 /** Describes the bug that a rule switch introduces, in one sentence. Two protocols may use the same switch name. */
-export const describeRuleSwitch = (source: SwitchSource, name: AnyRuleSwitch): string => descriptionsOf(source)[name] ?? '';
+export function describeSwitchBug(source: SwitchSource, name: AnyRuleSwitch): string {
+  const text = descriptionsOf(source)[name];
+  return text === undefined ? '' : `${text.bug}.`;
+}
+
+/** Like `describeSwitchBug`, but also cites the specification's rule, which the board does not show. */
+export function describeRuleSwitch(source: SwitchSource, name: AnyRuleSwitch): string {
+  const text = descriptionsOf(source)[name];
+  return text?.rule === undefined ? describeSwitchBug(source, name) : `${text.bug} (${text.rule} off).`;
+}
 
 /** Lists every switch that a text or a file can name. */
 export const allRuleSwitches = once((): readonly AnyRuleSwitch[] => [...new Set(PROTOCOL_NAMES.flatMap(storedSwitchesOf))]);

@@ -19,6 +19,13 @@ export type TimelineMarkerKind =
   | 'power-failure'
   | 'input';
 
+export interface RuleSwitchText {
+  /** What the nodes do without the rule, as one sentence without its period. */
+  readonly bug: string;
+  /** Cites the specification, such as `rule D5`. */
+  readonly rule?: string;
+}
+
 /** Labels and help texts that each mode writes in full. Look them up with `protocolHelpOf`. */
 export interface ProtocolHelp {
   /** Path of the specification, relative to `src/protocols`. */
@@ -34,8 +41,8 @@ export interface ProtocolHelp {
   readonly phaseChanges: string;
   /** UI hint that explains how a node starts an election. */
   readonly electionHint: string;
-  /** One-sentence description of each protocol rule that can be disabled, keyed by the option that disables the rule. */
-  readonly switches: Readonly<Partial<Record<string, string>>>;
+  /** The description of each protocol rule that can be disabled, keyed by the option that disables the rule. */
+  readonly switches: Readonly<Partial<Record<string, RuleSwitchText>>>;
   /** Maps each invariant's ID to its title. */
   readonly checkTitles: Readonly<Partial<Record<string, string>>>;
   /** Help text on membership changes, or null if the user selects a `MembershipPolicy` instead. */

@@ -15,10 +15,10 @@ export const oneValueHelp = perNotation((): ProtocolHelp => {
     phaseChanges: 'Prepare is sent, Promise is sent, Accept is sent, or the value is chosen',
     switches: {
       ...Object.fromEntries(ONE_VALUE_SWITCHES.map((name) => [name, help.switches[name]])),
-      'own-value': `A proposer proposes its own value although a promise reports ${phrase('a vote')} (rule L3 off).`,
-      'skip-phase-1': 'A proposer sends Accept immediately, without collecting promises (rule L1 off).',
-      'adopt-any-vote': `A proposer adopts the first ${phrase('vote:short')} that is reported, not the one with the highest ${phrase('ballot')} (rule L3 off).`,
-      'count-old-promise': `A proposer counts a promise that answers one of its earlier ${phrase('ballots')} (rule L1 off).`,
+      'own-value': { bug: `A proposer proposes its own value although a promise reports ${phrase('a vote')}`, rule: 'rule L3' },
+      'skip-phase-1': { bug: 'A proposer sends Accept immediately, without collecting promises', rule: 'rule L1' },
+      'adopt-any-vote': { bug: `A proposer adopts the first ${phrase('vote:short')} that is reported, not the one with the highest ${phrase('ballot')}`, rule: 'rule L3' },
+      'count-old-promise': { bug: `A proposer counts a promise that answers one of its earlier ${phrase('ballots')}`, rule: 'rule L1' },
     },
     checkTitles: {
       I1: 'Agreement: at most one value is ever chosen.',

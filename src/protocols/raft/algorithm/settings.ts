@@ -5,24 +5,24 @@ export interface RaftSettings extends CommonSettings {
   readonly broken: DisabledRules<RaftRuleSwitch>;
 }
 
-/** Maps each switch name to a one-sentence description of the broken rule. */
+/** Maps each switch name to its `RuleSwitchText`. */
 export const RAFT_RULE_SWITCHES = {
-  'vote-twice': 'A server can vote for more than one candidate in a term (rule RE3 off).',
-  'any-log': 'A server votes for a candidate whose log is behind its own (rule RE4 off).',
-  'longest-log-wins': 'A server compares logs by length alone, and ignores the term of the last entry (rule RE4 off).',
-  'forget-vote': 'A server keeps its vote only in memory, so it can vote again in the same term after a restart (rule RP1 off).',
+  'vote-twice': { bug: 'A server can vote for more than one candidate in a term', rule: 'rule RE3' },
+  'any-log': { bug: 'A server votes for a candidate whose log is behind its own', rule: 'rule RE4' },
+  'longest-log-wins': { bug: 'A server compares logs by length alone, and ignores the term of the last entry', rule: 'rule RE4' },
+  'forget-vote': { bug: 'A server keeps its vote only in memory, so it can vote again in the same term after a restart', rule: 'rule RP1' },
   'always-truncate':
-    'A follower deletes its unapplied entries after the preceding entry, even if they match the new entries (rule RL3 off).',
-  'no-consistency-check': 'A server appends entries without checking that the preceding entry matches (rule RL3 off).',
+    { bug: 'A follower deletes its unapplied entries after the preceding entry, even if they match the new entries', rule: 'rule RL3' },
+  'no-consistency-check': { bug: 'A server appends entries without checking that the preceding entry matches', rule: 'rule RL3' },
   'commit-earlier-terms':
-    'A new leader skips its no-op if its log has entries, and commits entries from earlier terms once a majority stores them (rule RC2 off).',
-  'trust-heartbeat-commit': 'A follower believes a heartbeat’s commit index for entries that were not checked to match (rule RC3 off).',
-  'read-without-quorum': 'A leader serves a read without confirming its leadership with a majority (rule RR1 off).',
-  'no-joint-consensus': 'A leader changes several members in one step, without a joint configuration (rule RM3 off).',
-  'overlapping-changes': 'A leader starts a membership change before the previous change is committed (rule RM4 off).',
-  'change-before-commit': 'A new leader changes the membership before committing an entry from its own term (rule RM5 off).',
-  'lease-after-transfer': 'A leader keeps serving reads under its lease after sending TimeoutNow (rule RT3 off).',
-  'retry-fsync': 'A server retries a failed fsync and trusts the result, although its records were never written (rule RP3 off).',
+    { bug: 'A new leader skips its no-op if its log has entries, and commits entries from earlier terms once a majority stores them', rule: 'rule RC2' },
+  'trust-heartbeat-commit': { bug: 'A follower believes a heartbeat’s commit index for entries that were not checked to match', rule: 'rule RC3' },
+  'read-without-quorum': { bug: 'A leader serves a read without confirming its leadership with a majority', rule: 'rule RR1' },
+  'no-joint-consensus': { bug: 'A leader changes several members in one step, without a joint configuration', rule: 'rule RM3' },
+  'overlapping-changes': { bug: 'A leader starts a membership change before the previous change is committed', rule: 'rule RM4' },
+  'change-before-commit': { bug: 'A new leader changes the membership before committing an entry from its own term', rule: 'rule RM5' },
+  'lease-after-transfer': { bug: 'A leader keeps serving reads under its lease after sending TimeoutNow', rule: 'rule RT3' },
+  'retry-fsync': { bug: 'A server retries a failed fsync and trusts the result, although its records were never written', rule: 'rule RP3' },
 } as const;
 
 export type RaftRuleSwitch = keyof typeof RAFT_RULE_SWITCHES;

@@ -44,7 +44,7 @@ export function ChecksPanel() {
       >
         <p className="kit-sentence">
           The checks read messages, disks and replies, not a node’s memory.
-          {!isOld && ' The run stops at the first event that violates an invariant.'}
+          {!isOld && ' Play pauses at the first event that violates an invariant.'}
         </p>
         {/* Focusable, so that the drawer can be scrolled by keyboard. */}
         <ul className="checks" aria-label="Invariants" tabIndex={0}>

@@ -7,6 +7,7 @@ import { formatCall, formatResult } from '../../../core/rule-code/format-call.ts
 import type { Step } from '../../../core/view/board/step.ts';
 import { CommandButton } from '../../kit/CommandButton.tsx';
 import { TranslatableText } from '../../kit/TranslatableText.tsx';
+import { ViolatedInvariant } from './ViolatedInvariant.tsx';
 import './code-rule.css';
 
 interface CodeRuleProps {
@@ -26,6 +27,7 @@ export function CodeRule({ source, step, isReadOnly }: CodeRuleProps) {
       ))}
       {failure !== undefined && <FailureView failure={failure} lines={lines} />}
       {failure === undefined && calls.length === 0 && <p>This step shows no call of your code.</p>}
+      <ViolatedInvariant />
       {!isReadOnly && (
         <div>
           <CommandButton command="editRules" size="sm" />

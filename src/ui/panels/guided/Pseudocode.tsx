@@ -14,6 +14,7 @@ import { captionKeyOf } from './explain-frame.ts';
 import { observeSize } from '../../kit/observe-size.ts';
 import { lazyComponent } from '../../state/page/lazy-component.ts';
 import { offerToContinueOldRun } from '../../state/runs/old-run.ts';
+import { ViolatedInvariant } from './ViolatedInvariant.tsx';
 
 const CodeRule = lazyComponent(async () => (await import('./CodeRule.tsx')).CodeRule);
 
@@ -32,11 +33,14 @@ export function Pseudocode() {
   const { claims = [], wholeClaims = [] } = board?.recentStep ?? {};
   const catalog = ruleCatalogOf(config);
   const rule = ruleOfStep(claims, config, catalog) ?? ruleOfStep(wholeClaims, config, catalog);
+  const isViolation = board?.recentStep?.kind === 'violation';
   const canBreak = rule?.lines.some(({ ruleSwitch }) => ruleSwitch !== null) === true;
   return (
     <div key={captionKeyOf(frame)} className="pseudocode" role="group" aria-label="Rule">
-      {rule === null ? <p>No rule belongs to this step.</p> : <RuleLines rule={rule} isReadOnly={isReadOnly} />}
-      {!canBreak && !isReadOnly && <p className="pseudocode-note">To break a line, go to a step such as a wait for fsync.</p>}
+      {rule !== null && <RuleLines rule={rule} isReadOnly={isReadOnly} />}
+      {rule === null && !isViolation && <p>No rule belongs to this step.</p>}
+      <ViolatedInvariant />
+      {!canBreak && !isViolation && !isReadOnly && <p className="pseudocode-note">To break a line, go to a step such as a wait for fsync.</p>}
     </div>
   );
 }

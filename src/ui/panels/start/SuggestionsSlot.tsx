@@ -1,5 +1,5 @@
-import { useLayoutMode } from '../../kit/layout-mode.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
+import { useShownViolation } from '../../state/engine/shown-violation.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { secondStageComponent } from '../load-second-stage.ts';
 
@@ -11,12 +11,11 @@ export function useShowsSuggestions(): boolean {
   return useRunState(({ run }) => run?.suggestions !== undefined && run.bookmarks.length === 0) && allowsHints;
 }
 
-/** Shows the suggestions of the run's scenario, if it has any. */
+/** Shows the suggestions of the run's scenario, if it has any. They describe the run as it opens, so a later violation ends them. */
 export function SuggestionsSlot() {
   const run = useRunState((s) => s.run);
-  // On a phone, a violation's long caption needs the space that the suggestions take.
-  const isAtViolation = useRunState((s) => s.frame?.board?.step?.kind === 'violation');
-  const isPhone = useLayoutMode() === 'phone';
-  if (!useShowsSuggestions() || (isPhone && isAtViolation)) return null;
+  const violation = useShownViolation();
+  const isOutdated = violation !== null && violation.event >= (run?.introduction?.event ?? 0);
+  if (!useShowsSuggestions() || isOutdated) return null;
   return <ScenarioSuggestions key={run!.id} suggestions={run!.suggestions!} />;
 }

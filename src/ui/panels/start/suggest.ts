@@ -25,7 +25,7 @@ type RunHistory = Pick<RunViewModel, 'marks' | 'readOnly' | 'oldEngine' | 'canUn
 
 export function suggestNextAction(frame: Frame, run: RunHistory, live: boolean): NextActionSuggestion | null {
   if (run.readOnly || run.oldEngine !== undefined) return null;
-  if (frame.violation !== null) return INSPECT_VIOLATION;
+  if (frame.violation?.event === frame.event - 1) return INSPECT_VIOLATION;
   const isHealthy = !hasNetworkFault(frame) && frame.nodes.every(({ status }) => status === 'up');
   return suggestRepair(frame) ?? (live && isHealthy && modeOf(frame.config).hasLeader ? suggestUntried(frame, run) : null);
 }

@@ -40,9 +40,9 @@ export async function runUntilCondition(condition: string, watch: boolean): Prom
 async function notifyNotReached(condition: string): Promise<void> {
   const { frame } = useRunState.getState();
   const reason =
-    (frame?.violation ?? null) === null
+    frame === null || frame.violation === null || frame.wentOn === true
       ? 'The run was interrupted, or the condition did not hold within 100,000 events.'
-      : `The run stopped first, because ${violatedInvariantName(frame)} is violated.`;
+      : `The run paused first, because ${violatedInvariantName(frame)} is violated. Run it again to go on.`;
   const { formatConditionText } = await import('../../../core/scenario/condition-syntax.ts');
   showNotice({ id: 'until', title: `“${formatConditionText(condition)}” was not reached`, text: reason });
 }

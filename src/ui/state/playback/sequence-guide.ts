@@ -9,7 +9,7 @@ export type StepTarget = 'next' | 'previous' | StepPosition;
 
 /** The user has left prepared material by an action of their own. */
 export interface Detour {
-  readonly from: 'story' | 'lesson' | 'assignment' | 'lecture' | 'recorded run' | 'table';
+  readonly from: 'story' | 'lesson' | 'assignment' | 'lecture' | 'recorded run' | 'table' | 'original run';
   readonly goBack: () => Promise<unknown>;
   readonly tooltip?: string;
 }

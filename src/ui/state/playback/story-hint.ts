@@ -18,7 +18,7 @@ export function selectStoryHint(state: RunState): string | undefined {
   const chapter = nameChapter(story, story.next);
   const startsWithNext = later.length === 0 ? story.status === 'waiting' : later[0]!.event === story.chapters[story.next]!.first?.event;
   if (startsWithNext) return `Next starts ${chapter}`;
-  // After “Break this line”, the story continues in the original run, to which the banner leads.
+  // After “Break this line”, the story continues in the original run.
   if (!isAtChapterEnd(frame) || selectOriginalRun(state) !== undefined) return undefined;
   return hasTooFewNodes(frame) ? TOO_FEW_NODES_MESSAGE : `The story waits at ${chapter}`;
 }

@@ -38,6 +38,8 @@ export function useDetour(): Detour | undefined {
   const { run, frame } = state;
   if (run === null || frame === null) return undefined;
   if (isInLesson) return guide?.detour;
+  const openOriginal = selectOriginalRun(state)?.open;
+  if (openOriginal !== undefined) return { from: 'original run', goBack: () => Promise.resolve(openOriginal()) };
   const assignment = assignedBookmark(run);
   if (assignment !== undefined)
     return isOnCurrentBranchPath(run, assignment) ? undefined : { from: 'assignment', goBack: () => goToBookmark(assignment) };
@@ -79,7 +81,7 @@ function findStoryDetour(state: RunState, frame: Frame): Detour | undefined {
   const { board } = frame;
   if (hasTooFewNodes(frame))
     return { from: 'story', goBack: () => restartStory(MIN_STORY_NODES), tooltip: `Starts the story again with ${MIN_STORY_NODES} nodes.` };
-  // After “Break this line”, the story continues in the original run, to which the banner leads.
+  // After “Break this line”, the story continues in the original run.
   if (board?.story?.status !== 'detour' || board.story.next === null || selectOriginalRun(state) !== undefined) return undefined;
   return { from: 'story', goBack: continueStory };
 }

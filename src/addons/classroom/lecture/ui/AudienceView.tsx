@@ -82,7 +82,7 @@ function PresentedRun({ isProjector }: { readonly isProjector: boolean }) {
         {shown !== null && isBrokenOnPurpose(shown.config) && (
           <p className="hall-broken">
             <Hammer aria-hidden />
-            Broken on purpose
+            A rule is off
           </p>
         )}
       </div>

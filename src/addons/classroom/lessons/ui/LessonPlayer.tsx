@@ -291,10 +291,10 @@ function useLessonGuide(lesson: Lesson, isTaskDone: boolean): boolean {
         };
     const removeGuide = setSequenceGuide(guide);
     const hasPlainBoard = !isOwnRun && state.phase !== 'running' && !hasBoardStep;
-    useUiState.setState({ isViolationExpected: !isOwnRun, hasPlainBoard });
+    useUiState.setState({ hasPlainBoard });
     return () => {
       removeGuide();
-      useUiState.setState({ isViolationExpected: false, hasPlainBoard: false });
+      useUiState.setState({ hasPlainBoard: false });
     };
   }, [lesson, progress, state, isOwnRun, isTaskDone, isLecture, hasBoardStep]);
   return isOwnRun;

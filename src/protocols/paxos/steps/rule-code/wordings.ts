@@ -1,5 +1,5 @@
 // The sentences of a run with rule code.
-import { formatEventNumber, formatWordList, groupBy, nodeName, phrase, pluralize, type NodeId } from '../../../../base/index.ts';
+import { formatWordList, groupBy, nodeName, phrase, pluralize, type NodeId } from '../../../../base/index.ts';
 import { RULE_FUNCTION_NAMES } from '../../../../consensus/rule-code.ts';
 import type { ClaimWordingOverrides } from '../../../../core/claims/claim.ts';
 import { nameCommand } from '../../../../core/claims/client-claims.ts';
@@ -195,7 +195,7 @@ export const RULE_CODE_CLAIMS = {
     text:
       violation === null
         ? 'The run has settled without violating an invariant.'
-        : `The run violated an invariant at event ${formatEventNumber(violation.event)}: ${repeated ? `${nameCommand(repeated)} took effect a second time.` : violation.says}`,
+        : `The run violated an invariant: ${repeated ? `${nameCommand(repeated)} took effect a second time.` : violation.says}`,
   })),
 } satisfies ClaimRows<RuleCodeClaims>;
 
