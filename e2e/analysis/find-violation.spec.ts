@@ -48,7 +48,7 @@ test('by keyboard: a rule is disabled, and a violation is found, shrunk, played 
       .poll(async () => (await lab.run()).title)
       .toMatch(/^I\d+ is violated without a rule \(promise-before-sync\): seed \d+, minimized$/);
     const state = page.getByRole('region', { name: 'Run status' });
-    await expect(state.getByText('Broken on purpose: this is not Paxos.')).toBeVisible();
+    await expect(state.getByText('A rule is off.')).toBeVisible();
     await expect(state.getByText(/^Violated at event .*\(I\d+\)/)).toBeVisible();
     await expect(lab.button('Play')).toBeVisible();
     await expect.poll(() => lab.frame().then(({ violation, event }) => violation?.event === event - 1)).toBe(true);

@@ -71,7 +71,7 @@ for (const viewport of [
       }
       await page.evaluate(() => window.synod.input({ kind: 'set', field: 'syncPolicy', value: 'early' }));
       const banners = page.getByRole('region', { name: 'Run status' });
-      await expect(banners).toContainText('Broken on purpose');
+      await expect(banners).toContainText('A rule is off');
       const banner = (await banners.boundingBox())!;
       expect(banner.y + banner.height).toBeLessThanOrEqual(box.y);
       expect(await board.boundingBox()).toEqual(box);

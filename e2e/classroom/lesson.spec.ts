@@ -155,12 +155,11 @@ test('Next and Back reach the same stops, even after a transient condition has p
 test('a lesson shows a violation, continues past it, and then replays with all rules on', async ({ lab, page }) => {
   const player = await beginLesson(lab, phantom);
   const banners = page.getByRole('region', { name: 'Run status' });
-  await expect(banners).toContainText('Broken on purpose: this is not Paxos.');
+  await expect(banners).toContainText('A rule is off.');
   await answerLessonStop(player, phantom, 0, true);
   const violationPanel = player.getByRole('region', { name: 'Invariant I9 is violated' });
   await expect(violationPanel).toContainText('The run stopped because Durable acknowledgments (I9) is violated.');
-  await expect(banners).toContainText('The lesson causes this violation on purpose.');
-  await expect(lab.button('Continue anyway')).toHaveCount(0);
+  await expect(lab.button('Compare with the rule on')).toHaveCount(0);
   await expect(page.getByRole('region', { name: 'Notices' }).locator('article')).toHaveCount(0);
   const stopped = await lab.digest();
 
@@ -188,6 +187,6 @@ test('a lesson shows a violation, continues past it, and then replays with all r
     if (i >= 2) await answerLessonStop(player, phantom, i, true);
     if (phantom.stops[i + 1]?.id === 'right') await expect(player).toContainText('This run has all protocol rules enabled.');
   }
-  await expect(banners).not.toContainText('Broken on purpose');
+  await expect(banners).not.toContainText('A rule is off');
   await expect(await lab.openDrawer('Invariants')).toContainText('invariants hold');
 });

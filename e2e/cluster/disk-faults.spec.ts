@@ -129,7 +129,7 @@ test(
     await user.slide(drawer.getByRole('slider', { name: 'Default fsync latency' }), 'PageUp', 10);
     await user.select(drawer.getByRole('combobox', { name: 'fsync policy' }), /^Background/);
     await expect(drawer.getByRole('note')).toContainText('This is not Paxos');
-    await expect(findPageText(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
+    await expect(findPageText(page, 'A rule is off.')).toBeVisible();
     const numbers = await user.drawer(8, 'Metrics');
     await expect(numbers.getByText('If all crash: acknowledged commands lost')).toBeVisible();
     await expect(async () => {

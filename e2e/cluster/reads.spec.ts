@@ -49,19 +49,16 @@ test('reads in each mode are answered and labeled, and the history is linearizab
 test('a read without a quorum violates I10, and the failing window shows the crash and the unknown outcome', async ({ lab, page }) => {
   const user = new KeyboardPageDriver(lab);
   await lab.openWorld(findBuiltInScenario('read-asks-nobody')!.text);
-  await expect(findPageText(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
+  await expect(findPageText(page, 'A rule is off.')).toBeVisible();
   await user.runUntil('violation');
   await expect(findPageText(page, /^Violated at event .*\(I10\)/)).toBeVisible();
 
-  await test.step('the run stops, Shift+G continues it, and the check stays failed', async () => {
+  await test.step('the run goes on, and the check stays failed', async () => {
     const { event } = await lab.digest();
-    await page.keyboard.press('c');
-    expect((await lab.digest()).event).toBe(event);
-    await page.keyboard.press('Shift+G');
+    await page.keyboard.press('Shift+ArrowRight');
     await expect.poll(async () => (await lab.digest()).event).toBe(event + 1);
     await user.runUntil('answer you');
-    await expect(findPageText(page, /Later events show the consequences/)).toBeVisible();
-    await expect(lab.button(/^Invariant violated: .*\(I10\)\. Open the invariants/)).toBeVisible();
+    await expect(lab.button('Go to the violation')).toBeVisible();
   });
 
   await test.step('three operations, one with an unknown outcome, have no linearization', async () => {
@@ -86,7 +83,6 @@ test('the phantom write is acknowledged but cannot be read', async ({ lab, page 
   await lab.openWorld(findBuiltInScenario('phantom')!.text);
   await user.runUntil('violation');
   await expect(findPageText(page, /^Violated at event .*\(I9\)/)).toBeVisible();
-  await page.keyboard.press('Shift+G');
   await user.runUntil('acknowledged x=7');
   await user.runUntil('election');
   await page.keyboard.press('e');

@@ -42,7 +42,7 @@ test('a standalone page without code says that it cannot run any', async ({ lab 
 });
 
 for (const [result, code, button, outcome] of [
-  ['a violation', 'const valueToPropose = (votes, wanted) => wanted;', 'Play the run', 'Invariant violated'],
+  ['a violation', 'const valueToPropose = (votes, wanted) => wanted;', 'Play the run', /^Violated at event /],
   ['an error', 'const restore = (node) => node.vote.ballot;', 'Open the run', 'Your code stops the run in line 1.'],
 ] as const)
   test(`random testing runs the code of the open run, and opens ${result}`, async ({ lab, page }) => {

@@ -115,7 +115,7 @@ test('clock drift and leases apply in a new world, and disabling a rule needs co
   });
   await expect(question).toContainText('Leases assume that clocks do not drift');
   await user.press(question.getByRole('button', { name: 'Start anyway' }));
-  await expect(findPageText(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
+  await expect(findPageText(page, 'A rule is off.')).toBeVisible();
   await expect.poll(async () => (await lab.run()).title).toMatch(/^Broken: no-drift-bound/);
 });
 

@@ -155,7 +155,7 @@ test('at 400% zoom a lesson can be read and answered, even below a banner', asyn
   await lab.open('#lesson=phantom');
   const option = page.locator('.answer').first();
   await expect(option).toBeEnabled();
-  await expect(findPageText(page, 'Broken on purpose', { exact: true })).toBeVisible();
+  await expect(findPageText(page, 'A rule is off', { exact: true })).toBeVisible();
   await expect.poll(() => page.locator('.lesson-body').evaluate((e) => e.clientHeight)).toBeGreaterThan(128);
   await option.tap();
   await stepUntilVisible(page.locator('.lesson-reply'));

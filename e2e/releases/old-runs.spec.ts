@@ -103,6 +103,6 @@ test('a link of the first release opens with its events, and every drawer render
   await lab.waitUntilPaused();
   for (const name of ['Cluster', 'Network', 'Disks', 'Clients', 'Break a rule', 'Invariants', 'Metrics', 'Lecture and notes']) {
     await lab.openDrawer(name);
-    await expect(page.locator('body'), name).not.toContainText(/undefined|NaN|Broken on purpose/);
+    await expect(page.locator('body'), name).not.toContainText(/undefined|NaN|A rule is off/);
   }
 });

@@ -131,6 +131,5 @@ test('on a phone, a pasted example shows acceptors instead of a log, and says th
   await page.setViewportSize({ width: 390, height: 664 });
   await expect(page.getByRole('tabpanel', { name: 'Acceptors' })).toContainText('voted');
   await page.getByRole('button', { name: 'Guided view' }).click();
-  await expect(page.getByText(/^Violated:/)).toBeVisible();
-  await expect(page.getByText('Broken on purpose', { exact: true })).toBeVisible();
+  await expect(page.getByText('A rule is off', { exact: true })).toBeVisible();
 });

@@ -38,7 +38,7 @@ it('breaks a line, opens the result at the break, and returns to the original ru
   fireEvent.click(await screen.findByRole('button', { name: 'Show the rule' }));
   fireEvent.click(await screen.findByRole('button', { name: /^Break this line.*hold the client’s reply/ }));
   fireEvent.click(await screen.findByRole('button', { name: 'Show me how' }, SEARCH_TIME));
-  const back = await screen.findByRole('button', { name: 'Back to the original run' });
+  await screen.findByRole('button', { name: 'Back to the original run' });
   expect(currentFrame()).toMatchObject({ event, config: { switches: ['reply-early'] } });
   const harmEvent = useRunState.getState().run!.tipEvent;
   expect(screen.queryByRole('group', { name: 'Rule' })).toBeNull();
@@ -47,20 +47,21 @@ it('breaks a line, opens the result at the break, and returns to the original ru
   const banners = within(screen.getByRole('region', { name: 'Run status' }));
   while (currentFrame().board!.step!.kind !== 'violation') {
     const { step } = currentFrame().board!;
-    expect(banners.queryByText(/^Violated at/)).toBeNull();
-    expect(screen.queryByText('Invariant violated')).toBeNull();
+    expect(screen.queryByText(/^Violated at/)).toBeNull();
+    expect(banners.queryByRole('button', { name: 'Compare with the rule on' })).toBeNull();
     fireEvent.click(screen.getByRole('button', { name: 'Next' }));
     await waitFor(() => expect(currentFrame().board!.step).not.toEqual(step));
   }
-  await banners.findByText(new RegExp(`^Violated at event ${currentFrame().event}:`));
-  screen.getByText('Invariant violated');
+  await within(screen.getByRole('group', { name: 'Rule' })).findByText(new RegExp(`^Violated at event ${currentFrame().event}:`));
+  expect(banners.queryByText(/Violated|D5/)).toBeNull();
   while (currentFrame().event < harmEvent) {
     const { step } = currentFrame().board!;
     fireEvent.click(screen.getByRole('button', { name: 'Next' }));
     await waitFor(() => expect(currentFrame().board!.step).not.toEqual(step));
   }
   expect(currentFrame().board!.step!.headline).toContain('is absent');
-  fireEvent.click(back);
+  await banners.findByRole('button', { name: 'Compare with the rule on' });
+  fireEvent.click(screen.getByRole('button', { name: 'Back to the original run' }));
   await waitFor(() => expect(useRunState.getState().run!.title).toBe(title));
   await waitFor(() => expect(currentFrame()).toMatchObject({ event, config: { switches: [] } }));
 });

@@ -23,7 +23,7 @@ import {
 } from './page-testing.tsx';
 
 const HEALTHY = 'cluster 3 seed=3 clients=2\ntimeout n1\nrun until leader n1\nrun until acknowledged 2';
-const NOT_PAXOS = 'Broken on purpose: this is not Paxos.';
+const RULE_OFF = 'A rule is off.';
 
 const node = (id: number) => currentFrame().nodes.find((n) => n.id === id)!;
 const card = (id: number) => document.querySelector<HTMLElement>(`[data-card="${id}"]`)!;
@@ -129,7 +129,7 @@ describe('the other drawers', () => {
     fireEvent.click(drawer.getByRole('switch', { name: 'Own value' }));
     fireEvent.click(drawer.getByRole('button', { name: 'Start the unsafe run' }));
     fireEvent.click(within(await screen.findByRole('dialog')).getByRole('button', { name: 'Start anyway' }));
-    await screen.findByText(NOT_PAXOS);
+    await screen.findByText(RULE_OFF);
     await pause();
   });
 
@@ -139,7 +139,7 @@ describe('the other drawers', () => {
     await openScenario(BUILT_IN_SCENARIOS.find(({ id }) => id === 'own-value')!.text);
     fireEvent.click(screen.getByLabelText('Play'));
     await screen.findByText(/^Violated at event .*\(I5\)/);
-    screen.getByText(NOT_PAXOS);
+    screen.getByText(RULE_OFF);
     await screen.findByLabelText('Play');
   });
 

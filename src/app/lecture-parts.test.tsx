@@ -171,9 +171,9 @@ it('tells the class that a run is broken on purpose', async () => {
   await openFirstPart();
   await act(() => startLecture('one', null));
   await settle();
-  expect(screen.queryByText('Broken on purpose')).toBeNull();
+  expect(screen.queryByText('A rule is off')).toBeNull();
   await act(() => showPart(3));
-  expect(screen.getByText('Broken on purpose')).toBeDefined();
+  expect(screen.getByText('A rule is off')).toBeDefined();
 });
 
 describe('a presented lesson', () => {

@@ -209,6 +209,6 @@ it('lists Raft’s rules under “Break a rule”, and begins a broken Raft run'
   fireEvent.click(switches.getByLabelText('Vote twice'));
   fireEvent.click(screen.getByText('Start the unsafe run'));
   fireEvent.click(await screen.findByText('Start anyway'));
-  await screen.findByText('Broken on purpose: this is not Raft.');
+  await screen.findByText('A rule is off.');
   expect(currentFrame().config).toMatchObject({ protocol: 'raft', switches: ['vote-twice'] });
 });

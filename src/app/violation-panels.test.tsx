@@ -31,11 +31,10 @@ async function reportsViolationAfter(move: () => Promise<unknown>): Promise<bool
   const reports = {
     invariants: document.querySelector('.checks-broken') !== null,
     row: document.querySelector('.checks-row[data-state=broken]') !== null,
-    banner: screen.getByRole('region', { name: 'Run status' }).textContent.includes('Violated'),
-    header: textOf('.shell-checks').includes('Invariant violated'),
     ...(isGuided
       ? { caption: board?.step?.kind === 'violation' }
       : {
+          banner: screen.getByRole('region', { name: 'Run status' }).textContent.includes('Violated'),
           caption: textOf('.now-sentence').includes('is violated'),
           events: textOf('.events [data-shown]').includes('is violated'),
           timeline: useRunState.getState().run!.marks.some((mark) => mark.kind === 'violation' && mark.event < event),

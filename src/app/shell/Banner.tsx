@@ -33,7 +33,9 @@ export function Banner({ tone, icon: Icon, title, shortTitle = title, broken = f
         <span>{children}</span>
         {shortTitle !== title && <strong>{shortTitle}</strong>}
       </p>
-      {typeof action === 'string' && <CommandButton className="band-action" command={action} size="sm" variant={isPrimary ? 'primary' : 'plain'} />}
+      {typeof action === 'string' && (
+        <CommandButton className="band-action" command={action} size="sm" variant={isPrimary ? 'primary' : 'plain'} />
+      )}
       {typeof action === 'object' && (
         <Button className="band-action" size="sm" onClick={action.run}>
           {action.label}

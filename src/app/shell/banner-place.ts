@@ -19,11 +19,7 @@ const useOpenedRun = create<OpenedRun>(() => ({ session: null, hadBanner: false 
 // A run's first frame arrives with the run or after it.
 useRunState.subscribe(({ run, frame }, before) => {
   if (run === null || frame === null || frame === before.frame || run.session === useOpenedRun.getState().session) return;
-  const hadBanner =
-    run.readOnly ||
-    isOldRun({ run }) ||
-    isUnsafeConfig(frame.config) ||
-    isElectionTimeoutTooShort(frame);
+  const hadBanner = run.readOnly || isOldRun({ run }) || isUnsafeConfig(frame.config) || isElectionTimeoutTooShort(frame);
   useOpenedRun.setState({ session: run.session, hadBanner });
 });
 

@@ -23,7 +23,7 @@ export interface Verb {
 export interface Terms {
   readonly title: string;
   readonly shortTitle: string;
-  /** The algorithm's name in the warning about disabled protocol rules, as in "this is not Paxos". */
+  /** The algorithm's name in the warning about disabled protocol rules, as in "This is not Paxos". */
   readonly family: string;
   /** Replaces the labels of settings, by their field name. */
   readonly settingLabels?: Readonly<Record<string, string>>;

@@ -76,7 +76,7 @@ function explainViolation(c: StepContext, violation: Violation): Claims {
   return [
     claim(c, 'violation', { violation, ...(repeated && { repeated }), ...(unchosen && { unchosen }) }),
     ...claimUnsafe(c.world.config, [c.record.number]),
-    harm.kind === 'wrong-reply' && !isEarlyReply ? { ...harm, showsId: true } : harm,
+    harm.kind === 'wrong-reply' && !isEarlyReply && ['I8', 'I9'].includes(violation.invariant) ? { ...harm, showsId: true } : harm,
   ];
 }
 

@@ -17,7 +17,10 @@ export const oneValueHelp = perNotation((): ProtocolHelp => {
       ...Object.fromEntries(ONE_VALUE_SWITCHES.map((name) => [name, help.switches[name]])),
       'own-value': { bug: `A proposer proposes its own value although a promise reports ${phrase('a vote')}`, rule: 'rule L3' },
       'skip-phase-1': { bug: 'A proposer sends Accept immediately, without collecting promises', rule: 'rule L1' },
-      'adopt-any-vote': { bug: `A proposer adopts the first ${phrase('vote:short')} that is reported, not the one with the highest ${phrase('ballot')}`, rule: 'rule L3' },
+      'adopt-any-vote': {
+        bug: `A proposer adopts the first ${phrase('vote:short')} that is reported, not the one with the highest ${phrase('ballot')}`,
+        rule: 'rule L3',
+      },
       'count-old-promise': { bug: `A proposer counts a promise that answers one of its earlier ${phrase('ballots')}`, rule: 'rule L1' },
     },
     checkTitles: {

@@ -24,7 +24,7 @@ PROTOCOL_DEFINITIONS.register(NAME, {
       terms: { ...modes.log.terms, title: 'Primary-backup' },
       help: {
         ...modes.log.help,
-        switches: { 'skip-backups': 'The primary commits an entry without waiting for the backups.' },
+        switches: { 'skip-backups': { bug: 'The primary commits an entry without waiting for the backups' } },
         checkTitles: { P1: 'An applied entry is on every disk.' },
       },
     },

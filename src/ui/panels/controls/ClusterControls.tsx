@@ -227,7 +227,7 @@ function ConfirmBrokenWorld({ config, onClose, onBegin }: ConfirmBrokenWorldProp
     <Dialog
       onClose={onClose}
       title={`Start a run that is not ${termsOf(config).family}?`}
-      text="With a rule off, the cluster can lose or change what it has acknowledged. A banner marks the run as broken, and the run stops at the first violated invariant."
+      text="With a rule off, the cluster can lose or change what it has acknowledged. A banner names the rule, and Play pauses at the first violated invariant."
       actions={
         <>
           <Button onClick={onClose}>Keep the current run</Button>

@@ -40,7 +40,9 @@ export function Pseudocode() {
       {rule !== null && <RuleLines rule={rule} isReadOnly={isReadOnly} />}
       {rule === null && !isViolation && <p>No rule belongs to this step.</p>}
       <ViolatedInvariant />
-      {!canBreak && !isViolation && !isReadOnly && <p className="pseudocode-note">To break a line, go to a step such as a wait for fsync.</p>}
+      {!canBreak && !isViolation && !isReadOnly && (
+        <p className="pseudocode-note">To break a line, go to a step such as a wait for fsync.</p>
+      )}
     </div>
   );
 }

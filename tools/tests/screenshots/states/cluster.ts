@@ -100,7 +100,6 @@ export const CLUSTER_DIAGRAM_SCREENSHOTS: ScreenshotSetups = {
   'cluster-went-on': async (t) => {
     await t.world('own-value');
     await t.until('violation');
-    await t.key('Shift+G');
     await t.page.evaluate(() => window.synod.step('message', 1));
     await t.lab.waitForFrame();
   },

@@ -135,7 +135,6 @@ export const DRAWER_SCREENSHOTS: ScreenshotSetups = {
   'drawer-checks-window': async (t) => {
     await t.world('read-asks-nobody');
     await t.until('violation');
-    await t.key('Shift+G');
     await t.until('answer you');
     const drawer = await t.drawer(7);
     await drawer.getByRole('button', { name: 'Check linearizability' }).click();

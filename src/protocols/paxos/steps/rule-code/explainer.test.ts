@@ -59,7 +59,7 @@ it('tells how a second value is chosen', () => {
       "n2 promises ballot 1.n3, and reports no vote. Your onPrepare goes wrong again at n2: it replies Promise and reports no vote.",
       "n3 moves on to Phase 2 in ballot 1.n3. It uses the promises of n1 and n3.",
       "n3 proposes v=milk, and sends Accept to n1 and n2.",
-      "Invariant violated: A higher ballot proposes a value other than the chosen one. At event 13, v=tea was chosen, with votes from n1 and n2 in ballot 1.n1. At event 25, n3 proposes v=milk with the higher ballot 1.n3.",
+      "Invariant violated: A higher ballot proposes a value other than the chosen one.",
     ]
   `);
 });
