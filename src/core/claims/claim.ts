@@ -5,6 +5,7 @@ import { CLIENT_CLAIMS, type ClientClaims } from './client-claims.ts';
 import { ELECTION_CLAIMS, type ElectionClaims } from './election-claims.ts';
 import { FAILOVER_CLAIMS, type FailoverClaims } from './failover-claims.ts';
 import { FAULT_CLAIMS, type FaultClaims } from './fault-claims.ts';
+import { HARM_CLAIMS, type HarmClaims } from './harm-claims.ts';
 import { IDEAS, type IdeaName } from './ideas.ts';
 import { LOG_CLAIMS, type LogClaims } from './log-claims.ts';
 import { MEMBERSHIP_CLAIMS, type MembershipClaims } from './membership-claims.ts';
@@ -38,6 +39,7 @@ interface CoreClaimFields
     FailoverClaims,
     CheckpointClaims,
     LossClaims,
+    HarmClaims,
     ElectionClaims,
     RoundClaims,
     TakeoverClaims,
@@ -104,6 +106,7 @@ export const CORE_CLAIMS = {
   ...FAILOVER_CLAIMS,
   ...CHECKPOINT_CLAIMS,
   ...LOSS_CLAIMS,
+  ...HARM_CLAIMS,
   ...ELECTION_CLAIMS,
   ...ROUND_CLAIMS,
   ...TAKEOVER_CLAIMS,

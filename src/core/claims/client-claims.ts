@@ -71,7 +71,8 @@ export interface ClientClaims {
   /**
    * The client receives the result, `micros` after its first request and after this many timeouts. The `segments` add up to `micros`. Each
    * one that is not `waiting` is a message or an fsync among the reply's causes, or the way of the command's request to the replying node.
-   * `isStale`: the result of this read misses a write that was acknowledged before the read was sent. The board draws both.
+   * `isStale`: the result of this read misses a write that was acknowledged, or returned by a read in another mode than `stale`, before
+   * this read was sent. The board draws both.
    */
   answered: ClientCommand & {
     result: OperationResult;

@@ -1,10 +1,10 @@
 // Claims about what the clients have lost. A write is acknowledged if its client has received a reply, other than that a compare-and-set
 // failed. A disk has a write if an intact record has it, synced or not: an entry that no later record replaces, or a checkpoint.
-import { formatWordList, pluralize, type NodeId, type Slot } from '../../base/index.ts';
-import { formatCommandId, type Operation } from '../../consensus/index.ts';
+import { formatWordList, pluralize } from '../../base/index.ts';
+import { formatCommandId } from '../../consensus/index.ts';
 import { formatClientAndVerb } from '../narration/narration-helpers.ts';
 import { MAX_NAMED_COMMANDS, nameCommand } from './client-claims.ts';
-import { agree, inSlots, sentenceCase, type ClientCommand } from './parts.ts';
+import { agree, type ClientCommand } from './parts.ts';
 import { nameOperation } from './entry-names.ts';
 import { lasting, type ClaimRows } from './claim-row.ts';
 
@@ -24,18 +24,6 @@ export interface LossClaims {
   'reply-at-risk': ClientCommand;
   /** The event of the violation sends the reply to this command, and the violated invariant is about replies. `showsId` if the violation's text names it by its ID. */
   'wrong-reply': ClientCommand & { showsId?: true };
-  /**
-   * The node executes this write in `slot`, on a state that includes it from `earlierSlot`. `overwritten` is the last write to its key.
-   * Null leaves either open.
-   */
-  'executed-again': ClientCommand & { node: NodeId; slot: Slot; earlierSlot: Slot | null; overwritten: Operation | null };
-  /** A disk has every acknowledged write. If `isNoneAcknowledged`, there is no such write. `slot` is that of the event's violation. */
-  'no-loss-yet': {
-    slot: Slot | null;
-    isNoneAcknowledged: boolean;
-    /** Set if the event writes a checkpoint of a slot that is not chosen. */
-    isCheckpointPremature?: true;
-  };
   /** A client has received a reply. The claim leaves open whether an acknowledged write is lost. */
   'loss-unknown': object;
   /**
@@ -72,19 +60,6 @@ export const LOSS_CLAIMS = {
   })),
   'wrong-reply': lasting('reason', 'neutral', (command) => ({
     text: `The reply to ${nameCommand(command)}${command.showsId ? `, called ${formatCommandId(command.session, command.sequence)} here,` : ''} cannot be trusted.`,
-  })),
-  'executed-again': lasting('reason', 'neutral', ({ slot, earlierSlot, overwritten, ...command }, t) => ({
-    text: [
-      sentenceCase(`${nameCommand(command)} has already run${earlierSlot === null ? '' : ` ${inSlots([earlierSlot], t)}`}.`),
-      `It runs again ${inSlots([slot], t)}${overwritten === null ? '' : `, and overwrites ${nameOperation(overwritten)}`}.`,
-    ],
-  })),
-  'no-loss-yet': lasting('reason', 'built-in', ({ isNoneAcknowledged, isCheckpointPremature }, t) => ({
-    text: isCheckpointPremature
-      ? `No acknowledged write is lost so far, but a node that loads this ${t.checkpoint.singular} can give clients wrong results.`
-      : isNoneAcknowledged
-        ? 'No client has been told yet that a write is done, so none has lost one so far.'
-        : 'So far, every write that was acknowledged to a client is still stored on at least one node.',
   })),
   'loss-unknown': lasting('outcome', 'built-in', () => ({
     label: 'Possible loss',

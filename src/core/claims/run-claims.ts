@@ -26,16 +26,14 @@ import {
   nameBallot,
   nameEntries,
   slotsOf,
-  joinClauses,
   nameRemovedLine,
-  nameSlots,
   type ClientCommand,
   type MessageRef,
   type Wording,
   type SlotEntry,
   type Vocabulary,
 } from './parts.ts';
-import { nameEntry, nameKey, nameOperation } from './entry-names.ts';
+import { nameEntry } from './entry-names.ts';
 import type { ProtocolName, AnyRuleSwitch } from '../sim/protocol/protocol-registry.ts';
 import { nameCheckpoint } from './disk-claims.ts';
 import { lasting, temporary, type ClaimRows } from './claim-row.ts';
@@ -91,8 +89,6 @@ export interface RunClaims {
   };
   /** These nodes are up, are no witnesses, and have applied exactly the log up to `slot`. `values` are all their keys, or null if they are not shown. */
   agreed: { nodes: readonly NodeId[]; slot: Slot; values: readonly (readonly [string, string])[] | null };
-  /** The nodes are up, and have applied exactly the log up to `slot`. Each group has another value for the key, or none (null). */
-  diverged: { slot: Slot; key: string; groups: readonly { readonly nodes: readonly NodeId[]; readonly value: string | null }[] };
   /** The node treats the entry as chosen, and has applied a later slot. It has executed no command of this slot. */
   'passed-over': SlotEntry & { node: NodeId };
   /** The members in `behind` are up and have applied less than another node that is up. Those in `stopped` are not up. */
@@ -232,22 +228,6 @@ export const RUN_CLAIMS = {
       if (slot === 0) return { text: 'No running node has applied an entry.' };
       const state = describeValues(values, ', and the state is');
       return { text: `${nodesAndVerb(nodes, 'has', 'have')} applied the log up to ${t.slot.singular} ${slot}${state}.` };
-    },
-  ),
-  diverged: temporary(
-    'event',
-    'neutral',
-    (_claim, now) => now.nodes.map(now.applied),
-    ({ slot, key, groups }, t) => {
-      const states = groups.map(
-        ({ nodes, value }) =>
-          `${nodesAndVerb(nodes, 'has', 'have')} ${value === null ? `no ${nameKey({ op: 'get', key })}` : nameOperation({ op: 'put', key, value })}`,
-      );
-      return {
-        label: 'Disagreement',
-        text: `The replicas disagree after ${nameSlots([slot], t)}: ${joinClauses(states)}.`,
-        nodes: groups.flatMap(({ nodes }) => nodes),
-      };
     },
   ),
   'passed-over': lasting('reason', 'built-in', ({ node, slot, entry }) => ({

@@ -15,7 +15,8 @@ import {
 import { Declarations, findSecondChoices } from './conflicting-decisions.ts';
 import { findDivergence } from './divergence.ts';
 import { harmsOfKind, type Harm, type HarmFields, type HarmKind } from './harm.ts';
-import { canRepeatCommands, RepeatedExecutions } from './repeated-executions.ts';
+import { isMissedWriteLost } from './lost-write.ts';
+import { RepeatedExecutions } from './repeated-executions.ts';
 
 /** A broken run can do the same harm without end, so only the first few of each kind are kept. */
 const MAX_HARMS_OF_KIND = 4;
@@ -48,8 +49,10 @@ export class HarmTracker {
   observe(record: NormalizedEventRecord, run: ObservedRun, staleRead: StaleRead | null): void {
     const { notes, noteActors, actor, happening } = record;
     const { world, checks, violation } = run;
-    if (staleRead !== null && staleRead.mode !== 'stale') this.add(world, 'missed-write', staleRead);
+    if (staleRead !== null && staleRead.mode !== 'stale')
+      this.add(world, 'missed-write', { ...staleRead, isLost: isMissedWriteLost(world, staleRead) });
     if (happening.kind === 'input' || this.isUnsafe === null) this.isUnsafe = isUnsafeConfig(world.config);
+    for (let i = 0; i < notes.length; i++) this.followExecutions(world, noteActors?.[i] ?? actor, notes[i]!);
     if (violation === null && !this.isUnsafe) return;
     if (happening.kind === 'sync' && violation !== null && this.hasRoomFor('two-chosen'))
       for (const conflict of findSecondChoices(world, checks, actor, happening.rows)) this.addConflict(world, conflict);
@@ -75,11 +78,15 @@ export class HarmTracker {
     } else if (note.kind === 'elected') {
       const rival = leaderships.find((other) => other.node !== node && sameBallot(other.ballot, note.ballot));
       if (rival !== undefined) this.add(world, 'two-leaders', { ballot: note.ballot, nodes: [rival.node, node] });
-    } else if (note.kind === 'apply' && canRepeatCommands(world.config)) {
-      for (const repetition of this.executions.onApply(node, note))
-        if (!harmsOfKind(this.found, 'ran-twice').some(({ command }) => isSameCommand(command, repetition.command)))
-          this.add(world, 'ran-twice', repetition);
-    } else if (note.kind === 'installed' && canRepeatCommands(world.config)) this.executions.onInstall(node, note.from, note.index);
+    }
+  }
+
+  private followExecutions(world: AnyWorld, node: NodeId, note: NodeEvent): void {
+    if (note.kind === 'installed') this.executions.onInstall(node, note.from, note.index);
+    if (note.kind !== 'apply') return;
+    for (const repetition of this.executions.onApply(node, note, world.config))
+      if (!harmsOfKind(this.found, 'ran-twice').some(({ command }) => isSameCommand(command, repetition.command)))
+        this.add(world, 'ran-twice', repetition);
   }
 
   /** A divergence spreads, so only the first one counts. */

@@ -23,8 +23,11 @@ export interface Decision {
 }
 
 export interface HarmFields {
-  /** A client receives a stale result, although its read mode promises the latest value. */
-  'missed-write': StaleRead;
+  /**
+   * A client receives a stale result, although its read mode promises the latest value. `isLost` if the read went through the log, and no
+   * running node has the acknowledged write in its state or among the entries that it has yet to apply.
+   */
+  'missed-write': StaleRead & { isLost: boolean };
   /** These nodes are up, and have applied exactly the log up to `slot`. Each group has another value for the key. */
   diverged: { slot: Slot; key: string; groups: readonly ReplicaGroup[] };
   /** The node executes a write on a state that includes an earlier, successful execution of the same command. */

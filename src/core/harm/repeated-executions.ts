@@ -1,6 +1,7 @@
-// Finds a write that takes effect twice in one state machine. The session table prevents that, so only runs that break it need this.
-import type { NodeId, Slot } from '../../base/index.ts';
-import { isSameCommand, type Command, type CommonNodeDecision } from '../../consensus/index.ts';
+// Finds a write that takes effect twice in one state machine. The session table prevents that, so the writes of simulated clients are
+// followed only while a rule switch breaks it. The user's are always followed, because the user can break the rule at any time.
+import { USER_CLIENT_ID, type NodeId, type Slot } from '../../base/index.ts';
+import { clientOfSession, isSameCommand, type Command, type CommonNodeDecision } from '../../consensus/index.ts';
 import type { WorldConfig } from '../sim/index.ts';
 import type { Execution, HarmFields } from './harm.ts';
 
@@ -14,8 +15,7 @@ interface FirstExecution extends Execution {
   readonly nodes: number;
 }
 
-export const canRepeatCommands = ({ switches }: WorldConfig): boolean =>
-  switches.includes('no-dedup') || switches.includes('forget-sessions');
+const canRepeatCommands = ({ switches }: WorldConfig): boolean => switches.includes('no-dedup') || switches.includes('forget-sessions');
 
 /** Mutable; copy with `clone()`. */
 export class RepeatedExecutions {
@@ -23,14 +23,22 @@ export class RepeatedExecutions {
   private executions: FirstExecution[] = [];
   private lastAppliedSlots = new Map<NodeId, Slot>();
 
-  onApply(node: NodeId, { slot, entry, results }: Extract<CommonNodeDecision, { kind: 'apply' }>): HarmFields['ran-twice'][] {
+  onApply(
+    node: NodeId,
+    { slot, entry, results }: Extract<CommonNodeDecision, { kind: 'apply' }>,
+    config: WorldConfig,
+  ): HarmFields['ran-twice'][] {
     const bit = 1 << node;
     // The node has restarted, and rebuilds its state from this slot on.
     if (slot <= (this.lastAppliedSlots.get(node) ?? 0)) this.setMembership(node, (e) => e.slot < slot && (e.nodes & bit) !== 0);
     this.lastAppliedSlots.set(node, slot);
     const found: HarmFields['ran-twice'][] = [];
-    for (const [i, command] of (entry.type === 'commands' ? entry.commands : []).entries()) {
-      const { result, repeated } = results[i] ?? { repeated: true };
+    if (entry.type !== 'commands') return found;
+    const followsAll = canRepeatCommands(config);
+    for (let i = 0; i < results.length; i++) {
+      const command = entry.commands[i]!;
+      if (!followsAll && clientOfSession(command.session) !== USER_CLIENT_ID) continue;
+      const { result, repeated } = results[i]!;
       if (repeated || command.operation.op === 'get') continue;
       const first = this.executions.findLast((e) => (e.nodes & bit) !== 0 && isSameCommand(e.command, command));
       if (first !== undefined) found.push({ command, node, first: { slot: first.slot, result: first.result }, second: { slot, result } });

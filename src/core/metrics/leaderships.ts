@@ -52,7 +52,7 @@ function addProposal(list: readonly Leadership[], node: NodeId, ballot: Ballot, 
 }
 
 /** Whether the node still acts as the leader of this ballot, even if a higher ballot has replaced it. */
-export function isStillLeading({ node: id, ballot }: Leadership, world: AnyWorld): boolean {
+export function isStillLeading({ node: id, ballot }: Pick<Leadership, 'node' | 'ballot'>, world: AnyWorld): boolean {
   const { status, node } = world.nodes[id - 1]!;
   const isDown = status === 'crashed' || status === 'damaged';
   return !isDown && node.role === 'leader' && sameBallot(nodeStateReaderOf(world).ballot(node), ballot);

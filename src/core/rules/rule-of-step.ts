@@ -227,7 +227,7 @@ const RULE_USES: RuleUses & Required<Pick<RuleUses, HeadlineKind>> = {
   violation: ({ violation }) => general('check', 'The rule of the simulator', { check: '', stop: violation.invariant }),
   'write-lost': null,
   'loss-unknown': null,
-  diverged: null,
+  harm: null,
 };
 
 function findUse<K extends ClaimKind>(claim: Claim<K>, t: Protocol): RuleUse | undefined {

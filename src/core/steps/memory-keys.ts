@@ -49,7 +49,7 @@ export const isCatchUpOf = (topic: Topic, node: NodeId): boolean =>
 
 /** Something that gets a step only the first time. */
 export type Milestone = Readonly<
-  | { kind: 'first-vote' | 'first-choice' | 'first-apply' | 'first-commit-index' | 'divergence' }
+  | { kind: 'first-vote' | 'first-choice' | 'first-apply' | 'first-commit-index' }
   | { kind: 'slow-leader-sync' | 'lease-margin' | 'first-lease-wait' | 'quorum-sizes' }
   | { kind: 'remote-quorum'; leader: NodeId; region: string }
   | { kind: 'quorum'; electorates: readonly Electorate[] }

@@ -17,10 +17,11 @@ import { shownValues } from './consensus/common-note-steps.ts';
 import { claimFenced, claimOutranked, explainConnectivity, findNodeWithQuorum, runningLeaders } from './delays/connectivity.ts';
 import { claim, ballotOf, isWitnessNode, mayBeForgotten, type Claims, type StepContext } from './step-context.ts';
 import { DEFAULT_PROTOCOL } from '../sim/protocol/protocol-registry.ts';
-import { claimHarm, claimPastViolation, explainNewLoss } from './faults/loss-steps.ts';
+import { claimRisk, claimPastViolation, explainNewLoss } from './faults/loss-steps.ts';
 import { modeOf } from '../sim/protocol/protocol-catalog.ts';
 import { claimLeftBehind, listUnrepairedNodes } from './faults/blocked-repair.ts';
-import { claimDivergence } from './faults/divergence.ts';
+import { listNewHarms, summarizeHarms } from './faults/harm-steps.ts';
+import { harmsOfKind } from '../harm/harm.ts';
 
 export function claimUnsafe(config: WorldConfig, events: readonly EventNumber[]): Claims {
   const causes = [
@@ -64,19 +65,21 @@ export function explainStart(world: AnyWorld, protocol: StepContext['protocol'])
 }
 
 /** Returns the step for what the event violates or loses. `violation` is the run's first. */
-export function explainHarm(c: StepContext, violation: Violation | null): Claims {
+export function explainViolationOrLoss(c: StepContext, violation: Violation | null): Claims {
   return violation?.event === c.record.number ? explainViolation(c, violation) : explainNewLoss(c);
 }
 
 function explainViolation(c: StepContext, violation: Violation): Claims {
-  const harm = claimHarm(c, violation);
-  const repeated = harm.kind === 'executed-again' ? c.history.command(harm)?.command : undefined;
-  const isEarlyReply = violation.invariant === 'I9' && violation.slot === null && harm.kind === 'wrong-reply';
-  const unchosen = isEarlyReply ? c.history.command(harm)?.command : undefined;
+  const repetition = violation.invariant === 'I8' ? harmsOfKind(listNewHarms(c), 'ran-twice')[0] : undefined;
+  const repeated = repetition?.second.slot === violation.slot ? c.history.command(repetition.command)?.command : undefined;
+  const risk = repeated === undefined ? claimRisk(c, violation) : undefined;
+  const isEarlyReply = violation.invariant === 'I9' && violation.slot === null && risk?.kind === 'wrong-reply';
+  const unchosen = isEarlyReply ? c.history.command(risk)?.command : undefined;
+  const showsId = risk?.kind === 'wrong-reply' && !isEarlyReply && ['I8', 'I9'].includes(violation.invariant);
   return [
     claim(c, 'violation', { violation, ...(repeated && { repeated }), ...(unchosen && { unchosen }) }),
     ...claimUnsafe(c.world.config, [c.record.number]),
-    harm.kind === 'wrong-reply' && !isEarlyReply && ['I8', 'I9'].includes(violation.invariant) ? { ...harm, showsId: true } : harm,
+    ...(risk === undefined ? [] : [showsId ? { ...risk, showsId } : risk]),
   ];
 }
 
@@ -110,6 +113,7 @@ export function summarizeRun(c: StepContext, violation: Violation | null, endsCh
   const isDiagramEnd = isPlayedDiagram(world.config) && !endsChapter;
   const afterSlot = isDiagramEnd ? initialCheckpointOf(world) : 0;
   const chosen = isDiagramEnd ? listChosenEntries(c, afterSlot) : null;
+  const harms = summarizeHarms(c, slot);
   const digests = new Set(current.map((n) => n.node.machine.digest()));
   const values = digests.size === 1 ? shownValues(current[0]!.node.machine.contents()) : null;
   return [
@@ -123,8 +127,8 @@ export function summarizeRun(c: StepContext, violation: Violation | null, endsCh
     ...fenced,
     ...(deposed === undefined ? [] : claimOutranked(c, deposed)),
     claim(c, 'agreed', { nodes: current.map((n) => n.id), slot, values }),
-    ...claimDivergence(c, slot),
-    ...(violation === null ? [] : [claimPastViolation(c, violation)]),
+    ...harms,
+    ...(violation === null || harms.length > 0 ? [] : [claimPastViolation(c, violation)]),
     ...(behind.length + stopped.length === 0 ? [] : [notCurrent]),
     ...(leader === undefined ? [] : claimLeftBehind(c, leader, unrepaired)),
     ...(leader === undefined ? [] : claimSkippedGap(c, leader)),

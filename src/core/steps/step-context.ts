@@ -14,6 +14,7 @@ import type { Claim, ClaimFields, ClaimKind, CoreClaim } from '../claims/claim.t
 import type { QueueReason } from '../claims/client-claims.ts';
 import type { IdeaName } from '../claims/ideas.ts';
 import type { Electorate, MessageRef, Phase1, Round, SlotEntry } from '../claims/parts.ts';
+import type { HarmTracker } from '../harm/harm-tracker.ts';
 import type { StepMemory } from './step-memory.ts';
 import {
   isConfiguredWitness,
@@ -46,6 +47,7 @@ export interface StepContext<P extends AnyProtocol = AnyProtocol> {
   /** Includes the inputs after the event. */
   readonly journal: readonly InputJournalEntry[];
   readonly checks: InvariantChecks;
+  readonly harms: Pick<HarmTracker, 'found'>;
   readonly memory: StepMemory<P>;
   readonly history: CommandHistory;
   readonly protocol: ProtocolSteps<P>;

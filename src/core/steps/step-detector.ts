@@ -23,7 +23,7 @@ import { explainLateChoice, explainUnknownChoices, findUnknownChoices, isReallyC
 import { renderBriefly } from './display/render-briefly.ts';
 import { vocabularyOf } from './display/render-step.ts';
 import { isRepeatedRetry, mayReachAnotherNode } from './consensus/repeated-retries.ts';
-import { explainHarm, explainStart, summarizeRun } from './run-steps.ts';
+import { explainStart, explainViolationOrLoss, summarizeRun } from './run-steps.ts';
 import { findSettingSteps, withSettingClaims } from './delays/setting-steps.ts';
 import { StepMemory } from './step-memory.ts';
 import { episodeOf, hasTwoLeaders, reflectLeaders } from './display/episodes.ts';
@@ -36,7 +36,7 @@ import type { Detector } from './detector.ts';
 import { hasChapters } from '../history/running-script.ts';
 import { explainCatchUpAfterPause } from './delays/delay-steps.ts';
 import { listJoinedLoadInputs } from './load/load-input-steps.ts';
-import { explainDivergence } from './faults/divergence.ts';
+import { explainHarms, withoutHarmSentences } from './faults/harm-steps.ts';
 import { findLoadStep, isStepShownUnderLoad } from './load/load-steps.ts';
 import { roleTraitsOf } from '../claims/claim-roles.ts';
 import { CORE_CLAIMS } from '../claims/claim.ts';
@@ -91,7 +91,7 @@ export class StepDetector implements Detector {
   private unknownChoices: readonly SlotVote[] = [];
 
   constructor(moment: Moment, journal: readonly InputJournalEntry[]) {
-    const { world, checks } = moment;
+    const { world, checks, harms } = moment;
     const protocol = protocolStepsOf(world.config);
     this.moment = moment;
     this.journal = journal;
@@ -102,6 +102,7 @@ export class StepDetector implements Detector {
     this.baseContext = {
       world,
       checks,
+      harms,
       protocol,
       memory: new StepMemory(world, protocol.configurations(world)),
       history: new CommandHistory(world, checks),
@@ -117,8 +118,8 @@ export class StepDetector implements Detector {
   }
 
   observe(record: AnyEventRecord): void {
-    const { world, checks, protocol, memory, history } = this.baseContext;
-    const c = { world, checks, protocol, memory, history, record, journal: this.journal };
+    const { world, checks, harms, protocol, memory, history } = this.baseContext;
+    const c = { world, checks, harms, protocol, memory, history, record, journal: this.journal };
     // In a power failure all nodes report events, and the input's step covers them.
     const events = record.noteActors === null ? nodeStateReaderOf(world).common(record).notes : [];
     memory.observe(record, events);
@@ -130,11 +131,12 @@ export class StepDetector implements Detector {
     const found = [...this.findSteps(c), ...this.findChapterSteps(c, events)]
       .filter((claims) => claims.length > 0)
       .map((claims) => withPauseLength(c, this.moment.counters, claims))
-      .map((claims) => withSettingClaims(c, withMissingQuorum(c, claims)));
-    const harm = explainHarm(c, violation);
-    if (harm.length > 0) found.push(harm);
-    if (violation?.event !== record.number)
-      for (const claims of [explainCatchUpAfterPause(c, found), explainDivergence(c)]) if (claims.length > 0) found.push(claims);
+      .map((claims) => withoutHarmSentences(c, withSettingClaims(c, withMissingQuorum(c, claims))));
+    const outcome = explainViolationOrLoss(c, violation);
+    if (outcome.length > 0) found.push(outcome);
+    const catchUp = violation?.event === record.number ? [] : explainCatchUpAfterPause(c, found);
+    if (catchUp.length > 0) found.push(catchUp);
+    found.push(...explainHarms(c));
     if (violation?.event !== record.number && this.chapterEnds.includes(world.events)) found.push(summarizeRun(c, violation, true));
     memory.finishEvent(record);
     this.config = world.config;

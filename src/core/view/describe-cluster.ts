@@ -26,6 +26,7 @@ import type {
   QuorumStatus,
   SideViewModel,
 } from './frame.ts';
+import type { AnswerHarm } from './harm-view-model.ts';
 import { nameMessage } from './labels.ts';
 import { formatStandingLoss } from '../sim/cluster/standing-loss.ts';
 import { describeChosenValues, describeOneValueMemory, describeOneValueRole } from './one-value/describe-state.ts';
@@ -51,7 +52,7 @@ export function describeLeadership(frame: Frame): string {
 
 /** Whether the node still considers itself leader although another node leads a higher ballot. */
 export const isStaleLeader = (n: NodeViewModel, { leader }: Frame): boolean =>
-  n.role === 'leader' && n.status !== 'crashed' && leader !== null && n.id !== leader.node;
+  n.role === 'leader' && n.status !== 'crashed' && leader !== null && n.id !== leader.node && n.ballot?.text !== leader.ballot.text;
 
 function describeStaleLeaders(frame: Frame): string {
   const staleLeaders = frame.nodes.filter((n) => isStaleLeader(n, frame)).map((n) => n.id);
@@ -80,8 +81,15 @@ export function describeClusterDiagram(frame: Frame): string[] {
 
 const TIME_PLACES: Readonly<Record<TimeKind, string>> = { network: 'on the network', fsync: 'in fsync', waiting: 'waiting' };
 
+const HARM_CLAUSES: Readonly<Record<AnswerHarm, string>> = {
+  lost: ', but lost',
+  missed: ', which wrongly misses an earlier write',
+  'ran-twice': ', but it ran twice',
+  'read-repetition': ', from a write that ran twice',
+};
+
 /** Says what a command's bar shows. */
-function describeAnswer({ client, operation, outcome, micros, retries, segments, isStale }: AnswerViewModel): string {
+function describeAnswer({ client, operation, outcome, micros, retries, segments, isStale, harm }: AnswerViewModel): string {
   const owner = client === USER_CLIENT_ID ? 'Your' : `${formatAddress(client)}’s`;
   const duration = formatDuration(micros) + (retries === 0 ? '' : ` and ${pluralize(retries, 'retry', 'retries')}`);
   const parts = TIME_KINDS.flatMap((kind) => {
@@ -89,7 +97,7 @@ function describeAnswer({ client, operation, outcome, micros, retries, segments,
     return total === 0 ? [] : `${formatDuration(total)} ${TIME_PLACES[kind]}`;
   });
   const breakdown = parts.length === 0 ? '' : ` It spent ${formatWordList(parts)}.`;
-  return `${owner} command ${operation}: ${outcome}${isStale ? ', which is stale' : ''}, after ${duration}.${breakdown}`;
+  return `${owner} command ${operation}: ${outcome}${harm ? HARM_CLAUSES[harm] : isStale ? ', which is stale' : ''}, after ${duration}.${breakdown}`;
 }
 
 /** Returns a short description that rarely changes, used as the accessible name of a focused node during playback. */

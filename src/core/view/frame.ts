@@ -12,6 +12,7 @@ import type { MessageContent } from '../sim/messages/content.ts';
 import type { BracketViewModel } from './bracket.ts';
 import type { CountersViewModel } from './counters-view-model.ts';
 import type { DiskContents } from './disk-contents.ts';
+import type { AnswerHarm, HarmViewModel } from './harm-view-model.ts';
 import type { ChosenValue, OneValueNodeViewModel } from './one-value/model.ts';
 import type { ClientReply } from '../narration/client-reply.ts';
 
@@ -228,12 +229,15 @@ export interface AnswerViewModel {
   readonly kind: 'done' | 'failed' | 'read';
   /** The result as text, such as `done` or `got 4`. */
   readonly outcome: string;
+  /** Set if a read has found no value. */
+  readonly isAbsent?: true;
   /** How often the client has timed out and sent the command again. */
   readonly retries: number;
   /** Where the time went, in order. Null if that is unknown. */
   readonly segments: readonly TimeSegment[] | null;
-  /** Whether it is established that this read has missed an acknowledged write. */
+  /** Whether it is established that this read has missed an earlier write. That is no harm if its read mode allows it. */
   readonly isStale: boolean;
+  readonly harm?: AnswerHarm | undefined;
 }
 
 /** One side of a partition. */
@@ -361,6 +365,8 @@ export interface Frame {
   readonly leader: { readonly node: NodeId; readonly ballot: BallotViewModel } | null;
   readonly checks: readonly InvariantCheckViewModel[];
   readonly violation: Violation | null;
+  /** The harms so far, oldest first. The board draws only those of `listShownHarms`. */
+  readonly harms?: readonly HarmViewModel[];
   /** True if the run continued after the invariant violation in `violation`. */
   readonly wentOn?: boolean;
   /** Whether the run has done a visible harm so far. */

@@ -11,6 +11,7 @@ import type { AnswerViewModel, InvariantCheckViewModel, ClientViewModel, Frame, 
 import type { CountersViewModel } from './counters-view-model.ts';
 import { projectBrackets } from './project-brackets.ts';
 import { toMessageFrames } from './project-flight.ts';
+import { findAnswerHarm, projectHarms } from './project-harms.ts';
 import { buildLogFrame, type LogViewport } from './project-log.ts';
 import { buildLeaderFrame, buildNodeFrame } from './project-node.ts';
 import { markConfigurations, projectSides } from './project-quorums.ts';
@@ -34,8 +35,8 @@ interface InvariantCheckerState extends ChosenValueLookup {
 interface FrameExtras {
   readonly violation?: Violation | null;
   readonly counters?: Partial<CountersViewModel>;
-  /** What the run has recorded beside the world. Without it, the log has no brackets, and an answer no breakdown and no stale mark. */
-  readonly moment?: Pick<Moment, 'commandTimes' | 'staleReads' | 'leaderships'>;
+  /** What the run has recorded beside the world. Without it, the log has no brackets, the frame no harms, and an answer no breakdown and no stale mark. */
+  readonly moment?: Pick<Moment, 'commandTimes' | 'staleReads' | 'leaderships' | 'harms'>;
 }
 
 /** Shows a node as a member once its votes count, even if it has not yet learned of the membership change. */
@@ -70,6 +71,7 @@ export function buildPictureFrame(world: AnyWorld, log: LogViewModel, checks: In
   const userKeys = [...userAnswers.map((a) => a.operation), ...userPending].map((operation) => operation.key);
   const nodes = world.nodes.map((n) => withActualMembership(buildNodeFrame(world, n, cutFrom(n.id), userKeys), voters));
   const sessions = listShownSessions(world);
+  const harms = extras.moment?.harms.found ?? [];
   const sides = cuts.length === 0 ? [] : projectSides(world);
   return {
     event: world.events,
@@ -103,6 +105,7 @@ export function buildPictureFrame(world: AnyWorld, log: LogViewModel, checks: In
     crashCost: estimatePowerFailureLoss(world),
     checks: [],
     violation: extras.violation ?? null,
+    ...(harms.length > 0 && { harms: projectHarms(world, harms) }),
     counters: { ...ZERO_COUNTERS, acknowledged: world.sessions.reduce((sum, s) => sum + s.acknowledged, 0), ...extras.counters },
     sentence: '',
   };
@@ -131,6 +134,7 @@ function listShownSessions(world: AnyWorld): SimClientSession[] {
 function projectAnswer(client: ClientId, answer: AnsweredCommand, { moment }: FrameExtras): AnswerViewModel {
   const { operation, result, afterMicros, since, retries } = answer;
   const kind = operation.op === 'get' ? 'read' : operation.op === 'cas' && result.ok === false ? 'failed' : 'done';
+  const harm = findAnswerHarm(moment?.harms.found ?? [], answer);
   const outcome = kind === 'read' ? `got ${result.value ?? 'no value'}` : kind;
   return {
     client,
@@ -139,9 +143,11 @@ function projectAnswer(client: ClientId, answer: AnsweredCommand, { moment }: Fr
     micros: afterMicros,
     kind,
     outcome,
+    ...(kind === 'read' && result.value === undefined && { isAbsent: true }),
     retries,
     segments: moment?.commandTimes.segmentsOf(answer) ?? null,
     isStale: moment?.staleReads.has(answer) ?? false,
+    ...(harm && { harm }),
   };
 }
 

@@ -6,6 +6,7 @@ import { ELECTION_CHECKS } from './election-checks.ts';
 import { ensure, Rejection } from './ensure.ts';
 import { FAILOVER_CHECK } from './failover-check.ts';
 import { FAULT_CHECKS } from './fault-checks.ts';
+import { HARM_CHECKS } from './harm-checks.ts';
 import { IDEA_CHECKS } from './idea-checks.ts';
 import { MEMBERSHIP_CHECKS } from './membership-checks.ts';
 import { PROPOSAL_CHECKS } from './proposal-checks.ts';
@@ -42,6 +43,7 @@ const CHECKS: Checks<ClaimKind> = {
   ...FAILOVER_CHECK,
   ...CHECKPOINT_CHECKS,
   ...LOSS_CHECKS,
+  ...HARM_CHECKS,
   ...ELECTION_CHECKS,
   ...ROUND_CHECKS,
   ...RIVALRY_CHECKS,

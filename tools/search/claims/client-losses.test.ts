@@ -8,6 +8,7 @@ import type { Claim, ClaimKind } from '../../../src/core/claims/claim.ts';
 import type { Step } from '../../../src/core/view/board/step.ts';
 import { findFault } from './check-claims.ts';
 import { isInFirstBlock, listSteps } from './check-run.ts';
+import { HARM_CHECKS } from './harm-checks.ts';
 import { LOSS_CHECKS, lostWrites } from './loss-checks.ts';
 import { precedes } from './missed-writes.ts';
 import { makeLossRun } from './loss-runs.ts';
@@ -15,7 +16,7 @@ import { RunRecord, type CommandRecord } from './run-record.ts';
 import { Scene } from './scene.ts';
 import { PROTOCOL_NAMES } from '../../../src/core/sim/protocol/protocol-registry.ts';
 
-const isAboutLoss = ({ kind }: Claim): boolean => kind in LOSS_CHECKS;
+const isAboutLoss = ({ kind }: Claim): boolean => kind in LOSS_CHECKS || kind in HARM_CHECKS;
 
 const hasClaim = (steps: readonly Step[], event: number, kinds: readonly ClaimKind[]): boolean =>
   steps.some((step) => step.event === event + 1 && step.claims.some(({ kind }) => kinds.includes(kind)));
@@ -67,10 +68,7 @@ describe.each(PROTOCOL_NAMES)('what the steps of %s say that a client lost', (pr
         const run = new RunRecord(header, journal, events);
         const steps = listSteps({ header, journal, events });
         expect.soft([...findFalseStatements(run, steps), ...findUnreportedLosses(run, steps)], `seed ${seed}`).toEqual([]);
-        for (const { kind, event, claims } of steps) {
-          if (kind === 'violation') expect(claims.at(-1), `seed ${seed}`).toSatisfy(isAboutLoss);
-          for (const claim of claims) seen[isInFirstBlock(event) ? 'early' : 'late'].add(claim.kind);
-        }
+        for (const { event, claims } of steps) for (const claim of claims) seen[isInFirstBlock(event) ? 'early' : 'late'].add(claim.kind);
       }
       if (!USES_DEFAULT_SEEDS && seeds.length < 35) return;
       expect([...seen.early]).toEqual(expect.arrayContaining(['write-lost', 'missed-write']));

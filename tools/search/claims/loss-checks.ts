@@ -8,8 +8,7 @@ import { voteInRecord } from './choices.ts';
 import { hasCommand, isSameCommand } from './client-checks.ts';
 import { entryInRecord, rowsErasedIn } from './disk-checks.ts';
 import { ensure, ensureEqual, ensureList } from './ensure.ts';
-import { checkpointIn } from './executions.ts';
-import { isAcknowledgedWrite, lastWriteTo, missesWrite, precedes } from './missed-writes.ts';
+import { isAcknowledgedWrite, missesWrite, precedes } from './missed-writes.ts';
 import { diskRowsOf, isAlive, type NodeView } from './nodes.ts';
 import { violationOf } from './run-checks.ts';
 import type { CommandRecord } from './run-record.ts';
@@ -118,26 +117,6 @@ export const LOSS_CHECKS: Checks<keyof LossClaims> = {
     const isSent = scene.event.messages.some(({ message: m }) => m.type === 'Reply' && isSameCommand(m, claim));
     ensure(isSent, 'the event sends no reply to the command');
     ensure(REPLY_INVARIANTS.includes(invariant), `${invariant} is not about replies`);
-  },
-  'executed-again'(claim, scene) {
-    const now = scene.eventOf(claim, claim.node);
-    now.command(claim);
-    const state = now.run.executions.onNode(claim.node, now.count);
-    const position = state.findLastIndex((execution) => execution.slot === claim.slot && isSameCommand(execution, claim));
-    ensure(position >= 0 && now.event.before[claim.node - 1]!.appliedIndex < claim.slot, 'the node does not execute it in this event');
-    const earlier = state.slice(0, position);
-    const executions = earlier.filter(({ slot }) => slot === (claim.earlierSlot ?? slot));
-    ensure(includes(executions, claim), 'there is no such earlier execution');
-    if (claim.overwritten !== null)
-      ensureEqual(claim.overwritten, lastWriteTo(claim.operation.key, earlier)?.operation, 'overwritten write');
-  },
-  'no-loss-yet'(claim, scene) {
-    ensureEqual(claim.slot, violationOf(claim, scene).slot, 'slot');
-    const checkpoints = scene.event.written.flatMap(({ record }) => checkpointIn(record) ?? []);
-    const isPremature = checkpoints.some(({ index }) => scene.run.choices.chosen(index, scene.count).length === 0);
-    ensure(claim.isCheckpointPremature !== true || isPremature, 'the event writes no checkpoint of an unchosen slot');
-    const [write] = claim.isNoneAcknowledged ? acknowledgedWrites(scene) : unstoredWrites(scene);
-    ensure(write === undefined, `client ${write?.client} was told in event ${write?.answer?.event} that a write is done`);
   },
   'loss-unknown'(claim, scene) {
     scene.ensureSupport(claim);

@@ -134,19 +134,6 @@ export const RUN_CHECKS: Checks<Exclude<keyof RunClaims, 'rule-skipped'>> = {
       if (values !== null) ensureEqual(values, valuesOf(node), `values of n${node.id}`);
     }
   },
-  diverged(claim, scene) {
-    const { slot, key, groups } = claim;
-    scene.ensureSupport(claim);
-    const replicas = scene.nodes.filter((n) => n.status === 'up' && !isWitness(n) && n.appliedIndex === slot);
-    ensureSameSet(
-      groups.flatMap(({ nodes }) => nodes),
-      replicas.map(({ id }) => id),
-      'nodes',
-    );
-    ensure(new Set(groups.map(({ value }) => value)).size > 1, 'the nodes agree');
-    for (const { nodes, value } of groups)
-      for (const id of nodes) ensureEqual(value, new Map(valuesOf(scene.node(id))).get(key) ?? null, `value on n${id}`);
-  },
   'passed-over'(claim, scene) {
     const node = scene.node(claim.node);
     scene.ensureSupport(claim);
@@ -185,7 +172,9 @@ export const RUN_CHECKS: Checks<Exclude<keyof RunClaims, 'rule-skipped'>> = {
       ensure(!scene.run.choices.all().some((proposal) => hasCommand(proposal) && scene.isChosen(proposal)), 'the command is chosen');
     }
     if (claim.repeated === undefined) return;
-    const executedAgain = scene.siblings('executed-again').map((command) => scene.command(command));
-    ensure(claim.violation.invariant === 'I8' && executedAgain.includes(scene.command(claim.repeated)), 'that command is not repeated');
+    const command = scene.command(claim.repeated);
+    const state = scene.run.executions.onNode(scene.event.actor, scene.count).filter((x) => scene.run.command(x) === command);
+    const isRepeated = state.length > 1 && state.some(({ slot }) => slot === claim.violation.slot);
+    ensure(claim.violation.invariant === 'I8' && isRepeated, 'that command is not repeated');
   },
 };

@@ -21,6 +21,7 @@ export interface StaleRead {
   readonly earlier: Command;
   /** Null for a delete. */
   readonly missedValue: string | null;
+  readonly missedVersion: number;
 }
 
 /** A write that a client knows of from the reply to `command`. Immutable. */
@@ -119,7 +120,14 @@ export class StaleReads {
     if (client === USER_CLIENT_ID)
       this.staleUserReads = keepLatestAnswers([...this.staleUserReads, { session, sequence, since: at - afterMicros }]);
     else this.staleClientReads.set(session, sequence);
-    return { read: { session, sequence, operation }, mode, result, earlier: read.write.command, missedValue: read.write.value ?? null };
+    return {
+      read: { session, sequence, operation },
+      mode,
+      result,
+      earlier: read.write.command,
+      missedValue: read.write.value ?? null,
+      missedVersion: read.write.version,
+    };
   }
 
   private observeWrite({ session, sequence, operation, result, afterMicros }: ClientReplyNote, at: Micros): void {

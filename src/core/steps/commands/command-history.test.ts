@@ -19,7 +19,7 @@ function stepsOf(scenario: string): Step[] {
 }
 
 const LOST = 'You were told that x=1 is done, but no disk has it now: the write is lost.';
-const MISSED = 'That result misses your x=1, which was acknowledged before this read began. No disk has that write: it is lost.';
+const MISSED = 'You read x and got nothing, although the write x=1 was acknowledged. No running node has that write: it is lost.';
 
 /** Each run's steps must contain these phrases, in this order. */
 const PHRASES: Readonly<Record<string, readonly string[]>> = {
@@ -28,7 +28,7 @@ const PHRASES: Readonly<Record<string, readonly string[]>> = {
   'lost-before-fsync': ['It loses x=1 in slot 1', 'n3 had written x=1 in slot 1, but went down before fsync and lost it.'],
   'raft-lost-before-fsync': ['n3 lost its new record in a crash.', 'You have sent x=2 again, and it now reaches n1.\nn1 rejects'],
   'checkpoint-delay': ['n2 writes b=2, but its disk is still syncing a checkpoint.', 'waits 30.3 ms', 'after 120 ms'],
-  'second-execution': ['your k=5 takes effect a second time', 'run in slot 1. It runs again in slot 3, and overwrites k=6.'],
+  'second-execution': ['your k=5 takes effect a second time', 'has run twice, in slots 1 and 3. The second execution overwrites k=6.'],
   'outdated-request': ['n1 discards an old request for your k=5, and sends no reply.'],
   'duplicated-request': ['recognizes a second request for your n=1'],
   'outdated-vote': ['n1 already has a log', 'said that slot 1 is chosen', 'the earlier ballot 1.n1', 'Only n1 had it on disk'],

@@ -38,7 +38,7 @@ import { factsOf, hasAcknowledgment, type CommandRecord } from '../commands/fact
 import { findMissedWrite } from '../commands/missed-writes.ts';
 import { claimMissedWrite, claimPastViolation } from '../faults/loss-steps.ts';
 import { claimOrphanedRequest } from '../delays/delay-steps.ts';
-import { claimPassedOver } from '../faults/divergence.ts';
+import { claimPassedOver } from '../faults/passed-over.ts';
 import { isHandled } from '../../sim/event-facts.ts';
 import { roleTraitsOf } from '../../claims/claim-roles.ts';
 

@@ -36,7 +36,7 @@ import { claimSlowReply } from '../delays/slow-reply.ts';
 import { explainReplaced } from '../faults/erasure-steps.ts';
 import { findSyncDoubts } from '../faults/sync-doubts.ts';
 import type { FollowUp } from '../memory-keys.ts';
-import { claimPassedOver } from '../faults/divergence.ts';
+import { claimPassedOver } from '../faults/passed-over.ts';
 
 /** Limits the steps of a burst of commands, which would otherwise interleave. */
 const MAX_FOLLOWED = 6;
@@ -303,7 +303,9 @@ const ABSENT: Entry = { type: 'commands', commands: [] };
 
 function explainFalseQuorum(c: StepContext, round: Round): Claims {
   const { tally, events } = findReplies(c, round);
-  const nodes = tally.nodes.filter((id) => !hasOnDisk(c, id, round.slot!, round.ballot));
+  // A Raft entry keeps its own term, also if a later leader replicates it.
+  const own = c.protocol.choosesPrefix ? nodeStateReaderOf(c.world).vote(c.world.node(round.node).node, round.slot!) : undefined;
+  const nodes = tally.nodes.filter((id) => !hasOnDisk(c, id, round.slot!, own?.ballot ?? round.ballot));
   return nodes.length === 0 ? [] : [claim(c, 'not-on-disk', { ...round, nodes }, events)];
 }
 

@@ -3,16 +3,9 @@ import { USER_CLIENT_ID, type Slot } from '../../../base/index.ts';
 import { isSameCommand, type Command } from '../../../consensus/index.ts';
 import type { CoreClaim } from '../../claims/claim.ts';
 import { nodeStateReaderOf, type Violation } from '../../sim/index.ts';
-import {
-  factsOf,
-  findErasure,
-  isSuccessfulWrite,
-  type AcknowledgedCommand,
-  type CommandRecord,
-  type EntryRecord,
-} from '../commands/facts.ts';
+import { factsOf, findErasure, isSuccessfulWrite, type AcknowledgedCommand, type CommandRecord } from '../commands/facts.ts';
 import { SurvivingCopies } from '../commands/surviving-copies.ts';
-import { claim, commandsOf, isApplyNote, type Claims, type StepContext } from '../step-context.ts';
+import { claim, type Claims, type StepContext } from '../step-context.ts';
 import type { ClientCommand } from '../../claims/parts.ts';
 import { contentsOf } from '../commands/log-tracker.ts';
 import { lastAcknowledgedSequence } from '../../sim/cluster/clients.ts';
@@ -53,11 +46,9 @@ function areAllWritesStored({ world, history }: StepContext, copies: SurvivingCo
   });
 }
 
-/** Returns the claim with which the step of a violation ends. */
-export function claimHarm(c: StepContext, { invariant, slot, nodes }: Violation): CoreClaim {
+/** Says what a violation has cost the clients or puts at risk, if anything. */
+export function claimRisk(c: StepContext, { invariant, slot, nodes }: Violation): CoreClaim | undefined {
   const { world, record, history } = c;
-  const repeated = invariant === 'I8' && slot !== null ? claimSecondExecution(c, slot) : undefined;
-  if (repeated !== undefined) return repeated;
   if (slot !== null) addEntriesInSlot(c, slot);
   const copies = new SurvivingCopies(world);
   const writes = listAcknowledgedWrites(c);
@@ -77,11 +68,7 @@ export function claimHarm(c: StepContext, { invariant, slot, nodes }: Violation)
     if (isInSlot(answered) || isErased(answered)) return claim(c, 'reply-at-risk', answered.command);
   }
   const isNoneAcknowledged = (writes.length === 0 && history.start === 0) || world.sessions.every(({ acknowledged }) => acknowledged === 0);
-  const isCheckpointPremature =
-    invariant === 'I12' && record.written.some((row) => world.rules.checkpointIn(row.record) > c.checks.lastChosen());
-  return isNoneAcknowledged || areAllWritesStored(c, copies)
-    ? claim(c, 'no-loss-yet', { slot, isNoneAcknowledged, ...(isCheckpointPremature && { isCheckpointPremature }) })
-    : claim(c, 'loss-unknown', {});
+  return isNoneAcknowledged || areAllWritesStored(c, copies) ? undefined : claim(c, 'loss-unknown', {});
 }
 
 /** Completes the history with the slot's entries that the state still has, which can be of any age. */
@@ -89,47 +76,6 @@ function addEntriesInSlot({ world, checks, history }: StepContext, slot: Slot): 
   const reader = nodeStateReaderOf(world);
   const stored = world.nodes.flatMap(({ node }) => [reader.vote(node, slot)?.entry, reader.chosen(node, slot)]);
   for (const entry of [checks.chosen(slot)?.entry, ...stored]) if (entry !== undefined) history.addEntry({ slot, entry });
-}
-
-/** Returns the writes that the acting node has executed in the slot, in order, or null if the history lacks that. */
-function findExecutedWrites({ history, record }: StepContext, slot: Slot): Command[] | null {
-  for (const entry of history.entriesInSlot(slot)) {
-    const results = factsOf(entry, 'applied').findLast(({ node }) => node === record.actor)?.results;
-    if (results === undefined) continue;
-    return commandsOf([entry]).filter(
-      ({ operation }, i) => operation.op !== 'get' && !results[i]!.repeated && results[i]!.result.ok !== false,
-    );
-  }
-  return null;
-}
-
-/** Call at a violation of I8, which the checks report when the first node applies the slot. */
-function claimSecondExecution(c: StepContext, slot: Slot): CoreClaim | undefined {
-  const { history, record } = c;
-  if (!record.notes.some((note) => isApplyNote(note) && note.slot === slot)) return undefined;
-  for (const write of findExecutedWrites(c, slot) ?? []) {
-    const { command, entries } = history.command(write)!;
-    const hasRun = (entry: EntryRecord): boolean =>
-      factsOf(entry, 'applied').some(({ results }) => results.some((result) => isSameCommand(result, write) && !result.repeated));
-    const earlierSlot = entries.find((entry) => entry.slot < slot && hasRun(entry))?.slot ?? null;
-    // The client's reply shows an earlier execution, even if the history does not reach it.
-    if (earlierSlot === null && !history.isAcknowledged(write)) continue;
-    const previous = findPreviousWrite(c, write, slot);
-    const overwritten = previous === undefined || isSameCommand(previous, write) ? null : previous.operation;
-    return claim(c, 'executed-again', { ...command, node: record.actor, slot, earlierSlot, overwritten });
-  }
-  return undefined;
-}
-
-/** Returns the last write to the same key that the acting node executed before this one, if the history reaches it. */
-function findPreviousWrite(c: StepContext, write: Command, slot: Slot): Command | undefined {
-  const batch = findExecutedWrites(c, slot)!;
-  let earlier: Command[] | null = batch.slice(0, batch.indexOf(write));
-  for (let previous = slot - 1; earlier !== null; earlier = findExecutedWrites(c, previous--)) {
-    const found = earlier.findLast(({ operation }) => operation.key === write.operation.key);
-    if (found !== undefined) return found;
-  }
-  return undefined;
 }
 
 const wasErased = ({ entries }: CommandRecord): boolean => entries.some(({ facts }) => facts.some(({ kind }) => kind === 'erased'));

@@ -39,7 +39,7 @@ function isAboutUser(claim: CoreClaim): boolean {
 /** Whether a step that the moment's event has produced is shown. */
 export function isStepShownUnderLoad([headline]: Claims, moment: Moment, journal: readonly InputJournalEntry[]): boolean {
   const { load, record, event } = moment;
-  if (!load.isHeavy || record!.happening.kind === 'input' || headline!.kind === 'violation') return true;
+  if (!load.isHeavy || record!.happening.kind === 'input' || headline!.kind === 'violation' || headline!.kind === 'harm') return true;
   if (CORE_CLAIMS[headline!.kind].role !== 'recurring')
     return isDisturbed(moment, journal) || (awaitsUser(moment) && isAboutUser(headline!));
   const last = journal[countAppliedInputs(journal, event) - 1];

@@ -17,9 +17,10 @@ export function scanQuietBlock(moment: Moment, journal: readonly InputJournalEnt
   const start = { event: moment.event, at: moment.at };
   const quietStart = findQuietStart(moment, journal);
   const violationEvent = moment.violation?.event;
+  const harmCount = moment.harms.found.length;
   // Without an input, none of these conditions can become true again, so a later state speaks for all events since the start.
-  const isQuietUpTo = ({ load, violation }: Moment): boolean =>
-    load.isHeavy && load.disturbedAt < start.event && violation?.event === violationEvent;
+  const isQuietUpTo = ({ load, violation, harms }: Moment): boolean =>
+    load.isHeavy && load.disturbedAt < start.event && violation?.event === violationEvent && harms.found.length === harmCount;
   if (endKeyframe !== undefined && !isQuietUpTo(endKeyframe)) return null;
   const replayEnd = endKeyframe === undefined ? start.event + BLOCK_EVENTS : (endKeyframe.load.latest?.event ?? 0);
   const steps: Step[] = [];

@@ -79,7 +79,7 @@ export function replay(inquiry: Inquiry, watch: Watcher, anchor?: EventNumber): 
   const found: Cause[] = [];
   const scan = (from: EventNumber, to: EventNumber): Pick<StepContext, 'memory' | 'history'> => {
     const moment = source.momentAt(Math.max(0, from));
-    const { world, checks } = moment;
+    const { world, checks, harms } = moment;
     const memory = new StepMemory(world, protocol.configurations(world));
     const history = new CommandHistory(world, checks);
     while (moment.event < to) {
@@ -89,7 +89,7 @@ export function replay(inquiry: Inquiry, watch: Watcher, anchor?: EventNumber): 
       history.observe(record, events);
       // A node that stops on a full disk reports decisions that never take effect.
       const isVoid = record.worldNotes.some((n) => n.kind === 'disk-full');
-      for (const claims of isVoid ? [] : watch({ record, world, checks, memory, history, protocol, journal }, events))
+      for (const claims of isVoid ? [] : watch({ record, world, checks, harms, memory, history, protocol, journal }, events))
         if (claims.length > 0) found.push({ event: moment.event, at: moment.at, claims });
       memory.finishEvent(record);
     }
@@ -100,7 +100,7 @@ export function replay(inquiry: Inquiry, watch: Watcher, anchor?: EventNumber): 
   if (isFar) scan(anchor - ANCHOR_EVENTS, anchor + ANCHOR_EVENTS);
   const { memory, history } = scan(isFar ? recent : Math.min(recent, (anchor ?? Infinity) - ANCHOR_EVENTS), present.event);
   const record = { ...present.record, ...NO_EFFECTS, number: present.event - 1 } as AnyEventRecord;
-  const c: StepContext = { record, world: present.world, checks: present.checks, memory, history, protocol, journal };
+  const c: StepContext = { record, world: present.world, checks: present.checks, harms: present.harms, memory, history, protocol, journal };
   const last = (...kinds: readonly Claim['kind'][]): Cause | undefined => found.findLast((f) => kinds.includes(f.claims[0]!.kind));
   return { c, found, last };
 }

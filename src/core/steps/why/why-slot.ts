@@ -24,7 +24,7 @@ import { claimErased, isKnownAsNotChosen } from '../faults/erasure-steps.ts';
 import { claimBlockedRepair } from '../faults/blocked-repair.ts';
 import { findSyncDoubts } from '../faults/sync-doubts.ts';
 import { knewAsChosen } from '../faults/input-steps.ts';
-import { claimPassedOver } from '../faults/divergence.ts';
+import { claimPassedOver } from '../faults/passed-over.ts';
 
 export function explainSlot(inquiry: Inquiry, slot: Slot, node: NodeId | null): Findings {
   const chosen = inquiry.moment.checks.chosen(slot);

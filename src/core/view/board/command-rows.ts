@@ -1,6 +1,7 @@
 // What the clients' list says about each command.
 import { formatDuration, pluralize, USER_CLIENT_ID, type Micros } from '../../../base/index.ts';
 import type { AnswerViewModel, ClientViewModel } from '../frame.ts';
+import type { AnswerHarm } from '../harm-view-model.ts';
 import type { BoardScene } from './board-scene.ts';
 import { hides } from './conclusions.ts';
 import type { BarPart } from './time-bar.ts';
@@ -21,6 +22,8 @@ export interface CommandRow extends Pick<AnswerViewModel, 'client' | 'operation'
   readonly sign: string;
   /** Set for an unanswered command of the user. */
   readonly isAwaited?: boolean;
+  /** Set if the command's result is wrong. The row is then outlined, and has no bar. */
+  readonly isHarmed?: boolean;
 }
 
 const ANSWER_TONES = { done: 'ink2', failed: 'bad', read: 'ink' } as const;
@@ -49,8 +52,25 @@ function listResults({ kind, outcome, isStale }: AnswerViewModel): string[] {
   }
 }
 
+function wordHarm(harm: AnswerHarm, { outcome, isAbsent }: AnswerViewModel): string[] {
+  switch (harm) {
+    case 'lost':
+      return ['done, but lost', 'lost'];
+    case 'missed':
+      return isAbsent ? ['absent'] : [`${outcome}, stale`, 'stale'];
+    case 'ran-twice':
+      return [`${outcome}, but ran twice`, 'ran twice', 'twice'];
+    case 'read-repetition':
+      return [`${outcome}, from the 2nd run`, `${outcome}, 2nd run`, outcome];
+  }
+}
+
 function toAnsweredRow(answer: AnswerViewModel): CommandRow {
-  const { client, operation, since, micros, kind, retries, segments, isStale } = answer;
+  const { client, operation, since, micros, kind, retries, segments, isStale, harm } = answer;
+  if (harm !== undefined) {
+    const labels = wordHarm(harm, answer).map((text) => ({ text }));
+    return { client, operation, since, parts: [], labels, labelsWithoutBar: labels, tone: 'bad', sign: '!', isHarmed: true };
+  }
   const labels = listLabels(listResults(answer), formatLatency(micros), retries);
   return {
     client,
@@ -59,7 +79,7 @@ function toAnsweredRow(answer: AnswerViewModel): CommandRow {
     parts: segments ?? [{ kind: 'undivided', micros }],
     labels,
     labelsWithoutBar: labels,
-    tone: isStale ? 'bad' : ANSWER_TONES[kind],
+    tone: isStale ? 'warn' : ANSWER_TONES[kind],
     sign: isStale || kind === 'failed' ? '!' : 'ok',
   };
 }

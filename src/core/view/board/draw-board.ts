@@ -9,6 +9,7 @@ import { drawBoardCluster, type BoardCluster } from './draw-cluster.ts';
 import { describeQuorumOverlap } from './draw-groups.ts';
 import { drawBoardLog, type PlacedLog } from './draw-log.ts';
 import { describeTimeout } from './draw-node.ts';
+import { listShownHarms } from './shown-harms.ts';
 import { describeBoardLog } from './describe-disks.ts';
 
 export interface BoardDrawing {
@@ -67,5 +68,6 @@ export function describeBoard(
         ...describeCuts(frame),
       ]
     : [...describeClusterDiagram(frame), ...describeTimeout(scene), ...describeQuorumOverlap(scene)];
-  return [...(view === 'log' ? [] : cluster), ...(view === 'cluster' ? [] : describeBoardLog(scene))];
+  const harms = listShownHarms(scene).map(({ wordings }) => wordings[0]);
+  return [...harms, ...(view === 'log' ? [] : cluster), ...(view === 'cluster' ? [] : describeBoardLog(scene))];
 }

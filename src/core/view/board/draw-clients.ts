@@ -36,11 +36,12 @@ const MIN_ROWS_WITH_KEY = 3;
 /** The smallest button that WCAG 2.2 allows. */
 const MIN_TARGET_PIXELS = 24;
 
-/** Returns up to `count` commands in the order of their sending. The user's unanswered commands and the step's own have priority. */
+/** Returns up to `count` commands in the order of their sending. The user's harmed and unanswered commands and the step's own have priority. */
 function chooseCommands({ step, highlight }: BoardScene, commands: readonly CommandRow[], count: number): CommandRow[] {
   const ofStep = step?.claims.slice(0, 1).flatMap(operationsOf).map(formatOperation) ?? [];
   const latest = commands.filter((row) => row.client === USER_CLIENT_ID).sort((a, b) => b.since - a.since)[0];
   const rank = (row: CommandRow): number => {
+    if (row.isHarmed && row.client === USER_CLIENT_ID) return -3;
     if (row.isAwaited) return -2;
     if (ofStep.includes(row.operation)) return -1;
     if (row === latest) return 0;
@@ -71,12 +72,13 @@ function measureRows(
   return { titleHeight, pitch, capacity: Math.max(1, Math.floor((clients.h - titleHeight) / pitch)) };
 }
 
-/** Returns how many rows the box lacks for the usual rows, or for the user's unanswered commands and one answer. */
+/** Returns how many rows the box lacks for the usual rows, or for the user's unanswered commands and the harmed ones, or one answer. */
 export function countExtraClientRows(scene: BoardScene, layout: ClusterLayout): number {
   const { clients, answers } = scene.frame;
   const awaited = clients.filter((client) => isAwaited(scene, client)).length;
+  const harmed = answers.filter(({ client, harm }) => client === USER_CLIENT_ID && harm !== undefined).length;
   const usual = layout.isCompact ? USUAL_ROWS.compact : USUAL_ROWS.full;
-  return Math.max(0, Math.max(usual, awaited + Math.min(1, answers.length)) - measureRows(scene, layout).capacity);
+  return Math.max(0, Math.max(usual, awaited + Math.max(harmed, Math.min(1, answers.length))) - measureRows(scene, layout).capacity);
 }
 
 /** The box without its title. The title is short, so the top node's status line can reach above the rows. */
@@ -120,7 +122,7 @@ export function drawClients(scene: BoardScene, layout: ClusterLayout): ClientsDr
   const hasKeyRow =
     hasRoomForBars(layout, box.w - 2 * margin) &&
     capacity >= MIN_ROWS_WITH_KEY &&
-    awaited.length + 1 < capacity &&
+    awaited.length + Math.max(1, commands.filter((row) => row.isHarmed).length) < capacity &&
     commands.some(({ client }) => client === USER_CLIENT_ID);
   const shown = isPacked ? [] : chooseCommands(scene, commands, hasKeyRow ? capacity - 1 : capacity);
   const named = shown.map((row) => ({ ...row, name: isUserOnly ? row.operation : `${formatAddress(row.client)} ${row.operation}` }));

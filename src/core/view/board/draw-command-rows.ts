@@ -1,7 +1,7 @@
 // Draws the rows of the clients' list: each command's name, its bar and a label, and below them the key to the bars.
 import { isClient } from '../../../base/index.ts';
 import { TIME_KINDS } from '../../metrics/command-times/time-segments.ts';
-import { makeGroupShape, pathShape, textShape, type ImageShape } from '../drawing/shapes.ts';
+import { makeGroupShape, pathShape, rectShape, textShape, type ImageShape } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/text-width.ts';
 import { focusOfStep } from './board-frame.ts';
 import type { BoardScene } from './board-scene.ts';
@@ -58,6 +58,9 @@ const measureName = (name: string, size: number): number => estimateTextWidth(na
 const measureLabel = ({ text, hasRetrySymbol = false }: RowLabel, size: number): number =>
   estimateTextWidth(text, size) + (hasRetrySymbol ? size * SYMBOL_WIDTH : 0);
 
+/** The size at which to measure a row's label, which is bold in a harmed row. */
+const labelSizeOf = ({ isHarmed }: CommandRow, size: number): number => (isHarmed ? size * BOLD_WIDTH_FACTOR : size);
+
 /** Returns null if a row has no room for a bar. All bars start at one place, and a break ends them all at one length. */
 function placeWithBars(scene: BoardScene, rows: readonly NamedRow[], width: number, size: number): PlacedRow[] | null {
   const writeWidth = Math.max(size, (width - size * USUAL_TEXT_WIDTH) / WRITES_PER_BAR);
@@ -65,6 +68,7 @@ function placeWithBars(scene: BoardScene, rows: readonly NamedRow[], width: numb
   const nameWidth = Math.max(...rows.map(({ name }) => measureName(name, size)));
   const roomBeside = (label: RowLabel): number => width - nameWidth - 2 * size * GAP - measureLabel(label, size);
   const labeled = rows.map((row) => {
+    if (row.isHarmed) return { row, label: placeWithoutBar(row, width, size, nameWidth).label, limit: Infinity };
     const fullWidth = totalWidthOf(sizeParts(row.parts, scale));
     const wanted = Math.min(fullWidth, writeWidth * MIN_WRITES_PER_BAR.preferred);
     const label = row.labels.find((each) => roomBeside(each) >= wanted) ?? row.labels.at(-1)!;
@@ -78,9 +82,11 @@ function placeWithBars(scene: BoardScene, rows: readonly NamedRow[], width: numb
 }
 
 /** If the row is too narrow, the label shrinks to a sign before the command is truncated. */
-function placeWithoutBar(row: NamedRow, width: number, size: number): PlacedRow {
-  const nameWidth = Math.min(width - size * GAP - estimateTextWidth(row.sign, size), measureName(row.name, size));
-  const label = row.labelsWithoutBar.find((each) => measureLabel(each, size) <= width - nameWidth - size * GAP) ?? { text: row.sign };
+function placeWithoutBar(row: NamedRow, width: number, size: number, wantedNameWidth = measureName(row.name, size)): PlacedRow {
+  const nameWidth = Math.min(width - size * GAP - estimateTextWidth(row.sign, size), wantedNameWidth);
+  const label = row.labelsWithoutBar.find((each) => measureLabel(each, labelSizeOf(row, size)) <= width - nameWidth - size * GAP) ?? {
+    text: row.sign,
+  };
   return { row, nameWidth, bar: [], label };
 }
 
@@ -109,17 +115,19 @@ function drawRow(scene: BoardScene, layout: ClusterLayout, placed: PlacedRow, le
   const { row, nameWidth, bar, label } = placed;
   const barLeft = left + nameWidth + size * GAP;
   const labelLeft = bar.length === 0 ? barLeft : barLeft + totalWidthOf(bar) + size * GAP;
-  const right = labelLeft + measureLabel(label, size);
-  const isFaded = areBarsFaded(scene);
+  const right = labelLeft + measureLabel(label, labelSizeOf(row, size));
+  const isFaded = areBarsFaded(scene) && row.isHarmed !== true;
+  const outline = { fill: colors.badSoft, stroke: colors.bad, width: size * 0.09 };
   const [nameInk, ink] = isFaded ? [colors.ink3, colors.ink3] : [colors.ink, colors[row.tone]];
   const barShapes = drawBar(colors, bar, barLeft, y, size * BAR_HEIGHT);
   const shapes = [
+    ...(row.isHarmed ? [rectShape(left - size * 0.25, y - size * 0.62, right - left + size * 0.5, size * 1.24, size * 0.3, outline)] : []),
     fittedText(layout, { x: left + nameWidth / 2, y, w: nameWidth }, row.name, size, nameInk, {
       weight: isFaded ? 400 : 600,
       anchor: 'start',
     }),
     ...(isFaded ? [makeGroupShape(0, 0, barShapes, { opacity: FADED_OPACITY })] : barShapes),
-    textShape(labelLeft, y + size * 0.35, label.text, size, ink, { weight: 400 }),
+    textShape(labelLeft, y + size * 0.35, label.text, size, ink, { weight: row.isHarmed ? 600 : 400 }),
     ...(label.hasRetrySymbol === true ? [drawRetrySymbol(right - size, y - size / 2, size, ink)] : []),
   ];
   return { shapes, width: right - left };

@@ -27,9 +27,11 @@ import {
 } from './draw-cell.ts';
 import { findLanding, isMovingInto, listArrivals } from './arrivals.ts';
 import { drawFsync, drawStateMachineValues } from './draw-disk-status.ts';
+import { drawWrongState, drawExecution, drawTwoValues } from './draw-harm-cells.ts';
 import { chosenCellAt, shownCellAt } from './log-content.ts';
 import { measureNodeName, slotColumn, type Column, type LogLayout } from './log-layout.ts';
 import { findLogSubject, isFadedSlot, isRingedCell } from './log-subject.ts';
+import { findNodeHarm, listShownHarms } from './shown-harms.ts';
 import type { Takeover } from './step.ts';
 
 export const cellBoxOf = ({ colors }: BoardScene, { fontSize, minFontSize, cellHeight }: LogLayout, w: number): CellBox => ({
@@ -132,6 +134,7 @@ export function drawNodeRow(scene: BoardScene, layout: LogLayout, row: number): 
     `up to ${index}`,
     `≤${index}`,
   ];
+  const wrongState = findNodeHarm(scene, 'diverged', node.id) ?? findNodeHarm(scene, 'ran-twice', node.id);
   const hasNewPromise = subject.promises.includes(node.id) && disk.unsyncedPromise !== null;
   return [
     drawNodeName(scene, layout, node),
@@ -140,7 +143,9 @@ export function drawNodeRow(scene: BoardScene, layout: LogLayout, row: number): 
     drawEmptyCells(scene, layout, endsEarlier ? [] : slots.filter((slot, i) => slot > index && drawnCells[i]!.length === 0)),
     makeGroupShape(0, 0, entries),
     ...place({ ...columns.memory, width: columns.memory.width && columns.memory.width + cellGap }, (box) =>
-      drawStateMachineValues(box, scene, node, disk, log.first),
+      wrongState === undefined
+        ? drawStateMachineValues(box, scene, node, disk, log.first)
+        : drawWrongState({ ...box, w: box.w - cellGap }, wrongState),
     ),
     ...place(columns.promise, (box) => drawPromise(box, disk.syncedPromise, disk.unsyncedPromise, hasNewPromise)),
     ...(index === 0
@@ -182,15 +187,20 @@ export function drawChosenRow(scene: BoardScene, layout: LogLayout): ImageShape[
   );
   const titles = [nameRange(terms.slot, 1, truncated), truncated === 1 ? '1' : `1–${truncated}`, `≤${truncated}`];
   const subject = findLogSubject(scene);
+  const harms = listShownHarms(scene);
   const optionsOf = (slot: Slot): CellOptions => ({
     hidesBallot: hidesBallots,
     isFaded: isFadedSlot(subject, slot),
     hasRing: isRingedCell(subject, null, slot),
   });
   const drawnCells = slots.map((slot, i) =>
-    inColumn(scene, layout, slotColumn(layout, slot), (box) =>
-      isMovingInto(scene, null, slot) ? [] : drawGlobalCell(box, cells[i]!, optionsOf(slot)),
-    ),
+    inColumn(scene, layout, slotColumn(layout, slot), (box) => {
+      const values = harms.find((harm) => harm.kind === 'two-chosen' && harm.slots.includes(slot))?.cells;
+      if (values !== undefined) return drawTwoValues(box, values);
+      const run = harms.find((harm) => harm.kind === 'ran-twice' && harm.slots.includes(slot))?.slots.indexOf(slot);
+      if (run !== undefined && cells[i]!.text !== '') return drawExecution(box, cells[i]!, run === 0);
+      return isMovingInto(scene, null, slot) ? [] : drawGlobalCell(box, cells[i]!, optionsOf(slot));
+    }),
   );
   return [
     drawLastRowTitle(scene, layout, title, c.ink, 'global view'),

@@ -25,6 +25,7 @@ import { countHiddenSlots, layOutLog, rowTop, slotColumn, type Column, type LogL
 import { drawLogKey, wordLogNote } from './log-note.ts';
 import { findLogSubject } from './log-subject.ts';
 import { lastSlotOfColumn } from './no-op-range.ts';
+import { listShownHarms } from './shown-harms.ts';
 
 /** The layout of a drawn log, and the position of its top left corner on the board. */
 export type PlacedLog = LogLayout & Point;
@@ -63,7 +64,9 @@ function drawStillLayers(scene: BoardScene, layout: LogLayout): GroupShape[] {
   const marks = findSlotMarks(scene, layout.slots, layout.log);
   const ruleY = (layout.headerHeight + frame.nodes.length * rowHeight + lastRowTop) / 2;
   const columnBox = { ...cellBoxOf(scene, layout, layout.slotWidth), h: lastRowTop + rowHeight - titleHeight };
-  const hasNote = marks.length > 0 || wordLogNote(scene, layout) !== null;
+  const harms = listShownHarms(scene);
+  const harmedSlots = harms.flatMap(({ slots }) => slots).filter((slot) => !marks.some((mark) => mark.slot === slot));
+  const hasNote = harms.length > 0 || marks.length > 0 || wordLogNote(scene, layout) !== null;
   // Brackets without their own room take the place of the key, but not that of a note.
   const sharesLine = layout.brackets.height === 0;
   const brackets = hasProposals || (sharesLine && hasNote) ? [] : drawBrackets(scene, layout);
@@ -72,7 +75,7 @@ function drawStillLayers(scene: BoardScene, layout: LogLayout): GroupShape[] {
       frame.nodes.map((_, row) => [0, rowTop(layout, row), layout.width, rowTop(layout, row)]),
       { stroke: c.lineSoft },
     ),
-    marks
+    [...marks, ...harmedSlots.map((slot) => ({ slot, kind: 'conflict' as const }))]
       .filter(({ slot }) => layout.slots.includes(slot))
       .map(({ slot, kind }) => makeGroupShape(slotColumn(layout, slot).left, titleHeight, drawColumnMark(columnBox, kind))),
     drawHeader(scene, layout),
@@ -166,10 +169,15 @@ function drawHeader(scene: BoardScene, layout: LogLayout): ImageShape[] {
   ];
 }
 
-/** The line below the rows names a conflict or a membership change, or else has a note or the key. */
+/** The line below the rows names the latest harm, a conflict or a membership change, or else has a note or the key. */
 function drawNote(scene: BoardScene, layout: LogLayout, mark: SlotMark | undefined): ImageShape[] {
   const { colors: c } = scene;
   const middle = layout.height - layout.noteHeight * 0.45;
+  const harm = listShownHarms(scene).at(-1);
+  if (harm !== undefined) {
+    const label = { wordings: harm.wordings, color: c.bad, isBold: true };
+    return drawLabel(cellBoxOf(scene, layout, layout.width), middle, layout.fontSize * 0.875, label, 'start');
+  }
   if (mark === undefined) {
     const wordings = wordLogNote(scene, layout);
     if (wordings === null) return drawLogKey(scene, layout, middle);

@@ -9,6 +9,7 @@ import { listArrivals } from './arrivals.ts';
 import { isNodeDown, type BoardScene } from './board-scene.ts';
 import { circleShape, crossPath, fittedText, toPath, type ClusterLayout } from './cluster-layout.ts';
 import { withRestoredMemory } from './replay-state.ts';
+import { listShownHarms } from './shown-harms.ts';
 
 const ORIGIN = { x: 0, y: 0 };
 export const HIGHLIGHT_OPACITY = 0.5;
@@ -29,7 +30,7 @@ const CROWN = [
 /** After a reset, the ring is thicker for this share of the heartbeat interval. */
 const PULSE_SHARE = 0.25;
 
-/** Draws a ring around each node that a lesson or the user points at, at the ends of the pointed message, and where a value has arrived. */
+/** Draws a ring around each node that a lesson or the user points at, at the ends of the pointed message, and where a value has arrived. Diverged replicas and two leaders of one term keep a dashed ring. */
 export function drawHighlights(scene: BoardScene, { nodes, radius }: ClusterLayout): ImageShape[] {
   const { colors, frame, highlight, pointedFlight } = scene;
   const pointed = frame.flights.find(({ id }) => id === pointedFlight);
@@ -38,6 +39,10 @@ export function drawHighlights(scene: BoardScene, { nodes, radius }: ClusterLayo
     circleShape(nodes.get(id)!, radius * HIGHLIGHT_RADIUS, { stroke, width: radius * 0.1, opacity: opacity * HIGHLIGHT_OPACITY });
   return frame.nodes.flatMap((node) => {
     const { id } = node;
+    if (listShownHarms(scene).some((harm) => harm.kind !== 'ran-twice' && harm.nodes.some((mark) => mark.node === id))) {
+      const dash = [radius * 0.3, radius * 0.14];
+      return circleShape(nodes.get(id)!, radius * HIGHLIGHT_RADIUS, { stroke: colors.bad, width: radius * 0.1, dash });
+    }
     if (id === pointed?.from || id === pointed?.to || highlight?.nodes.includes(id))
       return drawRing(id, isNodeDown(node) ? colors.bad : ballotColor(colors, node.ballot), 1);
     const arrival = arrivals.find((each) => each.node === id);

@@ -51,7 +51,7 @@ function listPlaces(layout: ClusterLayout, node: Point, w: number, isOutside: bo
   return [...centered, beside(0), beside((dy * h) / 2), beside((-dy * h) / 2)];
 }
 
-const isBold = ({ kind }: NodeNote): boolean => kind === 'role' || kind === 'repair';
+const isBold = ({ kind }: NodeNote): boolean => kind === 'role' || kind === 'repair' || kind === 'harm';
 
 const measureWords = ({ smallFontSize }: ClusterLayout, note: NodeNote, wording: string): number =>
   estimateTextWidth(wording, smallFontSize) * (isBold(note) ? BOLD_WIDTH_FACTOR : 1);
@@ -78,9 +78,9 @@ export function listStatusWordings(notes: readonly NodeNote[]): StatusPart[][] {
   return [...pairs.map(({ parts }) => parts), ...singles.map((part) => [part])];
 }
 
-/** A line with a ballot or a button is never left out for another text. */
+/** A line with a ballot, a harm or a button is never left out for another text. */
 export const isEssentialStatus = ({ parts }: Pick<StatusLine, 'parts'>): boolean =>
-  parts.some(({ note: { kind } }) => kind === 'role' || kind === 'repair' || kind === 'promise');
+  parts.some(({ note: { kind } }) => kind === 'role' || kind === 'repair' || kind === 'harm' || kind === 'promise');
 
 function placeStatus(
   layout: ClusterLayout,

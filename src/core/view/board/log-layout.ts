@@ -161,6 +161,7 @@ export function layOutLog(scene: BoardScene, area: BoardArea): LogLayout {
   const required = fixed ? log.count : Math.min(span, MAX_BOARD_COLUMNS);
   const checkpointed = Math.max(...disks.map(({ checkpoint }) => checkpoint?.index ?? 0));
   const nameWidth = Math.min(area.width * MAX_NAME_SHARE, Math.max(...scene.frame.nodes.map(({ id }) => measureNodeName(rows, id))));
+  const hasDiverged = scene.frame.harms?.some(({ kind, nodes }) => kind === 'diverged' && nodes.length > 0) === true;
 
   const options = COLUMN_LAYOUTS.map((option) => {
     const sides = {
@@ -172,7 +173,9 @@ export function layOutLog(scene: BoardScene, area: BoardArea): LogLayout {
       memory: rows.minFontSize * option.memory,
     };
     const slots = area.width - Object.values(sides).reduce((sum, width) => sum + width);
-    return { widths: { ...sides, slots }, capacity: Math.floor(slots / needed.slot), minSlots: option.minSlots };
+    // Different states matter more than a third slot.
+    const minSlots = hasDiverged && option.minSlots <= 3 ? 1 : option.minSlots;
+    return { widths: { ...sides, slots }, capacity: Math.floor(slots / needed.slot), minSlots };
   });
   const { widths, capacity } = options.find((option) => option.capacity >= Math.max(option.minSlots, required)) ?? options.at(-1)!;
   const comfortable = Math.floor(widths.slots / (rows.minFontSize * COMFORTABLE_SLOT_WIDTH));

@@ -74,6 +74,6 @@ export function listLogLegendEntries({ frame, colors }: BoardScene, { width, hei
       `Unused: the ${terms.election.singular} succeeded, but its leader added no entry`,
     ],
     [[makeGroupShape(width / 2, 0, drawColumnMark(box, 'members'))], 'A membership change takes effect here'],
-    [drawColumnMark(box, 'conflict'), `A violation, or different values that nodes take as ${chosen}`],
+    [drawColumnMark(box, 'conflict'), `A violation, two ${chosen} values, or a command that ran twice`],
   ];
 }

@@ -10,6 +10,7 @@ import { isNodeDown, type BoardScene } from './board-scene.ts';
 import { hasTimedOut } from './draw-node.ts';
 import { compareBallots } from '../../../consensus/ballot.ts';
 import { diskContentsOf, boardLogOf } from './log-content.ts';
+import { findNodeHarm } from './shown-harms.ts';
 import { runningReplayOf, withRestoredMemory } from './replay-state.ts';
 
 /** The command of a button in the picture. */
@@ -22,19 +23,20 @@ export interface NodeNote {
   /** From the most complete to the shortest. The first that fits is drawn. */
   readonly wordings: readonly string[];
   readonly color: string;
-  /** `role` is bold, and `repair` is underlined. Room is given in the order of `NOTE_KINDS`. */
+  /** `role` and `harm` are bold, and `repair` is underlined. Room is given in the order of `NOTE_KINDS`. */
   readonly kind: (typeof NOTE_KINDS)[number];
   /** A candidate's promises. */
   readonly dots?: { readonly filled: number; readonly count: number };
   readonly repair?: Repair;
 }
 
-export const NOTE_KINDS = ['role', 'repair', 'promise', 'waiting', 'property', 'activity', 'state'] as const;
+export const NOTE_KINDS = ['role', 'repair', 'harm', 'promise', 'waiting', 'property', 'activity', 'state'] as const;
 
 /** `isAlone` is set if no log is drawn. The notes then include the promise and the state, which the log's rows would show. */
 export function listNodeNotes(scene: BoardScene, node: NodeViewModel, isAlone: boolean): NodeNote[] {
   return [
     ...describeRole(scene, node),
+    ...describeHarm(scene, node),
     ...(isAlone ? describeRow(scene, withRestoredMemory(scene, node)) : describeForgottenPromise(scene, node)),
     ...describeActivity(scene, node),
     ...describeProperties(scene, node),
@@ -65,6 +67,12 @@ function describeRole(scene: BoardScene, node: NodeViewModel): NodeNote[] {
   if (ballot === null || hidesBallots === true) return [{ ...note, wordings: [role] }];
   const named = `${role}, ${termsOf(frame.config).ballot.singular} ${isTermLabel(ballot.text) ? ballot.round : ballot.text}`;
   return [{ ...note, wordings: [...(role === 'leader' ? [named] : []), `${role} ${ballot.text}`, ballot.text] }];
+}
+
+function describeHarm(scene: BoardScene, node: NodeViewModel): NodeNote[] {
+  const state = findNodeHarm(scene, 'diverged', node.id);
+  if (state !== undefined) return noteIf('harm', scene.colors.bad, `has ${state}`, state);
+  return noteIf('harm', scene.colors.bad, findNodeHarm(scene, 'two-leaders', node.id));
 }
 
 function describeRow({ frame, colors: c, hidesBallots, traffic }: BoardScene, node: NodeViewModel): NodeNote[] {

@@ -6,7 +6,7 @@ import type { Step } from './step.ts';
 import { CONCLUSIONS, type Conclusion } from '../../history/question-conclusions.ts';
 
 /**
- * Removes the given conclusions, and with any of them the named limit of the load and the brackets, which tell who leads, what it has
+ * Removes the given conclusions, and with any of them the harms, the named limit of the load, and the brackets, which tell who leads, what it has
  * proposed, and whether its next write needs a Prepare. Roles, logs and disks always stay, because questions start from them.
  */
 export function withoutAnswers(scene: BoardScene, hidden: readonly Conclusion[] = CONCLUSIONS): BoardScene {
@@ -21,7 +21,7 @@ export function withoutAnswers(scene: BoardScene, hidden: readonly Conclusion[] 
     frame: {
       ...frame,
       leader: hidesQuorums ? null : frame.leader,
-      ...(hidden.length > 0 && { brackets: undefined }),
+      ...(hidden.length > 0 && { brackets: undefined, answers: frame.answers.map((answer) => ({ ...answer, harm: undefined })) }),
       nodes: frame.nodes.map((node) => nodeWithoutAnswers(node, hidden)),
       ...(hidesQuorums && sides && { sides: sides.map((side) => ({ ...side, quorums: null })) }),
       ...(board?.load && hidden.length > 0 && { board: { ...board, load: { ...board.load, diagnosis: NO_DIAGNOSIS } } }),

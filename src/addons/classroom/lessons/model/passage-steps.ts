@@ -28,7 +28,7 @@ const ACCEPTOR_KINDS: readonly ClaimKind[] = ['promise', 'accept-refused'];
 /** A lower rank is more telling. Unusual steps have a negative one. */
 function rankOf({ kind }: StepMarker): number {
   if (ORDINARY_KINDS.includes(kind)) return ORDINARY_KINDS.indexOf(kind);
-  if (kind === 'violation') return -3;
+  if (kind === 'violation' || kind === 'harm') return -3;
   return ACCEPTOR_KINDS.includes(kind) ? -1 : -2;
 }
 

@@ -60,12 +60,13 @@ export class ActionDetector implements Detector {
 
   constructor(moment: Moment, journal: readonly InputJournalEntry[], code: CodeExplainer | null) {
     const world = asPaxosWorld(moment.world);
-    const { checks, commandTimes, staleReads, event, at } = moment;
+    const { checks, harms, commandTimes, staleReads, event, at } = moment;
     this.moment = moment;
     this.code = code;
     this.baseContext = {
       world,
       checks,
+      harms,
       commandTimes,
       staleReads,
       journal,

@@ -1,5 +1,5 @@
 // Puts the drafts of one event in order. Stored lectures name a step by its event and index, so keep this order.
-import { claimUnsafe, explainHarm } from '../../../../core/steps/run-steps.ts';
+import { claimUnsafe, explainViolationOrLoss } from '../../../../core/steps/run-steps.ts';
 import { claim } from '../../../../core/steps/step-context.ts';
 import { draftAnswer } from './acceptor-drafts.ts';
 import type { Draft } from './draft.ts';
@@ -46,7 +46,7 @@ export function draftEvent(c: EventContext): Draft[] {
 /** Says what the event violates or loses. Paxos for one value has no clients that could lose a write. */
 export function draftHarm(c: EventContext): Draft {
   const { violation, world, record } = c;
-  if (!world.config.oneValue) return draftNeutral(c, explainHarm(c, violation));
+  if (!world.config.oneValue) return draftNeutral(c, explainViolationOrLoss(c, violation));
   if (violation?.event !== record.number) return { claims: [] };
   return { claims: [claim(c, 'violation', { violation }), ...claimUnsafe(world.config, [violation.event])] };
 }

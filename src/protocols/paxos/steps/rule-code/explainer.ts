@@ -3,6 +3,8 @@ import { RULE_FUNCTION_NAMES, type RuleCode, type RuleProgram } from '../../../.
 import { compileRules } from '../../../../consensus/rule-sandbox.ts';
 import type { ModeClaim } from '../../../../core/claims/claim.ts';
 import type { MissedWrite } from '../../../../core/claims/rule-code-claims.ts';
+import type { Harm } from '../../../../core/harm/harm.ts';
+import { explainHarms } from '../../../../core/steps/faults/harm-steps.ts';
 import { findClientSteps, findPendingCommand } from '../../../../core/steps/consensus/client-steps.ts';
 import { summarizeRun } from '../../../../core/steps/run-steps.ts';
 import { claim } from '../../../../core/steps/step-context.ts';
@@ -52,7 +54,7 @@ export class RuleCodeExplainer implements CodeExplainer {
     const withCalls = isDiskFull(c) ? actions : this.calls.addCalls(c, actions);
     const all = [...withCalls, ...findClientSteps(c, c).map((claims) => addClientHarm(c, draftNeutral(c, claims)))];
     const shown = this.fruitlessBallots > MAX_FRUITLESS_BALLOTS ? all.filter(({ claims }) => claims[0]?.kind === 'rule-broken') : all;
-    const drafts = [...shown, harm];
+    const drafts = [...shown, harm, ...draftUntoldHarms(c, all)];
     if (c.violation !== null && !hasPendingCommand(c)) this.missedWrite = findMissedWrite(drafts);
     return drafts;
   }
@@ -77,6 +79,12 @@ const isAfterLastInput = ({ record, journal }: EventContext): boolean => record.
 
 const hasPendingCommand = ({ world }: EventContext): boolean =>
   world.config.clients > 0 || world.sessions.some(({ operation }) => operation !== null);
+
+/** The steps of rule code have their own claims for a read that misses an acknowledged write. */
+function draftUntoldHarms(c: EventContext, drafts: readonly Draft[]): Draft[] {
+  const isUntold = ({ kind }: Harm): boolean => kind !== 'missed-write' || findMissedWrite(drafts) === null;
+  return explainHarms(c).flatMap((claims) => (claims.some((x) => x.kind === 'harm' && isUntold(x.harm)) ? { claims } : []));
+}
 
 function findMissedWrite(drafts: readonly Draft[]): MissedWrite | null {
   const found = drafts.flatMap(({ claims }) => claims).find((x) => x.kind === 'missed-write' || x.kind === 'stale-read');

@@ -1,23 +1,9 @@
-// Finds state machines that a broken rule has damaged: replicas that disagree, and entries that a node has skipped.
-import type { NodeId, Slot } from '../../../base/index.ts';
+// Finds entries that a node has skipped by applying past a gap.
+import type { NodeId } from '../../../base/index.ts';
 import { sameEntry, type Command } from '../../../consensus/index.ts';
 import type { SlotEntry } from '../../claims/parts.ts';
-import { findDivergence } from '../../harm/divergence.ts';
 import { nodeStateReaderOf } from '../../sim/index.ts';
-import { claim, commandsOf, isApplyNote, isWitnessNode, type Claims, type StepContext } from '../step-context.ts';
-
-/** Names the first key that differs among the running nodes whose applied index is `slot`. */
-export function claimDivergence(c: StepContext, slot: Slot): Claims {
-  const divergence = findDivergence(c.world, slot);
-  return divergence === null ? [] : [claim(c, 'diverged', divergence)];
-}
-
-/** The first disagreement gets a step. */
-export function explainDivergence(c: StepContext): Claims {
-  const applied = c.memory.isPastViolation ? c.record.notes.findLast(isApplyNote) : undefined;
-  const claims = applied === undefined ? [] : claimDivergence(c, applied.slot);
-  return claims.length > 0 && c.memory.takeMilestone({ kind: 'divergence' }) ? claims : [];
-}
+import { claim, commandsOf, isWitnessNode, type Claims, type StepContext } from '../step-context.ts';
 
 /** Names the first of the entries that the node has left out by applying past a gap. */
 export function claimPassedOver(c: StepContext, id: NodeId, entries: readonly SlotEntry[]): Claims {

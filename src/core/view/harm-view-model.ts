@@ -1,0 +1,25 @@
+// The view data of a harm.
+import type { EventNumber, NodeId, Slot } from '../../base/index.ts';
+import type { HarmKind } from '../harm/harm.ts';
+import type { LogCellViewModel } from './frame.ts';
+
+export interface HarmViewModel {
+  readonly kind: HarmKind;
+  readonly event: EventNumber;
+  /** A sentence, and a shorter one for a narrow board. */
+  readonly wordings: readonly [string, string];
+  /** The slot of two chosen values, or the slots of both executions. */
+  readonly slots: readonly Slot[];
+  /** Both chosen values, oldest first. */
+  readonly cells: readonly LogCellViewModel[];
+  /** What the board writes at a node: the value in which it differs or that a second execution wrote, or that it shares its term. */
+  readonly nodes: readonly { readonly node: NodeId; readonly text: string }[];
+}
+
+/**
+ * How a harm concerns an answered command.
+ * lost: a read has missed this write, and no running node had it.
+ * missed: this read has missed a write.
+ * read-repetition: this read has returned what a second execution wrote.
+ */
+export type AnswerHarm = 'lost' | 'missed' | 'ran-twice' | 'read-repetition';
