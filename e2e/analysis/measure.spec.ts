@@ -21,7 +21,7 @@ async function openMeasure(lab: LabPage): Promise<Locator> {
 test('a custom sweep gives the same figures as Node, and a row opens its run', { tag: ['@shared', '@ci'] }, async ({ lab, page }) => {
   const dialog = await openMeasure(lab);
   const user = new KeyboardPageDriver(lab);
-  const base = (await lab.frame()).config;
+  const base = { ...(await lab.frame()).config, ...SATURATING_WORKLOAD };
   await user.select(dialog.getByRole('combobox', { name: 'Setting to vary' }), /^Default fsync latency/);
   const values = dialog.getByRole('textbox', { name: 'Values, ms' });
   await user.tabTo(values);
@@ -35,6 +35,10 @@ test('a custom sweep gives the same figures as Node, and a row opens its run', {
   await user.press(dialog.getByRole('button', { name: 'Measure', exact: true }));
   await expect(dialog.getByRole('status')).toHaveText('All 2 values are measured.');
   await expect(dialog.getByRole('img', { name: /^Throughput \(replies\/s\): 1 ms .*; 40 ms / })).toBeVisible();
+  await expect(dialog.getByText(/^Throughput falls from .* at 1 ms to .* at 40 ms\./)).toBeVisible();
+  await expect(dialog.getByRole('img', { name: /^Messages per command/ })).toBeHidden();
+  await user.press(dialog.getByText('6 more charts'));
+  await expect(dialog.getByRole('img', { name: /^Messages per command/ })).toBeVisible();
   const sweep: ParameterSweep = {
     base,
     field: 'syncMicros',
@@ -79,10 +83,10 @@ test('a preset sweep starts with one key, keeps its values when stopped, and the
   await page.keyboard.press('Control+a');
   await page.keyboard.type('500');
   await user.press(dialog.getByRole('button', { name: /^Nodes/ }));
-  await expect(dialog.getByRole('status')).toHaveText('All 5 values are measured.');
+  await expect(dialog.getByRole('status')).toHaveText('All 4 values are measured.');
   await user.choose(dialog.getByRole('radiogroup', { name: 'Clients' }), 'Same as this run');
   await user.press(dialog.getByRole('button', { name: 'Measure', exact: true }));
-  await expect(dialog.getByRole('status')).toHaveText('All 5 values are measured.');
+  await expect(dialog.getByRole('status')).toHaveText('All 4 values are measured.');
   await expect(dialog.getByText(`The faint line is the previous sweep, with Clients ${SATURATING_WORKLOAD.clients}`)).toBeVisible();
   expect((await lab.run()).title).toBe('A calm cluster');
   expect(DEFAULT_CONFIG.clients).toBe((await lab.frame()).config.clients);

@@ -17,6 +17,10 @@ export type SampleOrder = 'lower' | 'higher' | 'no-difference' | 'too-few-seeds'
 
 export const sampleMean = (sample: SeedSample): number => sample.reduce((sum, value) => sum + value, 0) / sample.length;
 
+/** Whether two means are too close to count as different, whatever the spread of their samples. */
+export const isNegligibleDifference = (a: number, b: number): boolean =>
+  a === b || 100 * Math.abs(a - b) < MIN_DIFFERENCE_PERCENT * Math.max(a, b);
+
 /**
  * Returns the order of `a` relative to `b`. `groups` is the number of samples from which the two were picked: the significance level is
  * divided by the number of pairs among them (Bonferroni correction).
@@ -26,7 +30,7 @@ export function compareSamples(a: SeedSample, b: SeedSample, groups = 2): Sample
   if (n < MIN_SEEDS) return 'too-few-seeds';
   const differences = a.map((value, i) => value - b[i]!);
   const mean = sampleMean(differences);
-  if (mean === 0 || 100 * Math.abs(mean) < MIN_DIFFERENCE_PERCENT * Math.max(sampleMean(a), sampleMean(b))) return 'no-difference';
+  if (mean === 0 || isNegligibleDifference(sampleMean(a), sampleMean(b))) return 'no-difference';
   const variance = (sampleMean(differences.map((d) => (d - mean) * (d - mean))) * n) / (n - 1);
   const p = twoSidedPValue(Math.abs(mean) / Math.sqrt(variance / n), n - 1);
   const pairs = (groups * (groups - 1)) / 2;

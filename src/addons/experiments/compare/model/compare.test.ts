@@ -8,12 +8,14 @@ import { loadAndSetUpScenario } from '../../../../core/scenario/open-scenario.ts
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../../core/sim/config/config.ts';
 import { measureComparison } from './compare.ts';
 import {
+  comparisonClusterOfRun,
   toComparisonCluster,
   COMPARED_PROTOCOLS,
   defaultProtocolComparison,
   type ComparisonReport,
   type ComparisonTopicId,
 } from './comparison.ts';
+import { describeComparisonCluster } from './report-parts.ts';
 import { measureSteadyState, MeasurementTrial, measureFailover } from './trial.ts';
 import { MIN_SEEDS, TOO_FEW_SEEDS_TEXT } from '../../../../core/metrics/seed-statistics.ts';
 
@@ -111,3 +113,11 @@ it(
     expect(notes.join()).not.toContain('Open the run to see why');
   },
 );
+
+it('copies from a run only what it can measure, and names the timers that it copies', () => {
+  const directed = { ...DEFAULT_CONFIG, nodes: 1, byHand: true, election: 'lazy', heartbeatMicros: 5_000_000 } as const;
+  expect(comparisonClusterOfRun(directed)).toEqual({ ...DEFAULT_CONFIG, nodes: 3 });
+  expect(describeComparisonCluster(comparisonClusterOfRun({ ...DEFAULT_CONFIG, heartbeatMicros: 80_000 }))).toMatch(
+    /, heartbeat interval 80 ms\.$/,
+  );
+});

@@ -3,6 +3,7 @@ import { ok, errorResult, type Result, type Micros, type FragmentParams } from '
 import { changedConfigFields } from '../../../../core/scenario/config-change.ts';
 import { DEFAULT_CONFIG, type WorldConfig, type ConfigFieldName } from '../../../../core/sim/config/config.ts';
 import { settingsForRegions, DEPLOYMENT_PRESETS, suggestLongerTimeouts } from '../../../../core/sim/config/deployments.ts';
+import { toMeasurableConfig } from '../../sweep/model/measurable-config.ts';
 import {
   describeHowToRemeasure,
   formatLinkSettings,
@@ -44,6 +45,13 @@ export function toComparisonCluster(run: Partial<WorldConfig>): WorldConfig {
   const cluster = { ...DEFAULT_CONFIG, ...Object.fromEntries(CLUSTER_FIELDS.map((f) => [f, run[f] ?? DEFAULT_CONFIG[f]])) };
   return { ...cluster, ...suggestLongerTimeouts(cluster) };
 }
+
+/** A failover needs a majority without the leader. */
+export const MIN_COMPARISON_NODES = 3;
+
+/** Copies the cluster of the open run, as far as a comparison can use it. */
+export const comparisonClusterOfRun = (run: WorldConfig): WorldConfig =>
+  toComparisonCluster({ ...toMeasurableConfig(run), nodes: Math.max(run.nodes, MIN_COMPARISON_NODES) });
 
 export const defaultProtocolComparison = (topic: ComparisonTopicId): ProtocolComparison => ({
   topic,

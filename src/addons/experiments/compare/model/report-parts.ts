@@ -1,6 +1,7 @@
 // The cells and notes that the reports share.
 import { formatDuration, formatWordList, capitalize, nodeName } from '../../../../base/index.ts';
-import { initialMembers, type WorldConfig } from '../../../../core/sim/config/config.ts';
+import { DEFAULT_CONFIG, initialMembers, type WorldConfig } from '../../../../core/sim/config/config.ts';
+import { CONFIG_FIELDS } from '../../../../core/sim/config/fields.ts';
 import { hasRegions, regionLabel, regionOfAddress } from '../../../../core/sim/cluster/regions.ts';
 import {
   SEED_RULE_TEXT,
@@ -38,7 +39,10 @@ export function describeComparisonCluster(c: WorldConfig): string {
   const where = hasRegions(c)
     ? `${formatWordList(initialMembers(c.nodes).map((n) => `${nodeName(n)} in ${regionLabel(regionOfAddress(c, n))}`))}; ${delay} within a region`
     : `${c.nodes} nodes, ${delay}`;
-  return `The cluster: ${where}, jitter ${formatDuration(c.jitterMicros)}, fsync ${formatDuration(c.syncMicros)}, election timeout ${formatDuration(c.electionTimeoutMicros)}.`;
+  const timers = (['heartbeatMicros', 'resendMicros', 'clientTimeoutMicros'] as const)
+    .filter((field) => c[field] !== DEFAULT_CONFIG[field])
+    .map((field) => `, ${CONFIG_FIELDS[field].label.toLowerCase()} ${formatDuration(c[field])}`);
+  return `The cluster: ${where}, jitter ${formatDuration(c.jitterMicros)}, fsync ${formatDuration(c.syncMicros)}, election timeout ${formatDuration(c.electionTimeoutMicros)}${timers.join('')}.`;
 }
 
 export const describeCaveats = (cluster: WorldConfig): readonly string[] =>

@@ -3,7 +3,7 @@ import { create } from 'zustand';
 import { errorResult, ok, type Result } from '../../../../base/index.ts';
 import { openScenarioAtTime } from '../../../../ui/state/runs/open-run.ts';
 import {
-  toComparisonCluster,
+  comparisonClusterOfRun,
   defaultProtocolComparison,
   comparisonFragment,
   parseComparisonFragment,
@@ -56,7 +56,7 @@ export function openComparedRun({ title, scenario, at }: NonNullable<ReportCell[
 /** Returns the leader placement comparison for the open run, if the run has regions. */
 function leaderComparisonForRun(): ProtocolComparison | null {
   const run = useRunState.getState().frame?.config;
-  return run !== undefined && hasRegions(run) ? { ...defaultProtocolComparison('leader'), cluster: toComparisonCluster(run) } : null;
+  return run !== undefined && hasRegions(run) ? { ...defaultProtocolComparison('leader'), cluster: comparisonClusterOfRun(run) } : null;
 }
 
 const keyOf = (comparison: ProtocolComparison | null): string => (comparison === null ? '' : comparisonFragment(comparison));

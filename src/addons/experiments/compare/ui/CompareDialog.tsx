@@ -6,6 +6,8 @@ import {
   comparisonFragment,
   defaultProtocolComparison,
   reportAsMarkdown,
+  comparisonClusterOfRun,
+  MIN_COMPARISON_NODES,
   toComparisonCluster,
   MAX_COMPARISON_SEEDS,
   type ComparisonReport,
@@ -62,7 +64,13 @@ function CompareForm({ comparison }: { readonly comparison: ProtocolComparison }
             onPreset={choosePreset}
             onChange={(change) => measure({ ...cluster, ...change })}
           />
-          <NumberField label="Nodes" value={cluster.nodes} min={3} max={9} onCommit={(nodes) => measure({ ...cluster, nodes })} />
+          <NumberField
+            label="Nodes"
+            value={cluster.nodes}
+            min={MIN_COMPARISON_NODES}
+            max={9}
+            onCommit={(nodes) => measure({ ...cluster, nodes })}
+          />
         </>
       )}
       <NumberField
@@ -74,7 +82,10 @@ function CompareForm({ comparison }: { readonly comparison: ProtocolComparison }
         onCommit={(n) => startComparison({ ...comparison, seeds: n })}
       />
       {run !== undefined && (topic === 'costs' || (topic === 'leader' && hasRegions(run))) && (
-        <Button tooltip="Copies the nodes, regions, delays, fsync latency and timeouts" onClick={() => measure(run)}>
+        <Button
+          tooltip="Copies the nodes, regions, delays, fsync latency and timeouts"
+          onClick={() => measure(comparisonClusterOfRun(run))}
+        >
           Use this run’s settings
         </Button>
       )}

@@ -8,6 +8,7 @@ import {
   type ParameterSweep,
   type SweepPoint,
 } from '../model/sweep.ts';
+import { explainUnmeasurable } from '../model/measurable-config.ts';
 import { checkSweepValues, SWEEP_DURATION_BOUNDS, SWEEP_SEED_BOUNDS, SWEEPABLE_FIELDS, WARM_UP_BOUNDS } from '../model/sweep-options.ts';
 import { validateWithSchema, simConfigSchema } from '../../../../core/trace/schema.ts';
 import { UserFacingError, unwrapOrReject } from '../../../../runtime/host/rejected-error.ts';
@@ -33,9 +34,8 @@ const sweepSchema = v.object({
 /** Measures each value of the swept setting and emits the result as a data point. */
 export async function measureSweep(request: ParameterSweep, context: JobContext<SweepUpdate>): Promise<void> {
   const parsed = unwrapOrReject(validateWithSchema(sweepSchema, 'The sweep', request));
-  // The predicted values and the sweep's link assume the built-in rules.
-  if (parsed.base.rules !== undefined)
-    throw new UserFacingError('A run with rule code cannot be measured. Open a run with the built-in rules.');
+  const refusal = explainUnmeasurable(parsed.base, parsed.field);
+  if (refusal !== null) throw new UserFacingError(refusal);
   const values = checkSweepValues(parsed.field, parsed.values);
   if (!values.ok) throw new UserFacingError(`The sweep: ${values.error}`);
   const sweep = { ...parsed, values: values.value };

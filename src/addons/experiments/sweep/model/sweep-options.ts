@@ -1,4 +1,4 @@
-// Sweepable settings, their default values and bounds, and preset sweeps. Setting labels come from `fields.ts`.
+// Sweepable settings with their default values and metrics, the bounds of a sweep, and preset sweeps. Setting labels come from `fields.ts`.
 import { errorResult, ok, type Result, type FragmentParams, type Terms } from '../../../../base/index.ts';
 import { validateConfigField, DEFAULT_CONFIG, type WorldConfig, type ConfigFieldName } from '../../../../core/sim/config/config.ts';
 import { CONFIG_FIELDS } from '../../../../core/sim/config/fields.ts';
@@ -22,36 +22,65 @@ const percents = (...values: readonly number[]): readonly number[] => values.map
 /** Minimum workable election timeout: the heartbeat interval or a round trip plus a sync, whichever is longer. */
 const minElectionTimeout = (c: WorldConfig): number => Math.max(c.heartbeatMicros, 2 * (maxLinkDelay(c) + c.jitterMicros) + c.syncMicros);
 
-const DEFAULT_SWEEP_VALUES: Readonly<Partial<Record<ConfigFieldName, DefaultValues>>> = {
-  electionTimeoutMicros: (c) => percentagesOf(minElectionTimeout(c), [40, 50, 60, 70, 80, 100, 150, 200, 400], 5_000, 10_000_000),
-  heartbeatMicros: (c) => percentagesOf(c.electionTimeoutMicros, [5, 10, 25, 50, 75, 100, 125, 150], 1_000, 5_000_000),
-  syncMicros: millis(0.1, 0.5, 1, 2, 5, 10, 20),
-  syncPolicy: ['each', 'group', 'early', 'background'],
-  groupSize: [1, 2, 4, 8, 16, 32],
-  groupMicros: millis(0, 1, 2, 5, 10, 20),
-  delayMicros: millis(0.1, 1, 5, 10, 20, 50),
-  jitterMicros: millis(0, 1, 2, 5, 10, 20),
-  lossPpm: percents(0, 1, 2, 5, 10, 20),
-  bandwidthKibPerSecond: [10, 20, 50, 100, 200, 500],
-  cardKibPerSecond: [50, 100, 200, 500, 1_000],
-  diskKibPerSecond: [50, 100, 200, 500, 1_000],
-  window: [1, 2, 4, 8, 16, 32],
-  batchSize: [1, 2, 4, 8, 16],
-  nodes: [1, 3, 5, 7, 9],
-  election: ['eager', 'lazy', 'basic', 'ble'],
-  sendMicros: [0, 50, 100, 200, 500],
-  receiveMicros: [0, 50, 100, 200, 500],
-  checkpointEvery: [0, 10, 50, 100, 500],
-  clients: [1, 2, 4, 8, 16, 32],
-  thinkMicros: millis(0, 5, 10, 20, 50, 100),
-  readPercent: [0, 20, 50, 80, 100],
+export type SweepMetricId = 'throughput' | 'messages' | 'p50' | 'p99' | 'phase1' | 'elections' | 'unsynced' | 'gone';
+
+/** What a user wants to know about a setting, and what the cluster needs to show it. */
+interface SweepQuestion {
+  readonly values: DefaultValues;
+  /** The metrics that answer the question, most important first. */
+  readonly metrics: readonly SweepMetricId[];
+  /** Set if the setting limits the capacity, and so matters only to a busy cluster. */
+  readonly needsBusyClients?: true;
+  /** Replaces the run's settings with which this one would have no effect, or another meaning. */
+  readonly overrides?: Partial<WorldConfig>;
+}
+
+const CAPACITY = { metrics: ['throughput', 'p50'], needsBusyClients: true } as const;
+
+const SWEEP_QUESTIONS: Readonly<Partial<Record<ConfigFieldName, SweepQuestion>>> = {
+  electionTimeoutMicros: {
+    values: (c) => percentagesOf(minElectionTimeout(c), [40, 50, 60, 70, 80, 100, 150, 200, 400], 5_000, 10_000_000),
+    metrics: ['throughput', 'elections'],
+  },
+  heartbeatMicros: {
+    values: (c) => percentagesOf(c.electionTimeoutMicros, [5, 10, 25, 50, 75, 100, 125, 150], 1_000, 5_000_000),
+    metrics: ['throughput', 'elections'],
+  },
+  syncMicros: { ...CAPACITY, values: millis(0.1, 0.5, 1, 2, 5, 10, 20), overrides: { battery: false, nodeSyncMicros: [] } },
+  syncPolicy: { ...CAPACITY, values: ['each', 'group', 'early', 'background'], metrics: ['throughput', 'gone'] },
+  groupSize: { ...CAPACITY, values: [1, 2, 4, 8, 16, 32], overrides: { syncPolicy: 'group' } },
+  groupMicros: { ...CAPACITY, values: millis(0, 1, 2, 5, 10, 20), overrides: { syncPolicy: 'group', groupSize: 32 } },
+  delayMicros: { values: millis(0.1, 1, 5, 10, 20, 50), metrics: ['p50', 'throughput'] },
+  jitterMicros: { values: millis(0, 1, 2, 5, 10, 20), metrics: ['p50', 'p99'] },
+  lossPpm: { values: percents(0, 1, 2, 5, 10, 20), metrics: ['throughput', 'p99'] },
+  bandwidthKibPerSecond: { ...CAPACITY, values: [10, 20, 50, 100, 200, 500] },
+  cardKibPerSecond: { ...CAPACITY, values: [50, 100, 200, 500, 1_000] },
+  diskKibPerSecond: { ...CAPACITY, values: [50, 100, 200, 500, 1_000], overrides: { battery: false } },
+  window: { ...CAPACITY, values: [1, 2, 4, 8, 16, 32] },
+  // Without a batch delay, a batch forms only while the window is full.
+  batchSize: { ...CAPACITY, values: [1, 2, 4, 8, 16], metrics: ['throughput', 'messages'], overrides: { window: 1 } },
+  nodes: {
+    values: [3, 5, 7, 9],
+    metrics: ['messages', 'p50'],
+    overrides: { quorum1: 0, quorum2: 0, witnesses: 0, preferredLeader: 0 },
+  },
+  election: { values: ['eager', 'lazy', 'basic', 'ble'], metrics: ['throughput', 'messages'] },
+  sendMicros: { ...CAPACITY, values: [0, 50, 100, 200, 500] },
+  receiveMicros: { ...CAPACITY, values: [0, 50, 100, 200, 500] },
+  checkpointEvery: { values: [0, 10, 50, 100, 500], metrics: ['throughput', 'p99'] },
+  clients: { values: [1, 2, 4, 8, 16, 32], metrics: ['throughput', 'p50'] },
+  thinkMicros: { values: millis(0, 5, 10, 20, 50, 100), metrics: ['throughput', 'p50'], overrides: { load: 'closed' } },
+  readPercent: { values: [0, 20, 50, 80, 100], metrics: ['throughput', 'p50'] },
 };
 
-export const SWEEPABLE_FIELDS = Object.keys(DEFAULT_SWEEP_VALUES) as readonly ConfigFieldName[];
+export const SWEEPABLE_FIELDS = Object.keys(SWEEP_QUESTIONS) as readonly ConfigFieldName[];
+
+/** `field` must be sweepable. */
+export const sweepQuestionOf = (field: ConfigFieldName): SweepQuestion => SWEEP_QUESTIONS[field]!;
 
 export function defaultSweepValues(field: ConfigFieldName, config: WorldConfig): readonly SettingValue[] {
-  const defaults = DEFAULT_SWEEP_VALUES[field] ?? [];
-  return typeof defaults === 'function' ? defaults(config) : defaults;
+  const { values } = sweepQuestionOf(field);
+  return typeof values === 'function' ? values(config) : values;
 }
 
 /** Returns the given percentages of `base`, rounded to two significant digits, clamped and deduplicated. */

@@ -1,11 +1,13 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { unwrapOrReject } from '../../../../runtime/host/rejected-error.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../../core/sim/config/config.ts';
-import type { ParameterSweep, SweepPoint } from '../model/sweep.ts';
+import { findSettingLimitation } from '../../../../core/sim/config/setting-limitations.ts';
+import { configWithSetting, type ParameterSweep, type SweepPoint } from '../model/sweep.ts';
 import { defaultSweepValues, SWEEP_PRESETS, SWEEPABLE_FIELDS } from '../model/sweep-options.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
 import {
   applySweepPreset,
+  selectSweepField,
   updateSweepRequest,
   DEFAULT_SWEEP_REQUEST,
   startSweep,
@@ -55,6 +57,13 @@ describe('sweep request', () => {
     const run = { ...DEFAULT_CONFIG, nodes: 7, preVote: false };
     const oldRun = { ...run, engine: 5, switches: ['adopt-stale-stop'] } as const;
     expect(sweepOf(DEFAULT_SWEEP_REQUEST, oldRun)).toEqual(sweepOf(DEFAULT_SWEEP_REQUEST, run));
+  });
+  it.each(SWEEPABLE_FIELDS)('lets %s take effect, whatever the run would prevent', (field) => {
+    selectSweepField(field);
+    const run = { ...DEFAULT_CONFIG, battery: true, syncPolicy: 'each', load: 'open' } as const;
+    const { base, values } = sweepOf(useSweepStore.getState().request, run);
+    const config = configWithSetting(base, field, values.at(-1)!);
+    expect(findSettingLimitation({ ...config, initialWindow: config.window, nodeCount: config.nodes }, field)).toBeNull();
   });
   it('is replaced by a preset question, except for the durations', () => {
     updateSweepRequest({ spanMicros: 3_000_000, valuesText: 'abc' });

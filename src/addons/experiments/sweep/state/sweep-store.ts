@@ -5,7 +5,8 @@ import { DEFAULT_CONFIG, type ConfigFieldName, type WorldConfig } from '../../..
 import { showNotice } from '../../../../ui/state/page/notices.ts';
 import { openNewCluster } from '../../../../ui/state/runs/open-run.ts';
 import { configWithSetting, type SettingValue, type ParameterSweep, type SweepPoint } from '../model/sweep.ts';
-import { SATURATING_WORKLOAD, defaultSweepValues, parseSweepUrlHash, type SweepPreset } from '../model/sweep-options.ts';
+import { toMeasurableConfig } from '../model/measurable-config.ts';
+import { SATURATING_WORKLOAD, defaultSweepValues, parseSweepUrlHash, sweepQuestionOf, type SweepPreset } from '../model/sweep-options.ts';
 import type { SweepUpdate } from '../job/sweep.ts';
 import { openDialog, useUiState } from '../../../../ui/state/ui-state.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
@@ -17,7 +18,6 @@ import { changedConfigFields } from '../../../../core/scenario/config-change.ts'
 import { configFieldLabel } from '../../../../core/narration/describe-input.ts';
 import { termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import { formatSweepValue, parseSweepValues, serializeSweepValues } from '../ui/values.ts';
-import { toCurrentEngine } from '../../../../core/sim/config/switches.ts';
 import { makeMeasurementLinkHandler } from './measurement-links.ts';
 
 /** Sweep options, applied on top of the open run's settings. */
@@ -79,17 +79,17 @@ export function updateSweepRequest(change: Partial<SweepRequest>): void {
   useSweepStore.setState(({ request }) => ({ request: { ...request, ...change } }));
 }
 
+/** Selects the setting to vary, with the load and the other settings that let it take effect. */
+export function selectSweepField(field: ConfigFieldName): void {
+  const { needsBusyClients, overrides = {} } = sweepQuestionOf(field);
+  updateSweepRequest({ field, valuesText: null, overrides, ...(needsBusyClients && { usesSaturatingWorkload: true }) });
+}
+
 /** Applies a preset to the sweep request, keeping the warm-up and measurement durations. */
-export const applySweepPreset = ({ field, usesSaturatingWorkload, overrides = {} }: SweepPreset): void =>
-  updateSweepRequest({ field, valuesText: null, usesSaturatingWorkload, overrides });
+export const applySweepPreset = ({ field, usesSaturatingWorkload, overrides }: SweepPreset): void =>
+  updateSweepRequest({ field, valuesText: null, usesSaturatingWorkload, overrides: { ...sweepQuestionOf(field).overrides, ...overrides } });
 
 export const highlightSweepValue = (highlighted: SettingValue | null): void => useSweepStore.setState({ highlighted });
-
-/** A run without clients would have nothing to measure, so it gets the default number of them. */
-export const toMeasurableConfig = (run: WorldConfig): WorldConfig => ({
-  ...toCurrentEngine(run),
-  clients: run.clients === 0 ? DEFAULT_CONFIG.clients : run.clients,
-});
 
 export const sweepBaseOf = ({ usesSaturatingWorkload, overrides }: SweepRequest, run: WorldConfig): WorldConfig => ({
   ...toMeasurableConfig(run),

@@ -11,7 +11,7 @@ import { Dialog } from '../../../../ui/kit/Dialog.tsx';
 import { focusInvalidField } from '../../../../ui/kit/Field.tsx';
 import { EmptyState } from '../../../../ui/kit/EmptyState.tsx';
 import { Status } from '../../../../ui/kit/Status.tsx';
-import { describeSetting, formatFieldValue, formatRuleName, nameBugs } from '../../../../ui/panels/controls/field-values.ts';
+import { describeSetting, formatFieldValue, nameBugs } from '../../../../ui/panels/controls/field-values.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { SWEEP_PRESETS, type SweepPreset } from '../model/sweep-options.ts';
 import {
@@ -24,10 +24,10 @@ import {
   type SweepResult,
 } from '../state/sweep-store.ts';
 import { MeasureForm } from './MeasureForm.tsx';
-import { buildSweepCharts, summarizeSweep } from './sweep-charts.ts';
+import { buildSweepCharts, selectSweepCharts, type SweepChartData } from './sweep-charts.ts';
+import { describeSweepSettings, summarizeSweep } from './sweep-summary.ts';
 import { SweepChart } from './SweepChart.tsx';
 import { SweepTable } from './SweepTable.tsx';
-import { formatSweepValue } from './values.ts';
 import './measure.css';
 
 export function MeasureDialog() {
@@ -86,37 +86,47 @@ const NoResults = () => (
 
 function Results({ now, before }: { readonly now: SweepResult; readonly before: SweepResult | null }) {
   const values = [...now.sweep.values, ...(before?.points.map((p) => p.value) ?? [])];
+  const { field, spanMicros, seeds = 1 } = now.sweep;
+  const { leading, folded } = selectSweepCharts(buildSweepCharts(now, before), now);
+  const renderCharts = (charts: readonly SweepChartData[], size: 'small' | 'large') => (
+    <div className="measure-charts">
+      {charts.map((chart) => (
+        <SweepChart key={chart.id} chart={chart} field={field} values={values} size={size} />
+      ))}
+    </div>
+  );
   return (
     <>
       <ResultsSummary now={now} before={before} />
-      <div className="measure-charts">
-        {buildSweepCharts(now, before).map((chart) => (
-          <SweepChart key={chart.id} chart={chart} field={now.sweep.field} values={values} />
-        ))}
-      </div>
+      {renderCharts(leading, 'large')}
+      <p className="kit-sentence">{describeSweepSettings(now.sweep)} Click a point to open its run.</p>
+      <details className="measure-fold">
+        <summary>{folded.length} more charts</summary>
+        {renderCharts(folded, 'small')}
+      </details>
+      <details className="measure-fold">
+        <summary>Statistics</summary>
+        <p className="kit-sentence">
+          Each run is measured for {formatDuration(spanMicros)}.{' '}
+          {seeds > 1 && `Points are means over ${seeds} seeds, and bars show the range. A point opens the run with the first seed. `}
+          {SEED_RULE_TEXT}
+        </p>
+      </details>
       {now.points.length > 0 && <SweepTable measured={now} />}
     </>
   );
 }
 
 function ResultsSummary({ now, before }: { readonly now: SweepResult; readonly before: SweepResult | null }) {
-  const { field, base, spanMicros, seeds = 1 } = now.sweep;
+  const { field, base } = now.sweep;
   const t = termsOf(base);
   const preset = SWEEP_PRESETS.find((p) => p.field === field);
   const description = preset?.description(t, protocolHelpOf(base)) ?? describeSetting(field, base);
-  const findings = summarizeSweep(now, (value) => formatSweepValue(field, value));
+  const findings = summarizeSweep(now);
   return (
     <div className="measure-lead">
       <h3>{configFieldLabel(field, t)}</h3>
       <p>{findings === '' ? description : findings}</p>
-      <p className="kit-sentence">
-        {describeSettings(base, field)} {formatDuration(spanMicros)} per run. Click a point to open its run with the first seed.
-      </p>
-      {seeds > 1 && (
-        <p className="kit-sentence">
-          Points are means over {seeds} seeds, and bars show the range. {SEED_RULE_TEXT}
-        </p>
-      )}
       {before !== null && (
         <p className="kit-sentence">
           The faint line is the previous sweep{describeDifference(before.sweep.base, base, field)}.{' '}
@@ -128,17 +138,6 @@ function ResultsSummary({ now, before }: { readonly now: SweepResult; readonly b
     </div>
   );
 }
-
-const SUMMARY_FIELDS_IF_SET: readonly ConfigFieldName[] = ['protocol', 'regions'];
-const SUMMARY_FIELDS = ['nodes', 'delayMicros', 'syncMicros', 'syncPolicy', 'clients', 'thinkMicros', 'window', 'lossPpm'] as const;
-
-/** Lists the most important settings, except the swept one. */
-const describeSettings = (base: WorldConfig, varied: ConfigFieldName): string =>
-  `${[...SUMMARY_FIELDS_IF_SET.filter((f) => (base[f] ?? CONFIG_FIELDS[f].initial) !== CONFIG_FIELDS[f].initial), ...SUMMARY_FIELDS]
-    .filter((f) => f !== varied)
-    .map((f) => `${CONFIG_FIELDS[f].label.replace(/, all nodes$/, '')} ${formatFieldValue(f, base[f])}`)
-    .concat(base.switches.map((name) => `Bug “${formatRuleName(name)}”`))
-    .join(' · ')}.`;
 
 /** Lists the previous sweep's differing settings, as in `, with Delay 10 ms, Clients 2`. Returns '' if none differ. */
 function describeDifference(then: WorldConfig, now: WorldConfig, varied: ConfigFieldName): string {

@@ -9,7 +9,8 @@ import {
   WARM_UP_BOUNDS,
   type SweepPreset,
 } from '../model/sweep-options.ts';
-import { sweepBaseOf, sweepValuesTextOf, toMeasurableConfig, updateSweepRequest, useSweepStore } from '../state/sweep-store.ts';
+import { toMeasurableConfig } from '../model/measurable-config.ts';
+import { selectSweepField, sweepBaseOf, sweepValuesTextOf, updateSweepRequest, useSweepStore } from '../state/sweep-store.ts';
 import { changedConfigFields } from '../../../../core/scenario/config-change.ts';
 import { describeSetting, formatFieldValue, formatRuleName } from '../../../../ui/panels/controls/field-values.ts';
 import { Select, Segmented } from '../../../../ui/kit/ChoiceControls.tsx';
@@ -68,7 +69,7 @@ export function MeasureForm({ run, onPreset }: MeasureFormProps) {
           sentence: describeSetting(field, { protocol }),
         }))}
         disabled={busy}
-        onChange={(field) => updateSweepRequest({ field, valuesText: null, overrides: {} })}
+        onChange={selectSweepField}
       />
       <ValuesField field={request.field} text={sweepValuesTextOf(request, run)} disabled={busy} />
       <Segmented
@@ -91,8 +92,9 @@ export function MeasureForm({ run, onPreset }: MeasureFormProps) {
         />
       </div>
       <p className="kit-sentence">
-        Each value and seed gets a new cluster with the settings of the current run, but without its faults and commands. Times are
-        simulated. The warm-up lasts at least three election timeouts.
+        Each value and seed gets a new cluster with the settings of the current run, but without its faults and commands.{' '}
+        {run.byHand && 'Unlike in this run, messages arrive and nodes act by themselves. '}Times are simulated. The warm-up lasts at least
+        three election timeouts.
       </p>
     </div>
   );

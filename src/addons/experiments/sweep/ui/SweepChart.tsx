@@ -23,6 +23,7 @@ interface SweepChartProps {
   readonly chart: SweepChartData;
   readonly field: ConfigFieldName;
   readonly values: readonly SettingValue[];
+  readonly size: keyof typeof HEIGHTS;
 }
 
 /** A chart with its size and scales. */
@@ -35,22 +36,22 @@ interface Plot {
   readonly em: number;
 }
 
-/** `HEIGHT` is in rem. The margins and character width are in em of the chart's font. */
-const HEIGHT = 8.5;
+/** `HEIGHTS` are in rem. The margins and character width are in em of the chart's font. */
+const HEIGHTS = { small: 8.5, large: 13 } as const;
 const MARGINS = { left: 4.6, right: 1.1, top: 1.1, bottom: 1.8 } as const;
 const CHAR_WIDTH = 0.6;
 
 export function SweepChart(props: SweepChartProps) {
-  const { chart } = props;
+  const { chart, size } = props;
   const highlighted = useSweepStore((s) => s.highlighted);
   const box = useRef<HTMLDivElement>(null);
   const { width, rem, em } = useElementMetrics(box);
   const { left, right, top, bottom } = MARGINS;
-  const frame = { width, height: HEIGHT * rem, left: left * em, right: right * em, top: top * em, bottom: bottom * em };
+  const frame = { width, height: HEIGHTS[size] * rem, left: left * em, right: right * em, top: top * em, bottom: bottom * em };
   const highlightedY = (points: readonly SweepChartPoint[] | null) => points?.find(([value]) => value === highlighted)?.[1];
   const [y, model = null] = [highlightedY(chart.measured), highlightedY(chart.model)];
   return (
-    <figure className="sweep">
+    <figure className="sweep" data-size={size}>
       <figcaption className="sweep-head">
         <b>{chart.title}</b>
         {y !== undefined && (
@@ -60,7 +61,7 @@ export function SweepChart(props: SweepChartProps) {
           </span>
         )}
       </figcaption>
-      <div ref={box} className="sweep-box">
+      <div ref={box} className="sweep-box" style={{ minHeight: frame.height }}>
         {width > 0 && <ChartSvg {...props} frame={frame} em={em} />}
       </div>
     </figure>

@@ -15,7 +15,7 @@ import type { SweepPoint } from '../model/sweep.ts';
 import { copyMeasurementLink } from '../state/measurement-links.ts';
 import { highlightSweepValue, openSweepValue, useSweepStore, type SweepResult } from '../state/sweep-store.ts';
 import { sweepToCsv } from './csv.ts';
-import { sampleOfPoint } from './sweep-charts.ts';
+import { sampleOfPoint } from './sweep-metrics.ts';
 import { formatSweepValue } from './values.ts';
 
 interface Column {

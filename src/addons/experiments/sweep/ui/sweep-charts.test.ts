@@ -1,10 +1,11 @@
 import { csvParseRows, dsvFormat } from 'd3-dsv';
 import { describe, expect, test } from 'vitest';
-import { DEFAULT_CONFIG } from '../../../../core/sim/config/config.ts';
+import { DEFAULT_CONFIG, type ConfigFieldName } from '../../../../core/sim/config/config.ts';
 import type { SweepPoint } from '../model/sweep.ts';
 import type { SweepResult } from '../state/sweep-store.ts';
 import { findNearestValue, makeSweepXAxis, makeYAxis, type ChartDimensions } from '../../../../ui/kit/axis.ts';
-import { buildSweepCharts, describeSweepChart, summarizeSweep } from './sweep-charts.ts';
+import { buildSweepCharts, describeSweepChart, selectSweepCharts } from './sweep-charts.ts';
+import { describeSweepSettings, summarizeSweep } from './sweep-summary.ts';
 import { sweepToCsv } from './csv.ts';
 import { placeLineLabels } from './SweepChart.tsx';
 import { parseSweepValues, sweepValuesHint, formatSweepValue, serializeSweepValues } from './values.ts';
@@ -180,19 +181,82 @@ describe('the charts of a sweep', () => {
       ranges: [[10_000, 20, 37]],
     });
   });
-  test('are summarized in sentences', () => {
-    const formatMs = (v: number | string): string => `${Number(v) / 1000} ms`;
-    expect(summarizeSweep(measured(withSeeds(CHURNED, 1, 2, 1, 2), withSeeds(POINT, 32, 34, 33, 33)), formatMs)).toBe(
-      'Throughput is higher at 10 ms (33 replies per second) than at 5 ms (1.5 replies per second). At 5 ms, elections account for at least 40 % of the election and replication messages.',
+});
+
+/** A sweep whose five seeds agree. */
+function sweepOf(field: ConfigFieldName, ...changes: readonly Partial<SweepPoint>[]): SweepResult {
+  const runs = changes.map((change) => ({ ...POINT, ...change }));
+  const { sweep, points } = measured(...runs.map((run) => ({ ...run, otherSeeds: [run, run, run, run] })));
+  return { sweep: { ...sweep, field }, points };
+}
+
+const windowsWith = (...rates: readonly number[]): SweepResult =>
+  sweepOf('window', ...rates.map((perSecond, i) => ({ value: i + 1, perSecond })));
+
+describe('the leading charts', () => {
+  const leadingOf = (result: SweepResult): string[] => selectSweepCharts(buildSweepCharts(result, null), result).leading.map((c) => c.id);
+
+  test('are those of the question that differ, however much another one does', () => {
+    const result = sweepOf('nodes', { value: 3, phase2: 4, unsynced: 0 }, { value: 7, phase2: 12, unsynced: 50 });
+    const { leading, folded } = selectSweepCharts(buildSweepCharts(result, null), result);
+    expect([leading.map((c) => c.id), folded[0]!.id, folded.length]).toEqual([['messages'], 'unsynced', 7]);
+  });
+  test('are all of the question if none differs, or while the sweep is incomplete', () => {
+    expect(leadingOf(windowsWith(10, 10))).toEqual(['throughput', 'p50']);
+    const result = windowsWith(10, 20, 30);
+    expect(leadingOf({ ...result, points: result.points.slice(0, 2) })).toEqual(['throughput', 'p50']);
+    expect(leadingOf(result)).toEqual(['throughput']);
+  });
+  test('include any risk to acknowledged writes', () => {
+    expect(leadingOf(sweepOf('window', { value: 1, gone: 2 }, { value: 2, gone: 2, perSecond: 66 }))).toEqual(['throughput', 'gone']);
+  });
+});
+
+describe('the summary', () => {
+  test.each([
+    [[10, 20, 30], 'Throughput rises from 10 replies per second at size 1 to 30 at size 3.'],
+    [[10, 30, 30.2, 30.1], 'Throughput rises from 10 replies per second at size 1 to 30 at size 2, and then levels off.'],
+    [[10, 30, 20], 'Throughput rises from 10 replies per second at size 1 to 30 at size 2, then falls to 20 at size 3.'],
+    [[20, 30, 10], 'Throughput rises from 20 replies per second at size 1 to 30 at size 2, then falls to 10 at size 3.'],
+    [[30, 30.2], 'There is no measurable difference in throughput (30 to 30.2 replies per second).'],
+  ])('describes the course of %j', (rates, sentence) => {
+    expect(summarizeSweep(windowsWith(...rates))).toBe(
+      `${sentence} There is no measurable difference in the median latency (always 40 ms).`,
     );
-    const noisy = withSeeds({ ...POINT, value: 9_000, gone: 3 }, 20, 60, 25, 52);
-    expect(summarizeSweep(measured(noisy, withSeeds(POINT, 33, 33, 33, 33)), formatMs)).toBe(
-      'There is no measurable difference in throughput (33 to 38 replies per second). At 9 ms, a power failure could have lost acknowledged writes.',
+  });
+  test('claims no change that may be chance', () => {
+    const noisy = withSeeds({ ...POINT, value: 9_000 }, 20, 60, 25, 52);
+    expect(summarizeSweep(measured(noisy, withSeeds(POINT, 33, 33, 33, 33)))).toMatch(
+      /^There is no measurable difference in throughput \(33 to 38 /,
     );
-    expect(summarizeSweep(measured({ ...POINT, perSecond: 2 }, POINT), formatMs)).toBe(
-      `Throughput: 2 to 33 replies per second. ${TOO_FEW_SEEDS_TEXT}`,
+    expect(summarizeSweep(measured(CHURNED, POINT))).toBe(
+      `Throughput is 1.5 to 33 replies per second. The number of new leaders is 0 to 210. ${TOO_FEW_SEEDS_TEXT}`,
     );
-    expect(summarizeSweep(measured(POINT), formatMs)).toBe('');
+    expect(summarizeSweep(measured(POINT))).toBe('');
+  });
+  test('lists named values, and the writes at risk', () => {
+    expect(summarizeSweep(sweepOf('syncPolicy', { value: 'group' }, { value: 'early', perSecond: 99, gone: 4 }))).toBe(
+      'Throughput is 33 replies per second with “Group” and 99 with “Early · unsafe”. A power failure could have lost 4 acknowledged writes with “Early · unsafe”, and none otherwise.',
+    );
+  });
+  test('names the values without a reply, and guesses no cause', () => {
+    const silent = { ...SILENT, answered: 0, phase1Share: 1 };
+    expect(summarizeSweep(sweepOf('syncMicros', silent, { ...silent, value: 5_000 }))).toBe(
+      'No command was answered with any of these values.',
+    );
+    expect(summarizeSweep(sweepOf('syncMicros', { value: 1_000 }, silent))).toMatch(/ No command was answered at 2 ms\.$/);
+  });
+  test('says when another setting keeps the swept one from taking effect', () => {
+    const { sweep, points } = sweepOf('syncMicros', { value: 1_000 }, { value: 5_000 });
+    expect(summarizeSweep({ sweep: { ...sweep, base: { ...DEFAULT_CONFIG, battery: true } }, points })).toMatch(
+      /^This setting has no effect: the battery-backed cache determines the sync latency\./,
+    );
+  });
+  test('lists every inherited setting that is not the default', () => {
+    const base = { ...DEFAULT_CONFIG, thrifty: true, stallPpm: 10_000, nodeSyncMicros: [null, 9_000], window: 2 };
+    expect(describeSweepSettings({ ...windowsWith(1).sweep, base })).toBe(
+      'Nodes 5 · Thrifty on · Delay 10 ms · Default fsync latency 1 ms · Stall rate 1 % · Clients 2 · Think time 20 ms · fsync latency of n2 9 ms.',
+    );
   });
 });
 
