@@ -40,3 +40,14 @@ test('a student explores the possible outcomes and plays each of them', { tag: [
   }
   expect((await lab.run()).branches.length).toBe(3);
 });
+
+test('with a rule off, the suggested bounds and a smaller cluster lead to the violation', { tag: '@shared' }, async ({ lab, page }) => {
+  await lab.openWorld('title Own value\ncluster 5 break=own-value');
+  await page.keyboard.press('Shift+V');
+  const drawer = lab.drawer('Model checker');
+  await expect(drawer.getByText('These bounds are enough for the bug “Own value”')).toBeVisible();
+  await drawer.getByRole('button', { name: 'Try every order' }).click();
+  await drawer.getByRole('button', { name: 'Search a new cluster of 3 nodes' }).click();
+  await expect(drawer.getByText('An invariant can be violated')).toBeVisible({ timeout: 60_000 });
+  expect((await lab.frame()).config).toMatchObject({ nodes: 3, switches: ['own-value'] });
+});

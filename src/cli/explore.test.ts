@@ -36,7 +36,7 @@ describe('npm run synod -- explore', () => {
     expect(out).toContain('Election timeouts were not explored. Try --timeouts 1.');
     const chosen = [...args, ...['--timeouts', '--crashes', '--commands', '--retries', '--copies', '--timers'].map((o) => `${o}=0`)];
     expect((await runCli(chosen)).out).toMatch(
-      /Complete within your bounds\.[^]*No invariant can be violated in executions without new reads or membership changes\.\n\n“leader n2” cannot happen in[^]*Not explored: election timeouts, crashes/,
+      /Complete within your bounds\.[^]*No invariant can be violated in executions without new reads or membership changes\.\n\n“leader n2” cannot happen in[^]*Election timeouts were not explored/,
     );
   });
 

@@ -17,6 +17,7 @@ import { violatingRunToScenario } from '../../../../core/scenario/write-scenario
 import type { ReproducedFinding } from './replay.ts';
 import { MAX_NODES_FOR_CHANGES } from './requests.ts';
 import { firstUnchosenSlot, firstUncommittedSlot } from '../../model/search/configurations.ts';
+import { extraSlotsForSwitches } from './suggested-bounds.ts';
 import { hasLeases } from './state-space.ts';
 import { findConditionWarnings } from '../../../../core/scenario/warnings.ts';
 import type { ProtocolName } from '../../../../core/sim/protocol/protocol-registry.ts';
@@ -30,8 +31,8 @@ export interface ExplorationSetup {
   /** The number of events to replay before exploring. */
   readonly event: EventNumber;
   /**
-   * A null `slots` bound means the higher of the last used slot and the first unchosen slot. Elections and membership
-   * changes add their own slots. The search raises this default if it may hide an answer.
+   * A null `slots` bound means the higher of the last used slot and the first unchosen slot. Elections, membership
+   * changes and some rule switches add their own slots. The search raises this default if it may hide an answer.
    */
   readonly bounds: Omit<ExplorationBounds, 'slots'> & { readonly slots: Slot | null };
   /** An optional condition to search for, in the scenario language. */
@@ -89,7 +90,7 @@ export function* prepareExploration(setup: ExplorationSetup): Generator<EventNum
     return errorResult(
       `Membership changes can be explored with at most ${MAX_NODES_FOR_CHANGES} nodes; this run has ${world.nodes.length}.`,
     );
-  const slots = bounds.slots ?? defaultSlotBound(world, checks) + adapter.extraSlots(world, bounds);
+  const slots = bounds.slots ?? defaultSlotBound(world, checks) + adapter.extraSlots(world, bounds) + extraSlotsForSwitches(world.config);
   const checked = checkExplorationBounds({ ...bounds, slots });
   if (!checked.ok) return checked;
   const withNodes = condition === null ? null : parseCondition(condition, world.nodes.length);

@@ -55,7 +55,7 @@ describe('verdicts', () => {
     const result = exploreScenario(scenario(`2 exact; ${LEADER}`), {}, 'leader n2');
     const byDefault = { ...result, chosenBounds: ['crashes'] as const };
     expect(describeUnreachedCondition(byDefault, 'leader n2')).toBe('“leader n2” was not reached within these bounds');
-    expect(listBoundsToRaise(byDefault, termsOf()).map((b) => b.name)).toEqual(['candidacies', 'copies', 'commands', 'timers']);
+    expect(listBoundsToRaise(byDefault, termsOf()).map((b) => b.name)).toEqual(['candidacies', 'commands', 'crashes', 'copies', 'timers']);
     const chosen = { ...result, chosenBounds: MODEL_CHECKER_FAULTS };
     expect([describeUnreachedCondition(chosen, 'leader n2'), describeNoViolation(chosen)]).toEqual([
       '“leader n2” cannot happen in executions without new reads or membership changes',
@@ -66,14 +66,19 @@ describe('verdicts', () => {
     );
   });
 
+  it('offers only more states after a search that ran out of them', () => {
+    const result = exploreScenario(scenario('3 clients=0'), { candidacies: 1, states: 20 });
+    const offers = listBoundsToRaise({ ...result, chosenBounds: [] }, termsOf()).filter(({ raised }) => raised !== null);
+    expect(offers).toMatchObject([{ name: 'states', raised: 40 }]);
+  });
+
   it('names what it did not explore, once', () => {
     const verdictsFor = (bounds: Partial<ExplorationBounds>): string[] => {
       const result = { ...exploreScenario(scenario(`1 exact window=1 alpha=1; ${LEADER}`), bounds), chosenBounds: EXPLORATION_BOUND_NAMES };
-      return [describeNoViolation(result), describeUnexplored(result), describeUnexplored({ ...result, chosenBounds: [] })];
+      return [describeNoViolation(result), describeUnexplored(result)];
     };
     expect(verdictsFor({ reads: 1 })).toEqual([
       'No invariant can be violated in executions without membership changes',
-      expect.stringMatching(/^Not explored: crashes, duplicates, new commands, client retries, timers, membership changes, link changes/),
       expect.stringMatching(/^Not explored: membership changes, link changes/),
     ]);
     expect(verdictsFor({ reads: 1, changes: 1 })[0]).toBe('No invariant can be violated');

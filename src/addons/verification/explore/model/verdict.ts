@@ -5,7 +5,6 @@ import {
   MAX_EXPLORED_STATES,
   MAX_FAULT_COUNT,
   MODEL_CHECKER_FAULT_LABELS,
-  MODEL_CHECKER_FAULTS,
   type ExplorationBoundName,
   type ModelCheckerFault,
   faultLabelOf,
@@ -79,15 +78,9 @@ function describeScope(coverage: SearchCoverage): string {
 
 /** Names the actions that no execution contains, except for those that `listBoundsToRaise` names. */
 export function describeUnexplored(coverage: SearchCoverage): string {
-  const { bounds, cutBy, chosenBounds } = coverage;
-  if (modeOf(coverage).hasProposers) {
-    const unused = MODEL_CHECKER_FAULTS.filter((f) => bounds[f] === 0 && cutBy.includes(f) && chosenBounds.includes(f));
-    const names = unused.map((f) => faultLabelOf(f, coverage).label.toLowerCase());
-    return `Not explored: ${formatWordList([...names, 'timeouts', 'skipped rounds', 'further recipients of a directed attempt', 'link changes', 'disk faults', 'setting changes'])}.`;
-  }
-  const omitted = MODEL_CHECKER_FAULTS.filter(
-    (f) => bounds[f] === 0 && (f === 'reads' || f === 'changes' || (cutBy.includes(f) && chosenBounds.includes(f))),
-  );
+  if (modeOf(coverage).hasProposers)
+    return `Not explored: ${formatWordList(['timeouts', 'skipped rounds', 'further recipients of a directed attempt', 'link changes', 'disk faults', 'setting changes'])}.`;
+  const omitted = (['reads', 'changes'] as const).filter((fault) => coverage.bounds[fault] === 0);
   const never = ['link changes', 'disk faults', 'added nodes', 'setting changes', 'requests to transfer leadership or cancel a change'];
   return `Not explored: ${formatWordList([...omitted.map(nameOf), ...never])}.`;
 }
@@ -104,18 +97,25 @@ export function describeUnconfirmedOutcome(outcome: ExplorerOutcome, t: Terms): 
   return `The search reached ${name}, but could not replay it with the timeouts of this run.`;
 }
 
-/** A bound that cut the search, with the value to try next. `raised` is null if the bound is at its maximum. */
+/** A bound that cut the search, with the value to try next. `raised` is null if no higher value would help. */
 export interface BoundToRaise {
   readonly name: ExplorationBoundName;
   readonly text: string;
   readonly raised: number | null;
 }
 
-/** Returns the bounds that cut the search, except for the action counts that the user chose. */
+/** The limits that cut short what the user has already allowed come first, and then the actions that most violations need. */
+const RAISING_ORDER: readonly ExplorationBoundName[] = ['states', 'slots', 'candidacies', 'commands', 'crashes'];
+
+/** Returns the bounds that cut the search, most promising first. If it ran out of states, more actions would only enlarge it. */
 export function listBoundsToRaise(coverage: SearchCoverage, t: Terms): BoundToRaise[] {
-  const { cutBy, chosenBounds, bounds } = coverage;
-  const names = cutBy.filter((name) => name === 'slots' || name === 'states' || !chosenBounds.includes(name));
-  return names.map((name) => ({ name, text: describeCut(name, coverage, t), raised: raiseBound(name, bounds[name]) }));
+  const { cutBy, bounds, end } = coverage;
+  const names = new Set([...RAISING_ORDER.filter((name) => cutBy.includes(name)), ...cutBy]);
+  return [...names].map((name) => ({
+    name,
+    text: describeCut(name, coverage, t),
+    raised: end === 'states' && name !== 'states' ? null : raiseBound(name, bounds[name]),
+  }));
 }
 
 function describeCut(name: ExplorationBoundName, coverage: SearchCoverage, t: Terms): string {

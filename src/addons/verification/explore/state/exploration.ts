@@ -20,6 +20,10 @@ import { downloadCopy, listPrivateTraceContent, omitsWork, traceForAudience } fr
 import { buildAssignmentLink, compressLinkPayload } from '../../../../ui/state/sharing/share-link.ts';
 import { copyShareLink } from '../../../../ui/state/sharing/share.ts';
 import { makeMeasurementLinkHandler } from '../../../experiments/sweep/state/measurement-links.ts';
+import type { WorldConfig } from '../../../../core/sim/types.ts';
+import { formatRunTitleFromConfig } from '../../../../ui/panels/controls/world-draft.ts';
+import { openNewCluster } from '../../../../ui/state/runs/open-run.ts';
+import type { SuggestedBounds } from '../model/suggested-bounds.ts';
 import { startPlayback } from '../../../../ui/state/playback/playback.ts';
 
 /** What an exploration started from. The run and the form may have changed since. */
@@ -33,6 +37,8 @@ export interface ExplorationStart {
 
 export interface ExplorationState {
   readonly options: ExplorationOptions;
+  /** Whether the bounds have been set for the open run, by the user or from its rule switch. */
+  readonly hasBoundsForRun: boolean;
   /** Whether the form shows the bounds that are not in `BASIC_FAULTS`. A bound counts as chosen if it is visible or above 0. */
   readonly showsAllBounds: boolean;
   readonly stage: 'idle' | 'loading' | 'exploring' | 'done' | 'failed';
@@ -52,12 +58,30 @@ export const BASIC_FAULTS: readonly ModelCheckerFault[] = ['candidacies', 'crash
 const DEFAULT_OPTIONS: ExplorationOptions = { faults: { ...ZERO_FAULT_COUNTS, candidacies: 1 }, condition: '' };
 const IDLE = { stage: 'idle', from: null, report: null, error: '', isStopping: false } as const;
 
-export const useExploration = create<ExplorationState>()(() => ({ options: DEFAULT_OPTIONS, showsAllBounds: false, ...IDLE }));
+export const useExploration = create<ExplorationState>()(() => ({
+  options: DEFAULT_OPTIONS,
+  hasBoundsForRun: false,
+  showsAllBounds: false,
+  ...IDLE,
+}));
 
 export const isExploring = ({ stage }: Pick<ExplorationState, 'stage'>): boolean => stage === 'loading' || stage === 'exploring';
 
 export const setExplorationFaultLimit = (fault: ModelCheckerFault, times: number): void =>
-  useExploration.setState(({ options }) => ({ options: { ...options, faults: { ...options.faults, [fault]: times } } }));
+  useExploration.setState(({ options }) => ({
+    options: { ...options, faults: { ...options.faults, [fault]: times } },
+    hasBoundsForRun: true,
+  }));
+
+/** Starts from the bounds that the run's rule switch needs. A run without one keeps the previous bounds, so that the two can be compared. */
+export function applySuggestedBounds({ faults }: SuggestedBounds): void {
+  const hasAdvanced = MODEL_CHECKER_FAULTS.some((fault) => faults[fault] > 0 && !BASIC_FAULTS.includes(fault));
+  useExploration.setState(({ options: { condition }, showsAllBounds }) => ({
+    options: { faults, condition },
+    hasBoundsForRun: true,
+    showsAllBounds: showsAllBounds || hasAdvanced,
+  }));
+}
 
 export const setExplorationCondition = (condition: string): void =>
   useExploration.setState(({ options }) => ({ options: { ...options, condition } }));
@@ -68,7 +92,10 @@ function discardExploration(): void {
   slot.cancel();
   useExploration.setState(IDLE);
 }
-scopeToRun(discardExploration);
+scopeToRun(() => {
+  discardExploration();
+  useExploration.setState({ hasBoundsForRun: false });
+});
 
 /** Pauses the run and explores from the displayed state. `limits` replaces the default slot and state bounds. */
 export function startExploring(limits: Pick<ExplorationOptions, 'slots' | 'states'> = {}): Promise<void> {
@@ -96,6 +123,17 @@ export function raiseExplorationBound(name: ExplorationBoundName, value: number)
   const raised = name === 'slots' || name === 'states' ? { [name]: value } : { faults: { ...before.faults, [name]: value } };
   useExploration.setState({ ...IDLE, stage: 'loading', options: { ...before, ...raised } });
   return slot.run((signals) => explore(from, signals), fail);
+}
+
+/** Repeats the search, with the same bounds, from the start of a new run. */
+export async function exploreNewCluster(config: WorldConfig): Promise<void> {
+  const { options } = useExploration.getState();
+  const opened = await openNewCluster(formatRunTitleFromConfig(config), config, { paused: true });
+  if (!opened.ok) return;
+  // Nothing happens in a new cluster without an election.
+  const faults = { ...options.faults, candidacies: Math.max(1, options.faults.candidacies) };
+  useExploration.setState({ options: { ...options, faults }, hasBoundsForRun: true });
+  await startExploring();
 }
 
 async function explore(from: Omit<ExplorationStart, 'options'>, signals: TaskSignals): Promise<void> {
@@ -150,7 +188,7 @@ export const copyExplorationLink = ({ trace, event, options }: ExplorationStart)
   });
 
 export const openExplorationLink = makeMeasurementLinkHandler(parseExplorationFragment, (options) => {
-  useExploration.setState({ options });
+  useExploration.setState({ options, hasBoundsForRun: true });
   openDrawer('explore');
   void startExploring(options);
 });

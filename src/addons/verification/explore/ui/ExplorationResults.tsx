@@ -22,7 +22,15 @@ import {
   nameSlot,
   describeSlotWithEntries,
 } from '../model/verdict.ts';
-import { playExploredPath, raiseExplorationBound, type ExplorationStart, type ExplorationState } from '../state/exploration.ts';
+import { useRunState } from '../../../../ui/state/engine/run-state.ts';
+import { toSmallCluster } from '../model/suggested-bounds.ts';
+import {
+  exploreNewCluster,
+  playExploredPath,
+  raiseExplorationBound,
+  type ExplorationStart,
+  type ExplorationState,
+} from '../state/exploration.ts';
 import { invariantNameOf } from '../../../../core/view/labels.ts';
 import { formatSpelledEntry } from '../../../../consensus/index.ts';
 import { formatConditionText } from '../../../../core/scenario/condition.ts';
@@ -47,6 +55,7 @@ export function ExplorationResults({ from, report }: { readonly from: Exploratio
       <p className="explore-end" data-end={report.end ?? 'busy'} data-proven={isProven}>
         <b>{describeSearchEnd(report)}</b> {formatInteger(report.states)} states
       </p>
+      {(report.end === null || report.end === 'states' || report.end === 'asked') && <SmallClusterOffer />}
       {report.warnings.length > 0 && <p className="kit-sentence">Warning: {report.warnings.join(' ')}</p>}
       <p className="explore-root">{`From event ${formatInteger(from.event)}, at ${formatTime(from.at)} ms`}</p>
       <ul className="explore-tree">
@@ -75,6 +84,20 @@ export function ExplorationResults({ from, report }: { readonly from: Exploratio
       ))}
       {report.end !== null && report.end !== 'violation' && <SearchGaps report={report} />}
     </section>
+  );
+}
+
+function SmallClusterOffer() {
+  const config = useRunState((s) => s.frame?.config);
+  const small = config === undefined ? null : toSmallCluster(config);
+  if (small === null) return null;
+  return (
+    <div className="kit-stack-tight">
+      <p className="kit-sentence">Each node multiplies the states, so a search of {config!.nodes} nodes can take very long.</p>
+      <Button size="sm" onClick={() => void exploreNewCluster(small)}>
+        Search a new cluster of {small.nodes} nodes
+      </Button>
+    </div>
   );
 }
 

@@ -1,7 +1,8 @@
 // Drawer for the model checker, which explores the states reachable from the playhead. The exploration runs in a worker
 // (addons/verification/explore/state/exploration.ts).
 import { Link, Split, Square } from 'lucide-react';
-import { nodeName } from '../../../../base/index.ts';
+import { useEffect } from 'react';
+import { nodeName, sameJson } from '../../../../base/index.ts';
 import { faultLabelOf, modelCheckerFaultsOf, type ModelCheckerFault } from '../../model/search/bounds.ts';
 import { Button } from '../../../../ui/kit/Button.tsx';
 import { Segmented } from '../../../../ui/kit/ChoiceControls.tsx';
@@ -10,6 +11,7 @@ import { Status } from '../../../../ui/kit/Status.tsx';
 import { OldRunPrompt } from '../../../../ui/panels/OldRunPrompt.tsx';
 import { useRunState, isOldRun } from '../../../../ui/state/engine/run-state.ts';
 import {
+  applySuggestedBounds,
   BASIC_FAULTS,
   copyExplorationLink,
   isExploring,
@@ -22,10 +24,38 @@ import {
 } from '../state/exploration.ts';
 import { describeExplorationStatus, ExplorationResults } from './ExplorationResults.tsx';
 import { useMode, useTerms } from '../../../../ui/state/engine/run-mode.ts';
+import { nameBugs } from '../../../../ui/panels/controls/field-values.ts';
+import { suggestBounds } from '../model/suggested-bounds.ts';
 import './explore.css';
 
 const ADVANCED_FAULTS: readonly ModelCheckerFault[] = ['reads', 'changes', 'copies', 'retries', 'timers', 'waits'];
 const BUDGET_OPTIONS = [0, 1, 2, 3];
+
+/** In a run with a rule off, sets the bounds once to those that its violation needs, and says so. */
+function BoundsForBug({ exploring }: { readonly exploring: ExplorationState }) {
+  const config = useRunState((s) => s.frame?.config);
+  const suggested = config === undefined ? null : suggestBounds(config);
+  const isDue = !exploring.hasBoundsForRun && exploring.stage === 'idle';
+  useEffect(() => {
+    if (isDue && suggested !== null) applySuggestedBounds(suggested);
+  }, [isDue, suggested]);
+  if (config === undefined || config.switches.length === 0) return null;
+  if (suggested === null)
+    return (
+      <p className="kit-sentence">
+        A violation with {nameBugs(config.switches)} may need more steps than a search from a new cluster can cover. Start from a later
+        event, after the faults that it needs.
+      </p>
+    );
+  const bug = nameBugs([suggested.ruleSwitch]);
+  return sameJson(suggested.faults, exploring.options.faults) ? (
+    <p className="kit-sentence">These bounds are enough for {bug} to violate an invariant in a new cluster of three nodes.</p>
+  ) : (
+    <Button size="sm" disabled={isExploring(exploring)} onClick={() => applySuggestedBounds(suggested)}>
+      Set the bounds for {bug}
+    </Button>
+  );
+}
 
 function ExploreForm({ exploring }: { readonly exploring: ExplorationState }) {
   const t = useTerms();
@@ -65,6 +95,7 @@ function ExploreForm({ exploring }: { readonly exploring: ExplorationState }) {
         <summary>More bounds</summary>
         <div className="kit-form explore-faults">{ADVANCED_FAULTS.filter(isAvailable).map(renderBudget)}</div>
       </details>
+      <BoundsForBug exploring={exploring} />
       <TextField
         label="Condition to reach (optional)"
         className="explore-question"
