@@ -229,9 +229,9 @@ export const CLIENT_CLAIMS = {
     label: 'Replies',
     text: `You hear from ${nodeName(commands[0]!.message.from)} that ${nameCommands(commands)} are done.`,
   })),
-  'late-reply': lasting('event', 'built-in', (claim, t) => ({
+  'late-reply': lasting('event', 'built-in', (claim) => ({
     label: 'Late reply',
-    text: `${nodeName(claim.node)} learns that ${nameCommand(claim)} is ${t.choose.participle}, and replies, although it does not lead.`,
+    text: `${nodeName(claim.node)} applies ${nameCommand(claim)} and replies, although it does not lead.`,
     nodes: [claim.node],
     messages: draw([claim.message], 'sent'),
   })),

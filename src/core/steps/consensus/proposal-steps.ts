@@ -225,7 +225,9 @@ export function explainLearned(c: StepContext, ballot: Ballot, choices: readonly
   const repliesToUser = advanced.length > 0 && sentReplies(c).some(({ to }) => to === USER_CLIENT_ID);
   const reported = advanced.filter((p) => p.isLearned || repliesToUser);
   const isApplied = choices.length > 0 && (finishApplied(c) || repliesToUser);
-  if (reported.length === 0 && !isApplied) return [];
+  // Only a broken rule lets a Raft leader commit by counting the copies of an earlier term's entry. That is never routine.
+  const isEarlyCommit = protocol.choosesPrefix && choices.length > 0 && isFromEarlierBallot(c, slots.at(-1)!, ballot);
+  if (reported.length === 0 && !isApplied && !isEarlyCommit) return [];
   const earlier = reported.flatMap((p) =>
     p.entries.filter((e) => !slots.includes(e.slot) && p.choices.some(({ slot }) => slot === e.slot)),
   );
