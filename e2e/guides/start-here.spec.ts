@@ -18,6 +18,7 @@ test(
     await expect(lab.headline()).toContainText(point);
 
     await test.step('a reload, and Back from another idea, keep the step', async () => {
+      await expect(page).toHaveURL(/step-index=1/);
       await reloadPage(page);
       await lab.ready();
       await expect(lab.headline()).toContainText(point);
