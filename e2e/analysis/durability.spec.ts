@@ -12,7 +12,7 @@ test('a row of the durability table opens a run that loses as many writes as the
   await expect(table).toBeHidden();
 
   const explanation = page.getByRole('region', { name: 'Explanation' });
-  await expect(explanation).toContainText('The power is about to fail.');
+  await expect(explanation).toContainText('Next, the power fails.');
   await lab.button('Next').click();
   await expect(explanation).toContainText('The power has failed');
   await lab.button('Next').click();

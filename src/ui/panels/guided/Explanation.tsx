@@ -142,9 +142,9 @@ export function BookmarkSlot({ children }: { readonly children?: ReactNode }) {
   return <Suspense>{isCard ? <div className="bookmark-card">{text}</div> : text}</Suspense>;
 }
 
-/** All panels lists the branches, so there only a prepared lecture and another run get the button. */
+/** All panels lists the branches, so there only a prepared lecture and a place outside the run get the button. */
 function DetourCard() {
   const isPrepared = useRunState(({ run }) => (run?.lecture ?? run?.lectureEnd?.event) !== undefined);
   const from = useDetour()?.from;
-  return (from === 'original run' || (from === 'lecture' && isPrepared)) && <DetourButton />;
+  return (from === 'original run' || from === 'table' || (from === 'lecture' && isPrepared)) && <DetourButton />;
 }

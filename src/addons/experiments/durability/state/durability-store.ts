@@ -7,7 +7,7 @@ import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import { offerWayBack } from '../../../../ui/state/runs/detour.ts';
 import { openBuiltInScenario } from '../../../../ui/state/runs/open-run.ts';
 import { setUrlParam, useDialogFragments } from '../../../../ui/state/sharing/url-params.ts';
-import { openDialog } from '../../../../ui/state/ui-state.ts';
+import { openDialog, useUiState } from '../../../../ui/state/ui-state.ts';
 import type { DurabilityUpdate } from '../job/durability.ts';
 import { durabilityScenarioId, type DurabilityRunId } from '../model/durability-runs.ts';
 import type { DurabilityResults } from '../model/measure-durability.ts';
@@ -44,10 +44,12 @@ export async function startMeasuring(): Promise<void> {
   );
 }
 
-/** Opens a run just before its power failure. */
+/** Opens a run just before its power failure, in the guided view, whose caption counts the lost writes. */
 export async function openDurabilityRun(run: DurabilityRunId): Promise<void> {
   const opened = await openBuiltInScenario(findBuiltInScenario(durabilityScenarioId(run))!);
-  if (opened.ok) offerReturnToTable();
+  if (!opened.ok) return;
+  useUiState.setState({ view: 'guided', drawer: null });
+  offerReturnToTable();
 }
 
 function offerReturnToTable(): void {

@@ -31,7 +31,7 @@ export function summarizeDurability(results: DurabilityResults): string | null {
 
 export const describeLyingDisk = (run: DurabilityMeasurement): string =>
   'If a disk reports an fsync while the data is only in a cache without a working battery, waiting for the fsync protects nothing: ' +
-  `with dead batteries, the last run loses ${describeLoss(run)}.`;
+  `with dead batteries, the run of the last row loses ${describeLoss(run)}.`;
 
 export const describeMethod = ({ config, spanMicros }: DurabilityMeasurement): string =>
   `Simulated just now: Multi-Paxos, ${config.nodes} nodes, ${config.clients} clients, ${formatDuration(config.syncMicros)} per fsync, ` +
