@@ -58,7 +58,7 @@ export const SHARED_RULES = {
       timeout: 'a follower whose timer expires tries to become the leader',
     },
   },
-  check: { codes: [], heading: 'after every event:', lines: { check: 'check the invariants', stop: 'if one is violated: stop the run' } },
+  check: { codes: [], heading: 'after every event:', lines: { check: 'check the invariants', stop: 'if one is violated: report it' } },
 } as const satisfies Readonly<Record<string, Rule>>;
 
 /** Returns the first line that a rule switch removes. */

@@ -369,8 +369,6 @@ export interface Frame {
   readonly harms?: readonly HarmViewModel[];
   /** True if the run continued after the invariant violation in `violation`. */
   readonly wentOn?: boolean;
-  /** Whether the run has done a visible harm so far. */
-  readonly hasHarm?: boolean;
   readonly counters: CountersViewModel;
   /** Members of the configuration for the next slot to be chosen (rule M1). */
   readonly members: readonly NodeId[];

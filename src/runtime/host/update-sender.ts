@@ -3,7 +3,6 @@
 import { DEFAULT_NOTATION, setCurrentNotation, printNotation, notationOf, sameJson, type Micros } from '../../base/index.ts';
 import { termsOf } from '../../core/sim/protocol/protocol-catalog.ts';
 import { computeRecentMetrics } from '../../core/metrics/counters.ts';
-import { listHarms } from '../../core/harm/harm-tracker.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import type { Frame } from '../../core/view/frame.ts';
 import { buildViewFrame } from '../../core/view/project-frame.ts';
@@ -233,7 +232,6 @@ export function buildDisplayedFrame(t: Timeline, view: LogViewport): Frame {
     ...buildViewFrame(world, view, shown.checks, sentence, { violation, counters, moment: shown }),
     nextAt: t.nextAt(),
     wentOn: shown.wentOn,
-    hasHarm: listHarms(shown).length > 0,
     ...(world.config.oneValue && { firstProposals: listFirstProposals(t.current.journal) }),
   };
 }

@@ -1,5 +1,6 @@
 // A violation is a step: Play pauses there once, and every further move or action goes on.
 import { describe, expect, it } from 'vitest';
+import { isRunPlayedOut } from '../../../core/view/played-out.ts';
 import { FakeBrowserStorage, HostTestPage, PAINT_WAIT_MS } from '../testing.ts';
 
 const SETUP = 'cluster 3 seed=5 clients=0 pre-vote=no break=reply-early\ntimeout n1\nrun until leader n1\nrun 40ms\n';
@@ -97,6 +98,19 @@ describe('at a violation', () => {
     expect(await countGoOn(page)).toBe(0);
   });
 
+  it('Next forks a lecture, and the student’s copy stays unchanged', async () => {
+    const page = await openAtViolation();
+    await page.request('store-lecture-end', { session: page.run.session });
+    const readWork = (): Promise<unknown> => page.request('identify-work', { run: page.run.id });
+    const [work, end] = [await readWork(), page.run.tipEvent];
+    await page.request('show-step', { to: 'next' });
+    await page.advance(PAINT_WAIT_MS);
+    expect(page.run.branches).toMatchObject([{ tipEvent: end }, { forkEvent: end, current: true }]);
+    expect(await readWork()).toBe(work);
+    await page.request('input', { input: crash });
+    expect(await readWork()).not.toBe(work);
+  });
+
   it('a read-only run says why it ends', async () => {
     const device = new FakeBrowserStorage();
     await openAtViolation(STOPPING, device);
@@ -123,6 +137,13 @@ it.each([
   await play();
   expect([page.frame.playing, page.frame.frame.event > event + 1]).toEqual([true, true]);
   await page.request('pause');
+});
+
+it.each([STOPPING, GOING_ON])('a run is played out only after its violation (%#)', async (scenario) => {
+  const page = await openAtViolation(scenario);
+  expect(isRunPlayedOut(page.frame.frame)).toBe(false);
+  while ((await shownKind(page)) !== 'summary') await page.request('show-step', { to: 'next' });
+  expect(isRunPlayedOut(page.frame.frame)).toBe(true);
 });
 
 it('a spliced input keeps the inputs that follow the violation', async () => {

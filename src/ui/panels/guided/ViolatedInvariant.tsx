@@ -1,5 +1,6 @@
-// The details of a violation that its caption leaves out: the invariant's code, the event and the two conflicting facts.
+// The details of a violation that its caption leaves out: the codes of the invariant and the rules, the event and the conflicting facts.
 import { formatEventNumber } from '../../../base/index.ts';
+import { describeRuleSwitch } from '../../../core/sim/config/switches.ts';
 import { violatedInvariantName } from '../../../core/view/labels.ts';
 import { TranslatableText } from '../../kit/TranslatableText.tsx';
 import { useRunState } from '../../state/engine/run-state.ts';
@@ -8,13 +9,14 @@ export function ViolatedInvariant() {
   const frame = useRunState((s) => s.frame);
   if (frame?.board?.recentStep?.kind !== 'violation' || frame.violation === null) return null;
   const { event, facts } = frame.violation;
+  const causes = frame.config.switches.map((name) => describeRuleSwitch(frame.config, name));
   return (
     <div>
       <div className="pseudocode-title">
         <TranslatableText text={`Violated at event ${formatEventNumber(event)}: ${violatedInvariantName(frame)}`} />
       </div>
       <p>
-        <TranslatableText text={facts.join(' ')} />
+        <TranslatableText text={[...facts, ...causes].join(' ')} />
       </p>
     </div>
   );
