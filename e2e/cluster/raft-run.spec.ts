@@ -40,7 +40,7 @@ test('a Raft cluster starts, loses its leader, and is unchanged after a reload',
 });
 
 test(
-  'the same actions replay on both protocols, each with its own terminology, on one timeline',
+  'the same actions replay on both protocols, each with its own terminology, side by side',
   { tag: '@shared' },
   async ({ lab, page }) => {
     await lab.openWorld('title A crash\ncluster 3 clients=2\ntimeout n1\nrun 300ms\ncrash n1\nrun 900ms');
@@ -48,16 +48,17 @@ test(
     const dialog = page.getByRole('dialog', { name: 'What if…' });
     await dialog.getByRole('radio', { name: 'Raft' }).click();
     await dialog.getByRole('button', { name: 'Compare' }).click();
-    await expect(dialog.locator('.what-if-lead')).toHaveText(/^Multi-Paxos: \d+ replies, .*\sRaft: \d+ replies, /);
-    await expect(dialog.locator('.two-clusters .board-picture').filter({ hasText: 'n1' })).toHaveCount(2);
-    await dialog.getByRole('slider', { name: 'Playhead of both runs' }).press('End');
-    await expect(dialog.locator('.two-clusters .board').filter({ hasText: 'n1, crashed' })).toHaveCount(2);
-    await expect(dialog.locator('.two-clusters header')).toHaveText([/Multi-Paxos.*leads ballot/, /Raft.*leads term/]);
-    await dialog.getByRole('button', { name: 'Show logs' }).first().click();
-    await expect(dialog.locator('.two-clusters .board').filter({ hasText: 'Log of n1' })).toHaveCount(2);
-    await expect(dialog.locator('.board-picture').last().getByText('t2', { exact: true }).first()).toBeVisible();
+    const [left, right] = [
+      page.getByRole('region', { name: /^Left: .*Multi-Paxos/ }),
+      page.getByRole('region', { name: /^Right: .*Raft/ }),
+    ];
+    await expect(page.locator('.comparison-outcome')).toContainText(/^Outcome: .+\./);
+    await lab.button('End').click();
+    for (const side of [left, right]) await expect(side).toContainText('n1, crashed');
+    await expect(left).toContainText('ballot');
+    await expect(right.locator('.board-picture').getByText('t2', { exact: true }).first()).toBeVisible();
     await expect(page).toHaveURL(/what-if=protocol%3Draft/);
-    await dialog.getByRole('button', { name: 'Open the other run' }).click();
+    await lab.button('Open this run').click();
     await expect.poll(async () => (await lab.frame()).config.protocol).toBe('raft');
   },
 );

@@ -15,10 +15,9 @@ test(
       await openTool(/^What if/);
       await dialog.getByRole('slider', { name: 'Window' }).press('Home');
       await dialog.getByRole('button', { name: 'Compare' }).click();
-      await expect(dialog.locator('.what-if-lead')).toHaveText(/\.$/);
-      await expect(dialog.getByText(/^Mean and range over \d+ seeds$/)).toBeVisible();
-      await expect(dialog.locator('.two-clusters .board-picture')).toHaveCount(2);
-      await dialog.getByRole('button', { name: 'Open the other run' }).click();
+      await expect(dialog.locator('.comparison-outcome')).toContainText(/^Outcome: .+\./);
+      await expect(dialog.locator('.board-picture')).toHaveCount(2);
+      await dialog.getByRole('button', { name: 'Open this run' }).click();
       await expect.poll(async () => (await lab.frame()).config.window).toBe(1);
     });
 

@@ -132,7 +132,7 @@ test('on every phone and tablet size, nothing overlaps, overflows or is too smal
   await expectGoodLayout('controls', SMALLEST);
 });
 
-test('What if shows nine nodes and the timeline together, in portrait and landscape', async ({ lab, page }) => {
+test('What if shows both clusters of nine nodes and Next together, in portrait and landscape', async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO.replace('cluster 3', 'cluster 9'));
   await page.keyboard.press('x');
   await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
@@ -140,13 +140,12 @@ test('What if shows nine nodes and the timeline together, in portrait and landsc
   const dialog = page.getByRole('dialog', { name: 'What if…' });
   await dialog.getByRole('slider', { name: 'Window' }).press('Home');
   await dialog.getByRole('button', { name: 'Compare' }).tap();
-  const track = dialog.getByRole('slider', { name: 'Playhead of both runs' });
-  await expect(track).toBeVisible();
+  const boards = page.locator('.compared-side .board-picture');
+  await expect(boards).toHaveCount(2);
   for (const screen of ['844x390', ...SMALLEST]) {
     await page.setViewportSize(sizeOf(screen));
     await expect.poll(() => findLayoutProblems(page), screen).toEqual([]);
-    await track.evaluate((e) => e.scrollIntoView({ block: 'nearest' }));
-    for (const part of [dialog.locator('.board-picture'), track]) await expect(part, screen).toBeInViewport({ ratio: 0.98 });
+    for (const part of [boards.first(), boards.last(), lab.button('Next')]) await expect(part, screen).toBeInViewport({ ratio: 0.98 });
   }
 });
 

@@ -71,8 +71,7 @@ export const WORKER_JOB_LOADERS = {
   compareWhatIf: async () => (await import('../addons/experiments/what-if/job/what-if.ts')).compareWhatIfRuns,
   compareWithRuleOn: async () =>
     withRunCode((await import('../addons/experiments/what-if/job/rule-on.ts')).compareWithRuleOn, ({ trace }) => [trace]),
-  seekWhatIf: async () => (await import('../addons/experiments/what-if/job/what-if.ts')).seekWhatIfRuns,
-  writeWhatIf: async () => (await import('../addons/experiments/what-if/job/what-if.ts')).buildWhatIfExport,
+  writeWhatIfScenario: async () => (await import('../addons/experiments/what-if/job/what-if.ts')).writeWhatIfScenario,
 };
 
 /** Jobs for stored runs. The standalone page stores nothing and omits them. */

@@ -48,11 +48,11 @@ describe('opening another run', () => {
 
   it('clears the linearizability report and the what-if comparison', async () => {
     useLinearizabilityCheck.setState({ report: {} as never });
-    useWhatIf.setState({ stage: 'ready', result: {} as never });
+    useWhatIf.setState({ stage: 'choosing', actions: [] });
     setUrlParam('what-if', 'protocol=raft');
     await openAnotherRun();
     expect(useLinearizabilityCheck.getState().report).toBeNull();
-    expect(useWhatIf.getState().result).toBeNull();
+    expect(useWhatIf.getState().actions).toBeNull();
     expect(useUrlParams.getState()).toEqual({});
   });
 

@@ -151,24 +151,23 @@ describe('replaying a script on the other protocol', () => {
   ] as const)('from %s to %s: applies the same command, crash and cut at the same times', (sourceProtocol, targetProtocol) => {
     const text = `cluster 5 protocol=${sourceProtocol} clients=2\ntimeout n2\nrun 500ms\ncommand q=7\nrun 100ms\ncrash n2\nrun 1s\ncut n3 -> n4\nrun 300ms`;
     const course = courseFrom(text);
-    const { replayed, sides, verdict } = compared(course, targetProtocol);
+    const { replayed, sides } = compared(course, targetProtocol);
     const inputsOf = (journal: FlattenedRun['journal']) => journal.map((e) => [e.at, e.input.kind]);
     expect(inputsOf(replayed.journal)).toEqual(inputsOf(course.journal));
     const worlds = sides.map((side) => side.timeline.live.world);
     expect(worlds.map((w) => w.rules.name)).toEqual([sourceProtocol, targetProtocol]);
     for (const w of worlds) expect(findCurrentLeader(w)!.node.machine.contents()).toContainEqual(['q', '7', 1]);
-    const summaries = worlds.map((w) => `.+: ${w.sessions.reduce((sum, s) => sum + s.acknowledged, 0)} replies, .+, 2 leaders\\.`);
-    expect(verdict[0]).toEqual({ kind: 'protocols', text: expect.stringMatching(`^${summaries.join('\n')}$`) });
+    expect(sides.map(({ outcomes }) => outcomes.meter.totals.elections)).toEqual([2, 2]);
   });
 
   it('drops the equivalent message, and reports a skipped action if there is none', () => {
     const text =
       'cluster 3 exact\ntimeout n1\nrun 200ms\ncommand x=1\nrun until proposal 1\ndrop Accept n1 -> n2\nrun until sent HeartbeatAck\ndrop HeartbeatAck';
-    const { replayed, sides, verdict } = compared(courseFrom(text), 'raft');
+    const { replayed, sides } = compared(courseFrom(text), 'raft');
     const { event } = replayed.journal.find((e) => e.input.kind === 'drop')!;
     const dropped = { flight: { to: 2, message: { type: 'AppendEntries', prevIndex: 1, entries: [{ term: 1 }] } } };
     expect(sides[1].timeline.momentAt(event + 1).record!.worldNotes).toMatchObject([dropped]);
-    expect(verdict).toContainEqual(expect.objectContaining({ kind: 'skipped', count: 1 }));
+    expect(replayed.skipped).toHaveLength(1);
   });
 
   eachByTier(

@@ -5,7 +5,7 @@ import { findScriptAt } from '../../../src/core/history/running-script.ts';
 import type { Step } from '../../../src/core/view/board/step.ts';
 import { CAPTION_CHECKS } from './caption-checks.ts';
 import { findFault } from './check-claims.ts';
-import { ensure, Rejection } from './ensure.ts';
+import { ensure, findRejection } from './ensure.ts';
 import { hasRole, knowsChosen } from './nodes.ts';
 import type { Checks, Scene } from './scene.ts';
 
@@ -75,16 +75,6 @@ const INSTANT_KINDS: ReadonlySet<ClaimKind> = new Set([
   'summary',
   'load-unchanged',
 ]);
-
-function findRejection(check: () => void): string | null {
-  try {
-    check();
-    return null;
-  } catch (error) {
-    if (error instanceof Rejection) return error.reason;
-    throw error;
-  }
-}
 
 /** “The Accept was lost” stays true while another copy is in flight. */
 function withoutPastReasons(claim: Claim): Claim[] {

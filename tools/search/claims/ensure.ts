@@ -17,6 +17,17 @@ export function reject(reason: string): never {
   throw rejection;
 }
 
+/** Returns the reason why `check` rejects its claim, or null. */
+export function findRejection(check: () => void): string | null {
+  try {
+    check();
+    return null;
+  } catch (error) {
+    if (error instanceof Rejection) return error.reason;
+    throw error;
+  }
+}
+
 /** `reason` says what is the case if the condition is false. */
 export function ensure(condition: unknown, reason: string): asserts condition {
   if (!condition) reject(reason);

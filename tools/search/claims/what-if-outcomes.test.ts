@@ -7,7 +7,7 @@ import type { WriteOutcome } from '../../../src/addons/experiments/what-if/model
 import { makeRandomStream, pickRandom, randomBetween } from '../../../src/base/prng.ts';
 import { propertySeeds } from '../../../src/base/seed-testing.ts';
 import { samplesByTier } from '../../../src/base/tier-testing.ts';
-import { formatCommandId, type CommandId } from '../../../src/consensus/entry.ts';
+import { formatCommandId } from '../../../src/consensus/entry.ts';
 import { drainGenerator } from '../../../src/core/history/searching.ts';
 import { Timeline } from '../../../src/core/history/timeline.ts';
 import type { ConfigChange } from '../../../src/core/scenario/config-change.ts';
@@ -16,12 +16,10 @@ import { breaksSafety, ruleSwitchesOf } from '../../../src/core/sim/config/switc
 import type { SimulationInput } from '../../../src/core/sim/inputs.ts';
 import type { ProtocolName } from '../../../src/core/sim/protocol/protocol-registry.ts';
 import { toFlattenedRun, type FlattenedRun } from '../../../src/core/trace/exports/replay-events.ts';
-import { hasCommand } from './client-checks.ts';
+import { findRejection } from './ensure.ts';
 import { lostWrites } from './loss-checks.ts';
 import { makeLossRun } from './loss-runs.ts';
-import { isAlive } from './nodes.ts';
-import { RunRecord } from './run-record.ts';
-import { Scene } from './scene.ts';
+import { CheckedSide } from './verdict-checks.ts';
 
 const NODES = [1, 2, 3];
 
@@ -56,53 +54,23 @@ function makeFailoverRun(seed: number, protocol: ProtocolName): FlattenedRun {
   return toFlattenedRun(timeline.run());
 }
 
-const idOf = ({ session, sequence }: CommandId): string => formatCommandId(session, sequence);
-
-function checkOutcomes(outcomes: readonly WriteOutcome[], { header, current, tipEvent }: Timeline, title: string): void {
-  const run = new RunRecord(header, current.journal, tipEvent);
-  const scene = new Scene(run, tipEvent, []);
-  const states = scene.nodes.filter(isAlive).map(({ id, appliedIndex }) => ({
-    id,
-    appliedIndex,
-    executed: new Set(run.executions.onNode(id, tipEvent).map(idOf)),
-  }));
-  const commands = new Map([...run.commands.values()].map((command) => [idOf(command), command]));
-  const withoutCopy = lostWrites(scene).map(idOf);
-  expect(
-    outcomes.map(({ name }) => name),
-    title,
-  ).toEqual(expect.arrayContaining(withoutCopy));
-  for (const { name, answeredAt, fate } of outcomes) {
-    const command = commands.get(name)!;
-    const slots = run.choices.all().flatMap(({ slot, entry }) => (hasCommand(entry, command) ? slot : []));
-    const lacking = states.filter(({ executed }) => !executed.has(name));
-    const passed = (slot: number): number[] => lacking.filter(({ appliedIndex }) => appliedIndex >= slot).map(({ id }) => id);
-    const isExecuted = lacking.length < states.length;
-    const executedSlots = scene.nodes.flatMap(({ id }) =>
-      run.executions.onNode(id, tipEvent).flatMap((e) => (idOf(e) === name ? e.slot : [])),
-    );
-    // A node that applies past a gap lacks the write although no entry has replaced it.
-    const isPassedOver = slots.length > 0 && passed(Math.max(...slots)).length > 0 && !header.config.switches.includes('apply-past-gap');
-    const message = `${title}: ${name} is ${JSON.stringify(fate)}`;
-    expect(answeredAt, message).toBe(command.answer === null ? null : run.events[command.answer.event]!.at);
-    expect(isExecuted, message).toBe(fate.kind !== 'lost' && fate.kind !== 'open');
-    if (fate.kind === 'retried') expect(command.requests.length, message).toBeGreaterThan(1);
-    const isReplacedAfterReply = fate.kind === 'lost' && fate.isReplaced && answeredAt !== null;
-    if (fate.kind === 'diverged' || isReplacedAfterReply) expect(run.violation, message).not.toBeNull();
-    if (fate.kind === 'diverged') expect(passed(Math.min(...executedSlots)), message).toEqual(expect.arrayContaining([...fate.replacedOn]));
-    else if (fate.kind !== 'lost') expect(isPassedOver, message).toBe(false);
-    else if (fate.isReplaced) expect(passed(Math.min(...slots)), message).not.toEqual([]);
-    else expect(withoutCopy, message).toContain(name);
-  }
-}
-
 /** Checks both runs of a comparison, and returns their outcomes. */
 function checkComparison(run: FlattenedRun, change: ConfigChange, title: string): WriteOutcome[] {
   const result = drainGenerator(runWhatIf({ run, actions: deriveWhatIfActionsSync(run), change, from: 0, triggers: new Map() }));
   if (!result.ok) throw new Error(`${title}: ${result.error}`);
-  return result.value.sides.flatMap(({ writes, timeline }) => {
+  return result.value.sides.flatMap(({ writes, run: sideRun }) => {
     const outcomes = writes.listOutcomes();
-    checkOutcomes(outcomes, timeline, title);
+    const side = new CheckedSide(sideRun);
+    const withoutCopy = lostWrites(side.scene).map(({ session, sequence }) => formatCommandId(session, sequence));
+    expect(
+      outcomes.map(({ name }) => name),
+      title,
+    ).toEqual(expect.arrayContaining(withoutCopy));
+    for (const outcome of outcomes)
+      expect(
+        findRejection(() => side.checkWrite(outcome)),
+        title,
+      ).toBeNull();
     return outcomes;
   });
 }

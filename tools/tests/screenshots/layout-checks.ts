@@ -66,7 +66,7 @@ function findTextProblems(minFontPx: number): string[] {
       const box = visibleRectOf(element, rect);
       if (box === null || box.width < 2 || box.height < 2) continue;
       const layer = element.closest(
-        '[role=dialog], [role=menu], [role=listbox], .guided-rule, [data-sheet], [role=tooltip], .log-targets, .drawer, .controls-new, .two-tracks, .drop-zone',
+        '[role=dialog], [role=menu], [role=listbox], .guided-rule, [data-sheet], [role=tooltip], .log-targets, .drawer, .controls-new, .drop-zone',
       );
       texts.push({ element, words: words.slice(0, 40), layer, box });
       if (box.left < -1 || box.top < -1 || box.right > width + 1 || box.bottom > height + 1)

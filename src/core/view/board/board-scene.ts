@@ -33,7 +33,7 @@ export interface BoardScene {
   readonly highlight?: BoardHighlight | null;
   /** The violation to mark in the log. By default, the frame's is marked from its own step on. */
   readonly violation?: Frame['violation'];
-  /** Set in All panels and What if, which have no steps. */
+  /** Set in All panels, which has no steps. */
   readonly traffic?: BoardTraffic | undefined;
   /** The hovered, focused or selected message, which gets a label if it has none. */
   readonly pointedFlight?: number | null;

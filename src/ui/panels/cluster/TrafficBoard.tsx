@@ -1,4 +1,4 @@
-// The board without steps: a run's state at the playhead, with all its messages. All panels and What if show it.
+// The board without steps: a run's state at the playhead, with all its messages. All panels shows it.
 import { useMemo, useRef, type ReactNode } from 'react';
 import { type BoardHighlight, type BoardScene, type BoardTraffic } from '../../../core/view/board/board-scene.ts';
 import { useBoardRenderer } from '../guided/use-board-renderer.ts';

@@ -202,7 +202,7 @@ export const DIALOG_SCREENSHOTS: ScreenshotSetups = {
     const dialog = t.page.getByRole('dialog', { name: 'What if…' });
     await dialog.getByRole('radio', { name: 'Raft' }).click();
     await dialog.getByRole('button', { name: 'Compare' }).click();
-    await expect(dialog.locator('.two-clusters .board-picture text').first()).toBeVisible();
+    await expect(t.page.locator('.compared-side .board-picture text').first()).toBeVisible();
   },
   'dialog-what-if-compared': async (t) => {
     await t.world('leader-dies');
@@ -210,7 +210,7 @@ export const DIALOG_SCREENSHOTS: ScreenshotSetups = {
     const dialog = await t.dialog('Shift+W');
     await dialog.getByRole('slider', { name: 'Delay', exact: true }).press('Home');
     await dialog.getByRole('button', { name: 'Compare' }).click();
-    await expect(dialog.locator('.two-clusters .board-picture text').first()).toBeVisible();
+    await expect(t.page.locator('.compared-side .board-picture text').first()).toBeVisible();
   },
   'dialog-imported-log': async (t) => {
     await t.open();

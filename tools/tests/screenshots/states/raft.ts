@@ -20,6 +20,6 @@ export const RAFT_SCREENSHOTS: ScreenshotSetups = {
     const dialog = await t.dialog('Shift+W');
     await dialog.getByRole('radio', { name: 'Multi-Paxos' }).click();
     await dialog.getByRole('button', { name: 'Compare' }).click();
-    await expect(dialog.locator('.two-clusters .board-picture text').first()).toBeVisible();
+    await expect(t.page.locator('.compared-side .board-picture text').first()).toBeVisible();
   },
 };

@@ -1,8 +1,9 @@
 // The texts about repeated actions that the side-by-side view shows.
 import { formatTime, pluralize } from '../../../../base/index.ts';
 import type { ComparedRun, Pair } from '../../../../core/compare/comparison.ts';
+import { isActionInput } from '../../../../core/sim/input-kinds.ts';
 import type { ActionOutcome } from '../model/replay-actions.ts';
-import { describeWhatIfAction, type WhatIfActions } from '../model/what-if-actions.ts';
+import { describeWhatIfAction, type WhatIfAction, type WhatIfActions } from '../model/what-if-actions.ts';
 
 export interface ReportSection {
   readonly title: string;
@@ -24,23 +25,40 @@ interface RepeatedActions {
   readonly outcomes: readonly ActionOutcome[];
 }
 
-/** Names the first action that could not be repeated, and counts the others. */
-export function warnOfImpossibleActions({ actions, outcomes }: RepeatedActions): readonly string[] {
-  const [first, ...others] = outcomes.flatMap((outcome, i) =>
-    outcome.kind === 'impossible' ? { action: actions[i]!, why: outcome.why } : [],
+/** Leaves out the inputs that only continue past a violation. */
+const listUserActions = ({ actions, outcomes }: RepeatedActions): readonly (readonly [WhatIfAction, ActionOutcome])[] =>
+  actions.flatMap((action, i) =>
+    action.directive.kind === 'input' && !isActionInput(action.directive.input) ? [] : [[action, outcomes[i]!]],
   );
-  if (first === undefined) return [];
-  const more = others.length === 0 ? '' : ` Summary lists ${pluralize(others.length, 'more action')} that cannot be repeated.`;
-  return [`“${describeWhatIfAction(first.action)}” cannot be repeated. ${first.why}${more}`];
+
+/** Names the first action that the side called `name` could not repeat, and counts the others. */
+export function warnOfImpossibleActions(repeated: RepeatedActions, name: string): readonly string[] {
+  const missing = listUserActions(repeated).filter(([, { kind }]) => kind === 'impossible' || kind === 'not-reached');
+  if (missing[0] === undefined) return [];
+  const [action, outcome] = missing[0];
+  const others = missing.length === 1 ? '' : ` and ${pluralize(missing.length - 1, 'later action')}`;
+  return [`${name}, “${describeWhatIfAction(action)}”${others} cannot be repeated. ${describeOutcome(outcome)}`];
 }
 
 function describeOutcome(outcome: ActionOutcome): string {
-  if (outcome.kind === 'done') return `${formatTime(outcome.at)} ms`;
-  return outcome.kind === 'omitted' ? 'Omitted, because it would undo the change.' : outcome.why;
+  switch (outcome.kind) {
+    case 'done':
+      return `${formatTime(outcome.at)} ms`;
+    case 'omitted':
+      return 'Omitted, because it would undo the change.';
+    case 'not-reached':
+      return 'Not reached.';
+    case 'impossible':
+      return outcome.why;
+  }
 }
 
 /** Returns no section for a run without actions. */
-export function buildActionSection({ actions, outcomes }: RepeatedActions, names: Pair<string>): readonly ReportSection[] {
-  const rows = actions.map((action, i) => [describeWhatIfAction(action), `${formatTime(action.at)} ms`, describeOutcome(outcomes[i]!)]);
+export function buildActionSection(repeated: RepeatedActions, names: Pair<string>): readonly ReportSection[] {
+  const rows = listUserActions(repeated).map(([action, outcome]) => [
+    describeWhatIfAction(action),
+    `${formatTime(action.at)} ms`,
+    describeOutcome(outcome),
+  ]);
   return rows.length === 0 ? [] : [{ title: 'Actions and their times in each run', table: { columns: ['Action', ...names], rows } }];
 }

@@ -17,5 +17,6 @@ export function readBranch({ trace, branch }: BranchOfTrace): { readonly title: 
     throw new UserFacingError(
       `The run has ${formatInteger(run.events)} events; a comparison replays at most ${formatInteger(MAX_WHAT_IF_EVENTS)}. Start a shorter run, or fork a branch at an earlier event.`,
     );
-  return { title: tree.title, run };
+  // Inputs that are planned beyond the tip would act on only one side.
+  return { title: tree.title, run: { ...run, journal: run.journal.filter(({ event }) => event < run.events) } };
 }

@@ -1,5 +1,6 @@
 // The job of "Compare with the rule on".
 import { pluralize } from '../../../../base/index.ts';
+import { invariantNameOf } from '../../../../core/view/labels.ts';
 import type { JobContext } from '../../../../runtime/jobs/job.ts';
 import { UserFacingError } from '../../../../runtime/host/rejected-error.ts';
 import { listBugHeadings } from '../model/bug-names.ts';
@@ -20,7 +21,12 @@ export async function compareWithRuleOn(source: BranchOfTrace, context: JobConte
       { name: names[0], run },
       { name: names[1], run: repeated.run },
     ],
-    warnings: warnOfImpossibleActions(repeated),
+    warnings: [
+      ...(repeated.violation === null
+        ? []
+        : [`Even with every rule on, these actions violate ${invariantNameOf(repeated.violation.invariant)}.`]),
+      ...warnOfImpossibleActions(repeated, names[1]),
+    ],
     sections: buildActionSection(repeated, names),
   };
 }

@@ -28,6 +28,8 @@ export const MAX_WHAT_IF_EVENTS = 600_000;
 /** A "has a leader" or "has no leader" trigger is preferred only if it became true at most this many round trips earlier. */
 const RECENT_ROUND_TRIPS = 10;
 
+export const isOnlyValueChosen = ({ world, checks }: Moment): boolean => !modeOf(world.config).hasLog && checks.chosen(1) !== undefined;
+
 export const countOpenUserCommands = (world: AnyWorld): number =>
   listWaitingSessions(world).filter(({ client }) => client === USER_CLIENT_ID).length;
 
@@ -55,6 +57,7 @@ export function* deriveWhatIfActions({ header, journal, events }: FlattenedRun):
       leader,
       nodeCount: world.nodes.length,
       openUserCommands: countOpenUserCommands(world),
+      followsChoice: isOnlyValueChosen(moment),
       isFromScenario: i < (header.scripted ?? 0),
     };
     const merged = mergeMessageFaultInputs(entries, i, world);

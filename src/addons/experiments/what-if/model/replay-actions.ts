@@ -12,10 +12,11 @@ import { matchesMessagePattern, formatMessagePattern, type MessagePattern } from
 import type { ActionDirective } from '../../../../core/scenario/print-directive.ts';
 import { INPUT_ADDRESS_FIELDS, traitsOf } from '../../../../core/sim/input-kinds.ts';
 
-/** What became of an action in the alternative run. An `omitted` action would undo the change. */
+/** What became of an action in the alternative run. An `omitted` action would undo the change. A replay that has
+ * ended early has `not-reached` the later actions. */
 export type ActionOutcome =
   | { readonly kind: 'done'; readonly at: Micros }
-  | { readonly kind: 'omitted' }
+  | { readonly kind: 'omitted' | 'not-reached' }
   | { readonly kind: 'impossible'; readonly why: string };
 
 /** An action that was performed in the alternative run. */
@@ -145,10 +146,9 @@ class ActionReplayer {
 
   // Performs a `go-on` action (continue past a violation). Skips it if no invariant fails in this run.
   private *continuePastViolation(step: WhatIfAction): Generator<EventNumber, Outcome> {
-    // A scenario can record the input before its violation.
-    const isDue = step.trigger === null && step.waitedMicros > 0 ? null : () => this.moment.violation !== null;
-    if (isDue === null) yield* this.run.runFor(step.delayMicros, step.simultaneousEventsBefore);
-    else if (!(yield* this.run.tryRunUntil(isDue, TIMEOUT_FACTOR * step.waitedMicros)))
+    // Without a trigger, the input precedes the violation, or follows it at once.
+    if (step.trigger === null) yield* this.run.runFor(step.delayMicros, step.simultaneousEventsBefore);
+    else if (!(yield* this.run.tryRunUntil(() => this.moment.violation !== null, TIMEOUT_FACTOR * step.waitedMicros)))
       return { why: 'No invariant is violated in the other run.', skippable: true };
     const { event } = this.moment;
     this.run.act({ kind: 'go-on' });

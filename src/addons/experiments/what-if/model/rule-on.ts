@@ -6,19 +6,20 @@ import { conditionHolds } from '../../../../core/scenario/condition.ts';
 import { describeUnsafeQuorums } from '../../../../core/sim/config/quorums.ts';
 import { isBrokenOnPurpose, repliesBeforeSync } from '../../../../core/sim/config/unsafe-config.ts';
 import { configChangeOf } from '../../../../core/sim/input-kinds.ts';
-import type { AnyWorld, SimulationInput, WorldConfig } from '../../../../core/sim/types.ts';
+import type { AnyWorld, SimulationInput, Violation, WorldConfig } from '../../../../core/sim/types.ts';
 import type { FlattenedRun } from '../../../../core/trace/exports/replay-events.ts';
-import { countOpenUserCommands, deriveWhatIfActions } from './derive-actions.ts';
+import { countOpenUserCommands, deriveWhatIfActions, isOnlyValueChosen } from './derive-actions.ts';
 import { actionToInputs, type ActionOutcome } from './replay-actions.ts';
-import { EVENTS_PER_YIELD, RunBuilder } from './run-builder.ts';
+import { replayRunTo, RunBuilder } from './run-builder.ts';
 import type { WhatIfAction, WhatIfActions } from './what-if-actions.ts';
 
 export interface RuleOnRun {
   readonly run: FlattenedRun;
-  /** The actions of the original run, without those that only continue past a violation. */
   readonly actions: WhatIfActions;
   /** What became of each action. */
   readonly outcomes: readonly ActionOutcome[];
+  /** A fault that no rule tolerates, such as a failed battery, can still cause a violation. */
+  readonly violation: Violation | null;
 }
 
 /** A read waits for earlier commands during this many client timeouts. */
@@ -36,28 +37,29 @@ const turnsRuleOff = (input: SimulationInput, { config, nodes }: AnyWorld): bool
 
 /** Yields the number of events executed, for progress reporting. */
 export function* repeatWithRuleOn(original: FlattenedRun): Generator<EventNumber, RuleOnRun> {
-  const allActions = yield* deriveWhatIfActions(original);
-  const end = Moment.first(original.header);
-  while (end.event < original.events && end.step(original.journal) !== null) if (end.event % EVENTS_PER_YIELD === 0) yield end.event;
+  const actions = yield* deriveWhatIfActions(original);
+  const end = yield* replayRunTo(original, original.events);
   // A story's captions would tell of the fault.
   const { scripted: _scripted, storyId: _storyId, ...kept } = original.header;
   const header = { ...kept, config: withEveryRule(kept.config) };
   const builder = new RunBuilder(Moment.first(header));
-  const actions: WhatIfAction[] = [];
   const outcomes: ActionOutcome[] = [];
-  for (const action of allActions) {
+  for (const action of actions) {
     yield* waitForAction(builder, action);
-    if (action.directive.kind === 'input' && action.directive.input.kind === 'go-on') continue;
-    actions.push(action);
     outcomes.push(perform(builder, action));
   }
-  const tailMicros = end.at - (allActions.at(-1)?.at ?? 0);
+  const tailMicros = end.at - (actions.at(-1)?.at ?? 0);
   yield* builder.runFor(tailMicros, Infinity);
   // A safe cluster needs longer for the replies that end the original run.
   const { event } = builder.moment;
   yield* waitForReplies(builder, countOpenUserCommands(end.world));
   if (builder.moment.event > event) yield* builder.runFor(header.config.heartbeatMicros, Infinity);
-  return { run: { header, journal: builder.journal, events: builder.moment.event }, actions, outcomes };
+  return {
+    run: { header, journal: builder.journal, events: builder.moment.event },
+    actions,
+    outcomes,
+    violation: builder.moment.violation,
+  };
 }
 
 function* waitForAction(builder: RunBuilder, action: WhatIfAction): Generator<EventNumber, void> {
@@ -65,6 +67,8 @@ function* waitForAction(builder: RunBuilder, action: WhatIfAction): Generator<Ev
   const { electionTimeoutMicros } = builder.moment.world.config;
   if (directive.kind === 'input') {
     yield* builder.runFor(waitedMicros, action.eventsAtSameTime);
+    // A later proposer can overturn only a value that is chosen.
+    if (action.followsChoice) yield* builder.tryRunUntil(() => isOnlyValueChosen(builder.moment), electionTimeoutMicros);
     // A read shows a lost write only if it follows the write's reply, as it did in the original run.
     const { input } = directive;
     if (input.kind === 'command' && input.operation.op === 'get') yield* waitForReplies(builder, action.openUserCommands);
@@ -91,7 +95,7 @@ function* waitForReplies(builder: RunBuilder, openCommands: number): Generator<E
 
 function perform(builder: RunBuilder, { directive, nodeCount }: WhatIfAction): ActionOutcome {
   const { world } = builder.moment;
-  if (directive.kind === 'input' && turnsRuleOff(directive.input, world)) return { kind: 'omitted' };
+  if (directive.kind === 'input' && (directive.input.kind === 'go-on' || turnsRuleOff(directive.input, world))) return { kind: 'omitted' };
   const inputs = actionToInputs(directive, world, nodeCount);
   if (typeof inputs === 'string') return { kind: 'impossible', why: inputs };
   const start = builder.save();

@@ -1,10 +1,18 @@
 // Executes a new run and records its inputs. It continues past a violation, because a comparison includes the consequences.
 import type { EventNumber, Micros } from '../../../../base/index.ts';
-import type { Moment } from '../../../../core/history/moment.ts';
+import { Moment } from '../../../../core/history/moment.ts';
 import type { InputJournalEntry, SimulationInput } from '../../../../core/sim/types.ts';
+import type { FlattenedRun } from '../../../../core/trace/exports/replay-events.ts';
 
 export const EVENTS_PER_YIELD = 500;
 const MAX_WAIT_EVENTS = 300_000;
+
+/** Returns the state of a recorded run after `events` events. */
+export function* replayRunTo({ header, journal }: FlattenedRun, events: EventNumber): Generator<EventNumber, Moment> {
+  const moment = Moment.first(header);
+  while (moment.event < events && moment.step(journal) !== null) if (moment.event % EVENTS_PER_YIELD === 0) yield moment.event;
+  return moment;
+}
 
 /** A state to which a `RunBuilder` can return once. */
 interface SavePoint {

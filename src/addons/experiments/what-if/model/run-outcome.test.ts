@@ -1,22 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { eachByTier } from '../../../../base/tier-testing.ts';
-import { drainGenerator } from '../../../../core/history/searching.ts';
 import type { ConfigChange } from '../../../../core/scenario/config-change.ts';
 import { describeSeedRepetitions } from './seed-repetitions.ts';
-import { deriveWhatIfActionsSync, runFromScenario } from './testing.ts';
-import { runWhatIf, type WhatIfOptions, type WhatIfResult } from './what-if.ts';
+import { runFromScenario, runWhatIfSync, wordVerdict } from './testing.ts';
+import type { WhatIfOptions, WhatIfResult } from './what-if.ts';
 import { BUILT_IN_SCENARIOS } from '../../../../core/scenario/built-in-scenarios.ts';
 
-function compare(scenario: string, change: ConfigChange, options: Partial<WhatIfOptions> = {}): WhatIfResult {
-  const run = runFromScenario(scenario);
-  const result = drainGenerator(
-    runWhatIf({ run, actions: deriveWhatIfActionsSync(run), change, from: 0, triggers: new Map(), ...options }),
-  );
-  if (!result.ok) throw new Error(result.error);
-  return result.value;
-}
+const compare = (scenario: string, change: ConfigChange, options?: Partial<WhatIfOptions>): WhatIfResult =>
+  runWhatIfSync(runFromScenario(scenario), change, options);
 
-const describeVerdict = ({ verdict }: WhatIfResult): string => verdict.map((f) => f.text).join(' ');
+const describeVerdict = (result: WhatIfResult): string => wordVerdict(result).join(' ');
 
 describe.each(['multi-paxos', 'raft'])('a write in %s whose leader crashes', (protocol) => {
   /** n1 proposes w=1 while it cannot reach the nodes in `cut`. n3 leads next. */
@@ -32,7 +25,7 @@ describe.each(['multi-paxos', 'raft'])('a write in %s whose leader crashes', (pr
   it('is retried if no other node has the entry', { tags: ['slow'] }, () => {
     const result = compare(scenario(['n2', 'n3', 'n4', 'n5']), { syncMicros: 900 });
     expect(lastWrite(result)).toMatchObject({ fate: { kind: 'retried' }, rescue: null });
-    expect(describeVerdict(result)).toMatch(/In both runs w=1 took effect only because its client retried: its first entry, .* was lost/);
+    expect(describeVerdict(result)).toMatch(/In both runs, w=1 takes effect only because its client retries: its first entry, .* is lost/);
   });
 
   it('is not missing on a follower that has yet to learn of the retry', { tags: ['slow'] }, () => {
@@ -47,7 +40,13 @@ describe.each(['multi-paxos', 'raft'])('a write in %s whose leader crashes', (pr
   it('survives if the next leader has the entry', { tags: ['slow'] }, () => {
     const result = compare(scenario(['n2', 'n4', 'n5']), { syncMicros: 900 });
     expect(lastWrite(result)).toMatchObject({ fate: { kind: 'kept' }, rescue: { leader: 3 } });
-    expect(describeVerdict(result)).toContain('w=1 survived, because n3, the new leader, had it in its log');
+    expect(describeVerdict(result)).toContain('w=1 survives, because n3, the new leader, has it in its log');
+  });
+
+  it('needs no rescue if it has only waited for the first election', () => {
+    const result = compare(`cluster 3 protocol=${protocol} clients=0\ntimeout n1\ncommand x=1 to n1\nrun 300ms`, { syncMicros: 40_000 });
+    expect(lastWrite(result)).toMatchObject({ fate: { kind: 'kept' }, rescue: null });
+    expect(wordVerdict(result)[0]).toMatch(/^Your write x=1 takes [\d.]+ ms with the change, and [\d.]+ ms without it\.$/);
   });
 });
 
@@ -69,20 +68,20 @@ describe('a chosen write that a new leader overwrites', () => {
 
   it('is lost, although the disk of the crashed leader has it', () => {
     expect(describeVerdict(compare(scenario('crash n1'), { switches: ['own-value'] }))).toMatch(
-      /In the other run y=5 was acknowledged and lost: another entry took its place in the log\. In this run it was acknowledged and survived/,
+      /With the change, y=5 is acknowledged and lost: another entry takes its place in the log\. Without it, y=5 is acknowledged and survives/,
     );
   });
 
-  it('is lost in the built-in failover, where its client has no reply yet', { tags: ['slow'] }, () => {
+  it('needs a retry in the built-in failover, where its client has no reply yet', { tags: ['slow'] }, () => {
     const { text } = BUILT_IN_SCENARIOS.find(({ id }) => id === 'failover')!;
     expect(describeVerdict(compare(text, { switches: ['own-value'] }))).toMatch(
-      /In the other run x=3 was lost, .* In this run it took effect/,
+      /With the change, \w=\d takes effect only because its client retries: .* Without it, \w=\d survives/,
     );
   });
 
   it('remains on the old leader, if that is still running', () => {
     expect(describeVerdict(compare(scenario('isolate n1'), { switches: ['own-value'] }))).toContain(
-      'y=5 was acknowledged, but took effect only on some nodes: another entry took its place in the log of n2 and n3.',
+      'y=5 is acknowledged, but takes effect only on some nodes: another entry takes its place in the log of n2 and n3.',
     );
   });
 });
@@ -93,13 +92,34 @@ it('says that α limits the window only if the window grew in a running cluster'
   expect(caveatsOf('cluster 3 window=32\nrun 10ms')).not.toContain('α');
 });
 
+it('explains why a write survives a crash', () => {
+  const { text } = BUILT_IN_SCENARIOS.find(({ id }) => id === 'leader-dies')!;
+  expect(describeVerdict(compare(text, { syncMicros: 5_000 }))).toMatch(/survives, because n\d .*report/);
+});
+
+it('names the bottleneck', { tags: ['slow'] }, () => {
+  const result = compare('cluster 3 clients=16 think=0 delay=5ms jitter=0 window=32 alpha=32\nrun 2s', { window: 1 });
+  expect(describeVerdict(result)).toMatch(/replies without it\. With the change, the window is now the limit at the end\./);
+});
+
+it('compares two runs that violate the same invariant to their end', () => {
+  const result = compare('cluster 3 clients=2 break=reply-early\ntimeout n1\nrun until violation', { delayMicros: 20_000 });
+  expect(wordVerdict(result)[0]).toMatch(/^The (clients get|median latency is) .* with the change, and .* without it\./);
+  expect(wordVerdict(result)).toContain('In both runs, Durable acknowledgments (I9) is violated.');
+});
+
+it('does not credit the other protocol for a bug that it lacks', () => {
+  const result = compare(BUILT_IN_SCENARIOS.find(({ id }) => id === 'phantom-write')!.text, { protocol: 'raft' });
+  expect(result.droppedBugs).toEqual(['The leader replies early']);
+  expect(describeVerdict(result)).not.toContain('With Raft');
+});
+
 describe('repeating a comparison with other seeds', () => {
   const CRASH = 'cluster 3 clients=2\ntimeout n1\nrun 300ms\ncrash n1\nrun 600ms';
 
   it('finds no difference when only the seed changes', { tags: ['slow'] }, () => {
     const result = compare(CRASH, { seed: 7 }, { repeatsWithOtherSeeds: true });
-    expect(result.verdict.map((f) => f.kind).filter((kind) => kind !== 'fate')).toEqual([]);
-    expect(describeSeedRepetitions(result.repetitions!)).toMatch(/^Over 10 seeds, there is no measurable difference in replies, median/);
+    expect(wordVerdict(result)[0]).toMatch(/^Over 10 seeds, there is no measurable difference in replies, median/);
   });
 
   eachByTier(
@@ -114,8 +134,8 @@ describe('repeating a comparison with other seeds', () => {
   it('measures every seed although one protocol cannot perform an action', { tags: ['slow'] }, () => {
     const scenario =
       'cluster 3 clients=0 jitter=0\ntimeout n1\nrun 200ms\nrun until in flight 1 HeartbeatAck\nrun 5ms\ndrop HeartbeatAck\nrun 200ms';
-    const { verdict, repetitions } = compare(scenario, { protocol: 'raft' }, { repeatsWithOtherSeeds: true });
-    expect(verdict).toContainEqual(expect.objectContaining({ kind: 'skipped', count: 1 }));
+    const { outcomes, repetitions } = compare(scenario, { protocol: 'raft' }, { repeatsWithOtherSeeds: true });
+    expect(outcomes.map(({ kind }) => kind)).toEqual(['done', 'impossible']);
     expect(repetitions).toMatchObject({ kind: 'measured', seeds: 10 });
   });
 

@@ -15,6 +15,7 @@ import { applyConfigChange, configChangeToInputs, type ConfigChange } from '../.
 import type { RunHeader } from '../../../../core/sim/types.ts';
 import { adaptActionToOtherProtocol, type WhatIfActions, type WhatIfAction } from './what-if-actions.ts';
 import { replayWhatIfActions, type ReplayForkPoint, type ActionReplayResult } from './replay-actions.ts';
+import { EVENTS_PER_YIELD } from './run-builder.ts';
 import { RUN_METRIC_NAMES, runMetricsOf, RunOutcomeTracker, type RunMetricName, type RunMetrics } from './run-outcome.ts';
 
 type ForkEvent = Pick<WhatIfAction, 'event' | 'at'>;
@@ -51,7 +52,6 @@ export type SeedRepetitions =
 const MAX_SEEDS = 10;
 /** Limit on the events of all repeated runs together, which keeps the comparison within a few seconds. */
 const EVENT_BUDGET = 400_000;
-const EVENTS_PER_YIELD = 500;
 
 type MetricsPair = readonly [RunMetrics, RunMetrics];
 

@@ -6,6 +6,9 @@ import { DEFAULT_CONFIG, type WorldConfig } from '../../../../core/sim/config/co
 import type { SimulationInput } from '../../../../core/sim/inputs.ts';
 import { toFlattenedRun, type FlattenedRun } from '../../../../core/trace/exports/replay-events.ts';
 import type { WhatIfActions } from './what-if-actions.ts';
+import { wordVerdictClaim } from './verdict-claims.ts';
+import { runWhatIf, type WhatIfOptions, type WhatIfResult } from './what-if.ts';
+import type { ConfigChange } from '../../../../core/scenario/config-change.ts';
 import { deriveWhatIfActions } from './derive-actions.ts';
 
 /** Generates a short run with up to six random actions. Checkpoints are disabled so that the disks keep every vote. */
@@ -62,3 +65,14 @@ export function runFromScenario(text: string): FlattenedRun {
   const { header, journal, startEvent } = opened.value;
   return { header, journal, events: startEvent };
 }
+
+/** Throws if What if refuses the change. */
+export function runWhatIfSync(run: FlattenedRun, change: ConfigChange, options: Partial<WhatIfOptions> = {}): WhatIfResult {
+  const result = drainGenerator(
+    runWhatIf({ run, actions: deriveWhatIfActionsSync(run), change, from: 0, triggers: new Map(), ...options }),
+  );
+  if (!result.ok) throw new Error(result.error);
+  return result.value;
+}
+
+export const wordVerdict = ({ verdict, vocabulary }: WhatIfResult): string[] => verdict.map((claim) => wordVerdictClaim(claim, vocabulary));

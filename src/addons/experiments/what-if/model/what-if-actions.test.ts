@@ -97,7 +97,14 @@ describe('role mapping', () => {
 
 it('waits for a leader of the other protocol before it cancels a membership change', () => {
   const timing = { delayMicros: 0, simultaneousEventsBefore: 0, eventsAtSameTime: 0, event: 50, at: 90_000, waitedMicros: 1_000, slot: 1 };
-  const cluster = { protocol: 'multi-paxos', leader: 1, nodeCount: 3, openUserCommands: 0, isFromScenario: false } as const;
+  const cluster = {
+    protocol: 'multi-paxos',
+    leader: 1,
+    nodeCount: 3,
+    openUserCommands: 0,
+    followsChoice: false,
+    isFromScenario: false,
+  } as const;
   const directive = { kind: 'input', input: { kind: 'cancel-reconfigure' } } as const;
   expect(adaptActionToOtherProtocol({ ...timing, ...cluster, directive, trigger: null }).trigger).toMatchObject({ kind: 'leader' });
 });

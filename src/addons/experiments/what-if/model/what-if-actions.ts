@@ -54,6 +54,8 @@ export interface WhatIfAction {
   readonly nodeCount: number;
   /** The number of the user's commands that had no reply at the time of the action. */
   readonly openUserCommands: number;
+  /** In Paxos for one value, whether a value was chosen at the time of the action. */
+  readonly followsChoice: boolean;
   /** True if the action came from the run's scenario and not from the user. */
   readonly isFromScenario: boolean;
 }

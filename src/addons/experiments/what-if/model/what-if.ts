@@ -12,23 +12,22 @@ import {
   undoesConfigChange,
 } from '../../../../core/scenario/config-change.ts';
 import type { WhatIfComparisonSpec } from './comparison-spec.ts';
-import {
-  firstRunDifference,
-  compareRunResults,
-  type RunDifference,
-  type WhatIfFinding,
-  type RunPair,
-  type CompletedRunResult,
-} from './findings.ts';
+import { mapPair, type Pair } from '../../../../core/compare/comparison.ts';
+import { listHarms } from '../../../../core/harm/harm-tracker.ts';
+import { termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
+import { listBugHeadings } from './bug-names.ts';
+import { countOpenUserCommands } from './derive-actions.ts';
+import { EVENTS_PER_YIELD, replayRunTo } from './run-builder.ts';
+import { judgeRuns, type CompletedRunResult } from './verdict.ts';
+import type { VerdictClaim, VerdictVocabulary } from './verdict-claims.ts';
 import { adaptActionToOtherProtocol, type WhatIfActions, type WhatIfAction } from './what-if-actions.ts';
-import { replayWhatIfActions, type ActionReplayResult } from './replay-actions.ts';
+import { replayWhatIfActions, type ActionOutcome, type ActionReplayResult } from './replay-actions.ts';
 import { repeatWithOtherSeeds, type SeedRepetitions } from './seed-repetitions.ts';
 import { describeImplementationDifferences } from '../../../../protocols/differences.ts';
 import { findRunHeaderError } from '../../../../core/sim/validate-input.ts';
 import { RunOutcomeTracker } from './run-outcome.ts';
 import { WriteTracker } from './write-outcomes.ts';
 
-const EVENTS_PER_YIELD = 500;
 const RUNNING_LABEL = 'Running both clusters to the end';
 
 class ComparedRun {
@@ -36,25 +35,27 @@ class ComparedRun {
   readonly outcomes = new RunOutcomeTracker();
   readonly writes: WriteTracker;
 
-  /** `observer` also receives every event of the run. */
-  constructor(header: RunHeader, journal: readonly InputJournalEntry[], observer?: Pick<TimelineObserver, 'onEvent'>) {
-    const onEvent: TimelineObserver['onEvent'] = (branch, record, moment) => {
+  constructor(header: RunHeader, journal: readonly InputJournalEntry[]) {
+    const onEvent: TimelineObserver['onEvent'] = (_branch, record, moment) => {
       this.outcomes.observe(record, moment);
       this.writes.observe(record);
-      observer?.onEvent(branch, record, moment);
     };
     this.timeline = new Timeline(header, journal, { observer: { onEvent, onFork: () => undefined, onBranchDeleted: () => undefined } });
     this.writes = new WriteTracker(this.timeline.live);
   }
 
-  /** Executes the run up to time `at`, or until it ends. Optionally continues past a violation. Yields the event count. */
-  *until(at: Micros, continuePastViolation: boolean): Generator<EventNumber, void> {
+  /** The events that have been executed. */
+  get run(): FlattenedRun {
+    const { header, current } = this.timeline;
+    return { header, journal: current.journal, events: current.tipEvent };
+  }
+
+  /** Executes the run up to time `at`, also past a violation, unless an error stops it. Yields the event count. */
+  *until(at: Micros): Generator<EventNumber, void> {
     const { timeline } = this;
     const isDue = (): boolean => (timeline.nextAt() ?? Infinity) <= at;
     yield* this.runWhile(isDue);
-    if (continuePastViolation && timeline.violation !== null && timeline.act({ kind: 'go-on' }, timeline.live.at).ok)
-      yield* this.runWhile(isDue);
-    this.outcomes.closeSilentPeriod(at, timeline.live.world);
+    if (timeline.live.needsGoOn && timeline.act({ kind: 'go-on' }, timeline.live.at).ok) yield* this.runWhile(isDue);
   }
 
   upTo(event: EventNumber): Generator<EventNumber, void> {
@@ -73,23 +74,23 @@ export interface WhatIfOptions extends Omit<WhatIfComparisonSpec, 'to'> {
   readonly actions: WhatIfActions;
   /** Whether to repeat the comparison with other seeds. */
   readonly repeatsWithOtherSeeds?: boolean;
-  /** Additional observers of each run's events. */
-  readonly observers?: RunPair<Pick<TimelineObserver, 'onEvent'>>;
 }
 
 export interface WhatIfResult {
   readonly actions: WhatIfActions;
-  /** Indexes of the actions that are omitted because they would undo the changed settings. */
-  readonly omittedActionIndexes: readonly number[];
+  /** What became of each action in the alternative run. */
+  readonly outcomes: readonly ActionOutcome[];
   readonly replayed: ActionReplayResult;
   /** The original run and the alternative run. */
-  readonly sides: RunPair<ComparedRun>;
+  readonly sides: Pair<ComparedRun>;
   /** Virtual time up to which both the original and the alternative run are executed. */
   readonly until: Micros;
-  readonly difference: RunDifference | null;
-  readonly verdict: readonly WhatIfFinding[];
+  readonly verdict: readonly VerdictClaim[];
+  readonly vocabulary: VerdictVocabulary;
   /** Null if no repetitions were requested. */
   readonly repetitions: SeedRepetitions | null;
+  /** The headings of the original run's bugs that the other protocol does not have. */
+  readonly droppedBugs: readonly string[];
   /** For runs of different protocols, the implementation differences that can affect the result. */
   readonly caveats: readonly string[];
 }
@@ -101,18 +102,18 @@ export interface WhatIfProgress {
 }
 
 export function* runWhatIf(options: WhatIfOptions): Generator<WhatIfProgress, Result<WhatIfResult>> {
-  const { run, change, from, triggers, observers } = options;
+  const { run, change, from, triggers } = options;
   const actions = options.actions.map((step, i): WhatIfAction =>
     triggers.has(i) ? { ...step, trigger: triggers.get(i)!, delayMicros: 0, simultaneousEventsBefore: 0, hasEditedTrigger: true } : step,
   );
-  const original = new ComparedRun(run.header, run.journal, observers?.[0]);
-  const runOriginalTo = (event: EventNumber) => withProgress(RUNNING_LABEL, original.upTo(event));
-  const forkEvent = Math.min(from, run.events);
-  yield* runOriginalTo(forkEvent);
+  const original = new ComparedRun(
+    run.header,
+    run.journal.filter(({ event }) => event < run.events),
+  );
+  const start = yield* withProgress(RUNNING_LABEL, replayRunTo(run, Math.min(from, run.events)));
   // Requests sent before the change do not count toward latency.
-  original.outcomes.meter.extendWarmUp(original.timeline.live.at);
-  yield* runOriginalTo(run.events);
-  const start = original.timeline.momentAt(forkEvent);
+  original.outcomes.meter.extendWarmUp(start.at);
+  yield* withProgress(RUNNING_LABEL, original.upTo(run.events));
   const omittedActionIndexes = actions.flatMap(({ directive, event }, i) =>
     event >= from && directive.kind === 'input' && undoesConfigChange(directive.input, change) ? [i] : [],
   );
@@ -123,7 +124,8 @@ export function* runWhatIf(options: WhatIfOptions): Generator<WhatIfProgress, Re
   const journal = run.journal.filter((e) => e.event < start.event);
   const forkPoint =
     from === 0 ? undefined : { moment: start, journal, at: start.at, inputs: configChangeToInputs(start.world.config, change) };
-  const { header } = run;
+  // A story's captions would tell of the original run.
+  const { storyId: _storyId, ...header } = run.header;
   const otherHeader = forkPoint === undefined ? { ...header, config: applyConfigChange(header.config, change) } : header;
   const changesProtocol = otherHeader.config.protocol !== header.config.protocol;
   if (changesProtocol && header.disks !== undefined)
@@ -138,20 +140,58 @@ export function* runWhatIf(options: WhatIfOptions): Generator<WhatIfProgress, Re
         : step,
   );
   const replayed = yield* withProgress('Replaying the actions with the change', replayWhatIfActions(otherHeader, steps, forkPoint));
-  const alternative = new ComparedRun(replayed.header, replayed.journal, observers?.[1]);
+  const alternative = new ComparedRun(replayed.header, replayed.journal);
   alternative.outcomes.meter.extendWarmUp(start.at);
   const settleMicros = Math.max(settleTimeOf(original.timeline.live.world.config), settleTimeOf(replayed.header.config));
-  const until = Math.max(original.timeline.live.at, Math.max(actions.at(-1)?.at ?? 0, replayed.done.at(-1)?.at ?? 0) + settleMicros);
-  for (const side of [original, alternative]) yield* withProgress(RUNNING_LABEL, side.until(until, side === alternative));
+  const lastActionAt = Math.max(actions.at(-1)?.at ?? 0, replayed.done.at(-1)?.at ?? 0);
+  const sides = [original, alternative] as const;
+  const until = yield* withProgress(RUNNING_LABEL, runToCommonEnd(sides, lastActionAt, settleMicros));
   const fork = from === 0 ? null : { event: from, at: start.at };
   const events = original.timeline.tipEvent + alternative.timeline.tipEvent;
   const plan = { header, actions, change, omittedActionIndexes, fork, until, settleMicros, events };
   const repetitions =
     options.repeatsWithOtherSeeds === true ? yield* withProgress('Repeating with other seeds', repeatWithOtherSeeds(plan)) : null;
-  const difference = firstRunDifference(original.outcomes, alternative.outcomes);
-  const verdict = compareRunResults([resultOf(original), resultOf(alternative)], actions, replayed, repetitions);
-  const caveats = describeImplementationDifferences([original, alternative].map(effectiveConfigOf));
-  return ok({ actions, omittedActionIndexes, replayed, sides: [original, alternative], until, difference, verdict, repetitions, caveats });
+  const results = mapPair(sides, resultOf);
+  const keptBugs = listBugHeadings(alternative.run);
+  const droppedBugs = changesProtocol && change.switches === undefined ? listBugHeadings(run).filter((bug) => !keptBugs.includes(bug)) : [];
+  const changesOnlyProtocol = changesProtocol && changedConfigFields(header.config, change).length === 1 && droppedBugs.length === 0;
+  return ok({
+    actions,
+    outcomes: actions.map((action, i) => {
+      if (action.event < from) return { kind: 'done', at: action.at };
+      return omittedActionIndexes.includes(i) ? { kind: 'omitted' } : findOutcome(replayed, i);
+    }),
+    replayed,
+    sides,
+    until,
+    verdict: judgeRuns(results, until, repetitions),
+    vocabulary: { terms: mapPair(results, ({ config }) => termsOf(config)), changesOnlyProtocol },
+    repetitions,
+    droppedBugs,
+    caveats: describeImplementationDifferences(sides.map(effectiveConfigOf)),
+  });
+}
+
+/** Returns the time up to which both runs are executed. */
+function* runToCommonEnd(sides: Pair<ComparedRun>, lastActionAt: Micros, settleMicros: Micros): Generator<EventNumber, Micros> {
+  const settledAt = Math.max(sides[0].timeline.live.at, lastActionAt + settleMicros);
+  for (const side of sides) yield* side.until(settledAt);
+  // The user's open commands get a retry, unless simulated clients make that wait expensive.
+  const worlds = sides.map(({ timeline }) => timeline.live.world);
+  const isRetryAwaited = worlds.every(({ config }) => config.clients === 0) && worlds.some((world) => countOpenUserCommands(world) > 0);
+  const until = settledAt + (isRetryAwaited ? Math.max(...worlds.map(({ config }) => config.clientTimeoutMicros)) + settleMicros : 0);
+  for (const side of sides) {
+    yield* side.until(until);
+    side.outcomes.closeSilentPeriod(until, side.timeline.live.world);
+  }
+  return until;
+}
+
+function findOutcome({ done, skipped, ends }: ActionReplayResult, index: number): ActionOutcome {
+  const at = done.find(({ step }) => step === index)?.at;
+  if (at !== undefined) return { kind: 'done', at };
+  const why = [...skipped, ends].find((action) => action?.step === index)?.why;
+  return why === undefined ? { kind: 'not-reached' } : { kind: 'impossible', why };
 }
 
 function* withProgress<T>(label: string, work: Generator<EventNumber, T>): Generator<WhatIfProgress, T> {
@@ -173,7 +213,8 @@ const resultOf = ({ timeline, outcomes, writes }: ComparedRun): CompletedRunResu
   outcomes,
   writes: writes.listOutcomes(),
   violation: timeline.violation,
-  stopped: timeline.stopped() !== null,
+  harm: listHarms(timeline.live)[0] ?? null,
+  halt: timeline.stopped(),
   limits: timeline.live.load.current?.report.limits ?? [],
 });
 

@@ -1,9 +1,8 @@
 // Follows the writes of one run with the steps' history of commands, and adds how each survived a change of leader.
 import { USER_CLIENT_ID, type Micros, type NodeId } from '../../../../base/index.ts';
-import { formatCommandId, type Entry, type Operation } from '../../../../consensus/index.ts';
+import { formatCommandId, sameBallot, type Ballot, type Entry, type Operation } from '../../../../consensus/index.ts';
 import type { Moment } from '../../../../core/history/moment.ts';
 import { nodeStateReaderOf, type AnyEventRecord } from '../../../../core/sim/index.ts';
-import type { ProtocolName } from '../../../../core/sim/protocol/protocol-registry.ts';
 import { CommandHistory } from '../../../../core/steps/commands/command-history.ts';
 import { isSuccessfulWrite } from '../../../../core/steps/commands/facts.ts';
 import { WriteFates, type WriteFate } from '../../../../core/steps/commands/write-fate.ts';
@@ -22,7 +21,6 @@ export interface WriteOutcome {
   /** True if the user sent the write. */
   readonly own: boolean;
   readonly answeredAt: Micros | null;
-  readonly protocol: ProtocolName;
   readonly fate: WriteFate;
   /** Set only for a write that is kept. */
   readonly rescue: Rescue | null;
@@ -46,7 +44,7 @@ export class WriteTracker {
     const notes = record.noteActors === null ? nodeStateReaderOf(this.moment.world).common(record).notes : [];
     this.history.observe(record, notes);
     for (const note of notes) {
-      if (note.kind === 'elected') this.rescueOwnEntries({ at, leader, reporters: [] });
+      if (note.kind === 'elected') this.rescueOwnEntries({ at, leader, reporters: [] }, note.ballot);
       if (note.kind === 'propose' && note.why === 'adopted') this.rescues.set(note.entry, { at, leader, reporters: note.reporters ?? [] });
     }
   }
@@ -66,20 +64,22 @@ export class WriteTracker {
           operation,
           own: client === USER_CLIENT_ID,
           answeredAt: write.acknowledgment?.at ?? null,
-          protocol: world.config.protocol,
           fate,
           rescue: fate.kind === 'kept' ? (this.rescues.get(write.entries[0]!.entry) ?? null) : null,
         };
       });
   }
 
-  /** A new leader can keep an entry of its own log that is not chosen yet, without proposing it again. */
-  private rescueOwnEntries(rescue: Rescue): void {
+  /**
+   * A new leader can keep an entry of its own log that is not chosen yet, without proposing it again. The entries of its new `ballot` are
+   * requests that have waited for the election.
+   */
+  private rescueOwnEntries(rescue: Rescue, ballot: Ballot): void {
     const { world, checks } = this.moment;
     const { node } = world.node(rescue.leader);
     for (let slot = node.commitIndex + 1; slot <= node.log.last(); slot++) {
       const vote = nodeStateReaderOf(world).vote(node, slot);
-      if (vote !== undefined && checks.chosen(slot) === undefined) this.rescues.set(vote.entry, rescue);
+      if (vote !== undefined && !sameBallot(vote.ballot, ballot) && checks.chosen(slot) === undefined) this.rescues.set(vote.entry, rescue);
     }
   }
 }

@@ -12,7 +12,7 @@ import {
   type WorldConfig,
 } from '../../../../core/sim/index.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
-import { updateWhatIfOptions, useWhatIf } from '../state/what-if.ts';
+import { startEventOf, updateWhatIfOptions, useWhatIf } from '../state/what-if.ts';
 import { canApplyWithoutRestart, type ConfigChange } from '../../../../core/scenario/config-change.ts';
 import { FieldControl } from '../../../../ui/panels/controls/FieldControl.tsx';
 import {
@@ -138,7 +138,7 @@ function StartTimeSelect({ change, run, busy }: { readonly change: ConfigChange;
   return (
     <Segmented
       label="Apply the change"
-      value={from === null || !live ? 'start' : 'here'}
+      value={startEventOf({ change, from }) === null ? 'start' : 'here'}
       options={[
         { value: 'start', label: 'From the beginning' },
         { value: 'here', label: `From ${formatTime(at)} ms on`, disabled: !live || event === 0 },
