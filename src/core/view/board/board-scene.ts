@@ -37,6 +37,8 @@ export interface BoardScene {
   readonly traffic?: BoardTraffic | undefined;
   /** The hovered, focused or selected message, which gets a label if it has none. */
   readonly pointedFlight?: number | null;
+  /** These messages are drawn and named even if the step is about others. */
+  readonly namedFlights?: readonly number[];
   /** Set where the picture has buttons. It then offers Restart at each crashed node, and Heal at a fault of the network. */
   readonly repairs?: { readonly canRestart: boolean; readonly canHeal: boolean } | undefined;
   /** Set if the user can ask "Why?". The board then says so. */

@@ -9,7 +9,7 @@ import { isNodeDown, toStepMessage, type BoardScene } from './board-scene.ts';
 import { hides } from './conclusions.ts';
 import type { Step, StepMessage } from './step.ts';
 
-type MessageScene = Pick<BoardScene, 'frame' | 'step' | 'timeMicros' | 'traffic' | 'isPrinted' | 'hidden'>;
+type MessageScene = Pick<BoardScene, 'frame' | 'step' | 'timeMicros' | 'traffic' | 'isPrinted' | 'hidden' | 'namedFlights'>;
 
 export interface VisibleMessage {
   readonly message: StepMessage;
@@ -147,8 +147,9 @@ export function listVisibleMessages(scene: MessageScene): VisibleMessage[] {
     const isClickable = flight.waits !== undefined && !hides(scene, 'decisions');
     const isWithheld = !isClickable && flight.sentBy === frame.event - 1 && (hidesNewest || (isAtStep && flight.shape === 'heartbeat'));
     const isLeftOutOfPrint = scene.isPrinted === true && (step !== null || flight.shape === 'heartbeat');
-    if (own === undefined && (isLeftOutOfPrint || isWithheld)) continue;
-    visible.push({ ...toVisibleFlight(scene, flight, own), isDeferred: deferred.includes(flight) });
+    const isNamed = scene.namedFlights?.includes(flight.id) === true;
+    if (own === undefined && !isNamed && (isLeftOutOfPrint || isWithheld)) continue;
+    visible.push({ ...toVisibleFlight(scene, flight, own), ...(isNamed && { role: 'named' }), isDeferred: deferred.includes(flight) });
   }
   const isRecent = step !== null && timeMicros - step.at < frame.config.heartbeatMicros + 2 * maxLinkDelay(frame.config);
   // Once a new leader's proposals are on their way, they take the place of the promises, which the log still lists.

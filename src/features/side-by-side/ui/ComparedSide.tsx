@@ -3,14 +3,13 @@ import { Hammer } from 'lucide-react';
 import { useId, useRef, type ReactNode } from 'react';
 import type { Arrangement, ComparisonFrame } from '../../../core/compare/comparison.ts';
 import { isBrokenOnPurpose } from '../../../core/sim/config/unsafe-config.ts';
-import type { BoardScene } from '../../../core/view/board/board-scene.ts';
 import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
 import { SvgShapes } from '../../../ui/kit/SvgShapes.tsx';
 import { BoardDescription } from '../../../ui/panels/guided/BoardDescription.tsx';
 import { useBoardRenderer } from '../../../ui/panels/guided/use-board-renderer.ts';
 import { useBoardSize } from '../../../ui/panels/guided/use-board-size.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
-import { outlineDifferences } from './outline-differences.ts';
+import { buildSideScene, outlineDifferences } from './draw-side.ts';
 import '../../../ui/panels/guided/board.css';
 
 export type ComparedView = 'both' | 'cluster' | 'log';
@@ -39,8 +38,7 @@ export function ComparedSide({ comparison, side, name, arrangement, view, childr
   const hidesBallots = useUiState((c) => c.hidesBallots);
   const frame = comparison.frames[side];
   const isBroken = isBrokenOnPurpose(frame.config);
-  // An earlier step's messages and notes would look like a difference.
-  const scene: BoardScene = { frame, step: frame.board!.step, timeMicros: comparison.at, hidesBallots, colors: CSS_THEME_COLORS };
+  const scene = { ...buildSideScene(comparison, side, CSS_THEME_COLORS), hidesBallots };
   const area = size && { minFontSize: MIN_TEXT_PIXELS, ...size, isStacked: arrangement === 'beside' };
   const drawing = area && renderer.drawBoardView(scene, view, area);
   return (

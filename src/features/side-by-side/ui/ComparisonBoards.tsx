@@ -1,8 +1,8 @@
 // The parts of a comparison that both the page and the projector show: the outcome, the two boards and the caption.
 import { TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { Arrangement, ComparisonFrame, Pair } from '../../../core/compare/comparison.ts';
-import { findNameColors } from '../../../core/view/board/caption-colors.ts';
+import { mapPair, type Arrangement, type ComparisonFrame, type Pair } from '../../../core/compare/comparison.ts';
+import { findNameColors, type NameColors } from '../../../core/view/board/caption-colors.ts';
 import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
 import { FittedText } from '../../../ui/kit/FittedText.tsx';
 import { useLayoutMode, usePhoneLayout } from '../../../ui/kit/layout-mode.ts';
@@ -57,13 +57,16 @@ export function ComparisonBoards({ shown: { frame, names }, view, buttons }: Com
   );
 }
 
+/** A caption speaks of both sides, so a name gets no color that is wrong for one of them, such as the red of a node that only one has lost. */
+function findSharedColors({ frames }: ComparisonFrame): NameColors {
+  const sides = mapPair(frames, (frame) => findNameColors(frame.board!.step?.claims ?? [], frame, CSS_THEME_COLORS));
+  const suits = (own: string | undefined, color: string): boolean => (own === undefined ? color !== CSS_THEME_COLORS.bad : own === color);
+  return new Map([...sides[0], ...sides[1]].filter(([name, color]) => sides.every((side) => suits(side.get(name), color))));
+}
+
 export function ComparisonCaption({ frame }: { readonly frame: ComparisonFrame }) {
   const { headline, detail } = frame.captions[useArrangement()];
-  const [left, right] = frame.frames.map((side) => findNameColors(side.board!.step?.claims ?? [], side, CSS_THEME_COLORS));
-  // A value can have the color of another ballot on each side, and then gets neither.
-  const colors = new Map(
-    [...left!, ...right!].filter(([name, color]) => [left!, right!].every((own) => (own.get(name) ?? color) === color)),
-  );
+  const colors = findSharedColors(frame);
   return (
     <section className="comparison-caption" aria-label="The difference">
       <FittedText>

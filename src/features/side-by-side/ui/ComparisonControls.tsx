@@ -39,6 +39,7 @@ function listenForKeys(): () => void {
 export function ComparisonControls({ frame, children }: { readonly frame: ComparisonFrame; readonly children: ReactNode }) {
   useEffect(listenForKeys, []);
   const { stop, lastStop, isFirst } = frame;
+  const [step, time] = describePosition(frame);
   const isLast = stop === lastStop;
   return (
     <>
@@ -62,7 +63,12 @@ export function ComparisonControls({ frame, children }: { readonly frame: Compar
         {frame.everDiffers && <JumpButton icon={SkipBack} keys="start" label="First difference" target="parting" isCurrent={stop === 0} />}
         {lastStop > 0 && <StopSlider frame={frame} />}
         <JumpButton icon={SkipForward} keys="tip" label="End" target="last" isCurrent={isLast} />
-        <p className="comparison-position">{describePosition(frame)}</p>
+        <p className="comparison-position">
+          <span>{step}</span> <span>{time}</span>
+        </p>
+        <p className="comparison-key" aria-hidden>
+          differs
+        </p>
       </div>
     </>
   );
@@ -101,7 +107,7 @@ function StopSlider({ frame }: { readonly frame: ComparisonFrame }) {
         className="kit-slider-thumb"
         style={{ '--fraction': stop / frame.lastStop }}
         aria-label="Position"
-        aria-valuetext={describePosition(frame)}
+        aria-valuetext={describePosition(frame).join(', ')}
       />
     </Slider.Root>
   );

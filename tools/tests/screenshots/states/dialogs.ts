@@ -24,7 +24,7 @@ async function openBranchComparison(t: PageDriver): Promise<Locator> {
   const dialog = await t.dialog('a');
   await dialog.getByRole('treeitem', { name: /^First run/ }).click();
   await dialog.getByRole('button', { name: 'Compare', exact: true }).click();
-  await expect(t.page.locator('.compared-lead')).toBeVisible();
+  await expect(t.page.locator('.comparison-caption')).toBeVisible();
   return t.page.getByRole('dialog');
 }
 

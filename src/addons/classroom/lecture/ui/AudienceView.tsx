@@ -147,6 +147,8 @@ function LectureControls() {
   const playing = useRunState((s) => s.playing);
   const notices = useRunState((s) => s.notices);
   const hasBookmarks = useRunState((s) => selectDisplayedRun(s)?.bookmarks.length !== 0);
+  const hasBranches = useRunState((s) => (selectDisplayedRun(s)?.branches.length ?? 0) > 1);
+  const isAsking = useCurrentBookmark()?.isOpen === true;
   const hasParts = useOpenPart() !== null;
   const isOnDetour = useDetour()?.from === 'lecture';
   const showsRule = usePseudocodeVisibility((s) => s.isShown);
@@ -164,6 +166,7 @@ function LectureControls() {
       {(hasBookmarks || hasParts) && (
         <IconButton icon={SkipForward} label="Skip to the next lecture step" variant="quiet" onClick={() => void skipToNextBookmark()} />
       )}
+      {hasBranches && <CommandIconButton command="compareBranches" variant="quiet" disabled={isAsking} />}
       <SpeedControl />
       <PartMenu />
       {isOnDetour && <DetourButton />}

@@ -1,13 +1,21 @@
-// Draws a dashed outline around each part of a board that differs from the other side.
-import type { BoardPart } from '../../../core/compare/comparison.ts';
+// The scene of one side, and an outline around each part of its board that differs from the other side.
+import type { BoardPart, ComparisonFrame } from '../../../core/compare/comparison.ts';
+import type { BoardScene } from '../../../core/view/board/board-scene.ts';
 import { boxShape, padBox } from '../../../core/view/board/cluster-layout.ts';
 import type { BoardDrawing } from '../../../core/view/board/draw-board.ts';
 import { rowTop, slotColumn } from '../../../core/view/board/log-layout.ts';
 import type { ThemeColors } from '../../../core/view/drawing/colors.ts';
 import type { CenteredBox, RectShape } from '../../../core/view/drawing/shapes.ts';
 
-/** In multiples of the text size. */
-const OUTLINE = { width: 0.13, dash: [0.36, 0.26], padding: 0.25, radius: 0.5 } as const;
+/** In multiples of the text size. The line is solid, because on the board a dashed line means not synced, lost or crashed. */
+const OUTLINE = { width: 0.15, padding: 0.25, radius: 0.35 } as const;
+
+export function buildSideScene({ frames, outlines, at }: ComparisonFrame, side: 0 | 1, colors: ThemeColors): BoardScene {
+  const frame = frames[side];
+  const namedFlights = outlines[side].flatMap((part) => (part.kind === 'message' ? part.id : []));
+  // A side without a step of its own has none, because an earlier step's messages and notes would look like a difference.
+  return { frame, step: frame.board!.step, timeMicros: at, namedFlights, colors };
+}
 
 function findCellBox({ log, cluster }: BoardDrawing, { node, slot }: Extract<BoardPart, { kind: 'cell' }>): CenteredBox | undefined {
   if (log === undefined) return cluster?.votes?.find((vote) => vote.node === node)?.box;
@@ -37,7 +45,7 @@ function findBox(drawing: BoardDrawing, part: BoardPart, padding: number): Cente
   }
 }
 
-/** Boxes that are less than `gap` above each other get one outline, because two dashed lines would merge into a solid one. */
+/** Boxes that are less than `gap` above each other get one outline. */
 function mergeColumns(boxes: readonly CenteredBox[], gap: number): CenteredBox[] {
   const merged: CenteredBox[] = [];
   for (const box of boxes.toSorted((a, b) => a.x - b.x || a.y - b.y)) {
@@ -54,6 +62,6 @@ function mergeColumns(boxes: readonly CenteredBox[], gap: number): CenteredBox[]
 export function outlineDifferences(drawing: BoardDrawing, parts: readonly BoardPart[], fontSize: number, colors: ThemeColors): RectShape[] {
   const padding = fontSize * OUTLINE.padding;
   const boxes = parts.flatMap((part) => findBox(drawing, part, padding) ?? []);
-  const style = { stroke: colors.ink, width: fontSize * OUTLINE.width, dash: OUTLINE.dash.map((length) => length * fontSize) };
+  const style = { stroke: colors.ink, width: fontSize * OUTLINE.width };
   return mergeColumns(boxes, padding).map((box) => boxShape(box, fontSize * OUTLINE.radius, style));
 }
