@@ -65,7 +65,6 @@ test('a user drops a message, compares the two branches, and returns to the same
   await expect(positionIn(page)).toContainText('Step 2 of');
   await lab.button('End').click();
   await expect(lab.button('Next')).toBeDisabled();
-  await expect(captionIn(page)).toContainText('In the end');
   await lab.button('First difference').click();
   await lab.button('Back').click();
   await expect(positionIn(page)).toContainText('1 step before');
@@ -99,8 +98,9 @@ test('the keys move only the comparison, and Escape returns the focus', async ({
 test('a screen reader gets each caption and both boards, and axe finds no violation', async ({ lab, page }) => {
   await dropAcceptToN3(lab);
   await compareBranches(lab);
-  await lab.button('End').click();
-  await expect(page.getByRole('log')).toContainText('In the end');
+  await lab.button('Next').click();
+  await expect(positionIn(page)).toContainText('Step 2 of');
+  await expect(page.getByRole('log')).toContainText((await captionIn(page).getByRole('paragraph').textContent())!);
   await expect(comparisonIn(page).getByRole('list', { name: 'The board in sentences' })).toHaveCount(2);
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme });

@@ -5,7 +5,7 @@ import { findCurrentBookmark, getCurrentBookmark, isHiddenByQuestion } from '../
 import { isUnguided, useSequenceGuide } from '../../ui/state/playback/sequence-guide.ts';
 import { useUiState, type SelectedItem } from '../../ui/state/ui-state.ts';
 import { useRunState, type RunState } from '../../ui/state/engine/run-state.ts';
-import { isSpeaking, postponeSpeech, queueAnnouncement } from '../../ui/state/page/announcements.ts';
+import { MAX_HEADLINE_BACKLOG_MS, isSpeaking, postponeSpeech, queueAnnouncement } from '../../ui/state/page/announcements.ts';
 import type { TimelineMarker } from '../../core/narration/described-event.ts';
 import { sortByArrival } from '../../core/view/flight-motion.ts';
 import type { Frame } from '../../core/view/frame.ts';
@@ -25,8 +25,6 @@ const CHOSEN_THROTTLE_MS = 8_000;
 const MAX_MARKERS_ANNOUNCED = 3;
 /** At a high speed, even headlines appear faster than they can be spoken. Those before this many are only counted. */
 const MAX_HEADLINES_ANNOUNCED = 12;
-/** Longer than the speech of any one caption, so that headlines wait only at a high speed. */
-const MAX_HEADLINE_BACKLOG_MS = 25_000;
 
 /**
  * State last announced to screen readers: run and branch, leader, highest chosen slot, and last timeline marker's event. `headline` is the

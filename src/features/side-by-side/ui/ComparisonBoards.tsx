@@ -21,9 +21,9 @@ export function ComparisonOutcome({ shown, children }: { readonly shown: ShownCo
   const { verdict: [outcome] = [], warnings = [] } = shown;
   return (
     <div className="comparison-outcome">
-      {(outcome !== undefined || Boolean(children)) && (
+      {outcome !== undefined && (
         <p>
-          {outcome !== undefined && <b>Outcome: </b>}
+          <b>Outcome: </b>
           {outcome} {children}
         </p>
       )}

@@ -12,7 +12,7 @@ import { ErrorMessage } from '../../../ui/kit/Status.tsx';
 import { useRunState } from '../../../ui/state/engine/run-state.ts';
 import { useCurrentBookmark } from '../../../ui/state/lecture/open-question.ts';
 import { refuseDuringQuestion } from '../../../ui/state/lecture/question-guard.ts';
-import { cancelAnnouncement, queueAnnouncement } from '../../../ui/state/page/announcements.ts';
+import { cancelAnnouncement, MAX_HEADLINE_BACKLOG_MS, queueAnnouncement } from '../../../ui/state/page/announcements.ts';
 import { pausePlayback } from '../../../ui/state/playback/playback.ts';
 import { loadComparison, stopComparison, useComparisonLoad } from '../state/comparison-player.ts';
 import { closeComparison, type ComparisonButton, type ComparisonRequest } from '../state/open-comparison.ts';
@@ -21,6 +21,8 @@ import type { ComparedView } from './ComparedSide.tsx';
 import { ComparisonBoards, ComparisonCaption, ComparisonOutcome, useArrangement } from './ComparisonBoards.tsx';
 import { ComparisonControls } from './ComparisonControls.tsx';
 import { ComparisonSummary, hasSummary } from './ComparisonSummary.tsx';
+
+const SUMMARY_BUTTON: ComparisonButton = { label: 'Summary', run: () => setSummaryOpen(true) };
 
 export function ComparisonDialog({ request }: { readonly request: ComparisonRequest }) {
   const { shown } = useShownComparison();
@@ -35,8 +37,11 @@ export function ComparisonDialog({ request }: { readonly request: ComparisonRequ
     void loadComparison(request);
     return stopComparison;
   }, [request, isAsking]);
+  // The summary's button follows the verdict. Without a verdict, it would take a line of its own.
+  const hasSummaryButton = shown !== null && hasSummary(request) && (request.verdict ?? []).length === 0;
+  const buttons = [...(hasSummaryButton ? [SUMMARY_BUTTON] : []), ...(request.buttons ?? [])];
   return (
-    <Dialog title={request.title} width="page" onClose={closeComparison} tools={<HeaderButtons buttons={request.buttons ?? []} />}>
+    <Dialog title={request.title} width="page" onClose={closeComparison} tools={<HeaderButtons buttons={buttons} />}>
       {shown === null ? <LoadStatus request={request} /> : <LoadedComparison request={request} shown={shown} />}
     </Dialog>
   );
@@ -91,8 +96,8 @@ function LoadedComparison({ request, shown }: { readonly request: ComparisonRequ
     <div className="comparison" data-phone={isPhone || undefined}>
       <ComparisonOutcome shown={shown}>
         {hasSummary(request) && (
-          <Button variant="link" aria-haspopup="dialog" onClick={() => setSummaryOpen(true)}>
-            Summary
+          <Button variant="link" onClick={() => void SUMMARY_BUTTON.run()}>
+            {SUMMARY_BUTTON.label}
           </Button>
         )}
       </ComparisonOutcome>
@@ -111,7 +116,7 @@ function LoadedComparison({ request, shown }: { readonly request: ComparisonRequ
 function useCaptionAnnouncement({ stop, captions }: ComparisonFrame): void {
   const { headline, detail } = captions[useArrangement()];
   useEffect(() => {
-    queueAnnouncement('moment', `${headline} ${detail}`, { key: 'comparison' });
+    queueAnnouncement('moment', `${headline} ${detail}`, { key: 'comparison', maxBacklogMs: MAX_HEADLINE_BACKLOG_MS });
     return () => cancelAnnouncement('comparison');
   }, [stop, headline, detail]);
 }

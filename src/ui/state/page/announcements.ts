@@ -22,6 +22,8 @@ const PAUSE_MS = 800;
 /** How long a screen reader may need to process a change of the whole page. */
 const SETTLE_MS = 1_500;
 const MAX_HISTORY = 12;
+/** Longer than the speech of any one caption, so that headlines wait only at a high speed. */
+export const MAX_HEADLINE_BACKLOG_MS = 25_000;
 
 interface QueuedAnnouncement {
   readonly topic: AnnouncementTopic;
