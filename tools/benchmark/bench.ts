@@ -8,6 +8,7 @@ import { readArgumentsOrExit } from '../arguments.ts';
 import { benchmarkApp } from './bench-app.ts';
 import { benchmarkNodeBesideBaseline, findBaselineCheckout } from './bench-baseline.ts';
 import { benchmarkInBrowser } from './bench-browser.ts';
+import { benchmarkComparison } from './bench-comparison.ts';
 import { describeRunLength, measureLongRunQueries } from './bench-long-run.ts';
 import { BENCH_USAGE, parseBenchOptions, selectBenchParts, type BenchOptions } from './bench-options.ts';
 import {
@@ -44,6 +45,7 @@ async function benchmarkEngine(options: BenchOptions, print: (text: string) => v
     ...benchmarkEventCost(options),
     ...benchmarkScaling(options),
     ...benchmarkSeeks(options),
+    ...benchmarkComparison(options),
     ...benchmarkModelChecker(options),
     ...benchmarkTableSolvers(options),
     ...(await benchmarkRuleCheck(options)),

@@ -1,6 +1,6 @@
 // The ways in which the two sides of a comparison can differ, and the parts of the board that show each.
 import { USER_CLIENT_ID, type Address, type Micros, type NodeId, type Slot } from '../../base/index.ts';
-import { formatOperation, type CommandId, type Operation, type OperationResult } from '../../consensus/index.ts';
+import { formatOperation, isSameCommand, type CommandId, type Operation, type OperationResult } from '../../consensus/index.ts';
 import type { Harm } from '../harm/harm.ts';
 import type { StandingLoss } from '../sim/cluster/standing-loss.ts';
 import type { MessageViewModel, NodeStatus, NodeViewModel } from '../view/frame.ts';
@@ -66,7 +66,7 @@ export type Difference =
 export type DifferenceOf<Kind extends Difference['kind']> = Extract<Difference, { readonly kind: Kind }>;
 export type NodeDifference = Extract<Difference, { readonly node: NodeId }>;
 
-export const isCommandDifference = (difference: Difference): difference is CommandDifference => 'operation' in difference;
+const isCommandDifference = (difference: Difference): difference is CommandDifference => 'operation' in difference;
 
 /**
  * A `major` difference gets the headline when it appears, and always has an outline. A `minor` one is a detail, or passes quickly. A `past`
@@ -108,14 +108,26 @@ export function sortDifferences(differences: readonly Difference[]): Difference[
   return differences.toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
+export const harmedSideOf = ({ sides }: DifferenceOf<'harm'>): 0 | 1 => (sides[0] === null ? 1 : 0);
+
 export const harmOf = ({ sides }: DifferenceOf<'harm'>): Harm => sides[0] ?? sides[1]!;
+
+/** Returns the differences of the user's write that a read has missed, and of that read. */
+export function listHarmedCommands(difference: DifferenceOf<'harm'>, differences: readonly Difference[]): CommandDifference[] {
+  const harm = harmOf(difference);
+  if (harm.kind !== 'missed-write') return [];
+  const side = harmedSideOf(difference);
+  return [...(harm.earlier.operation.op === 'get' ? [] : [harm.earlier]), harm.read].flatMap((command) =>
+    differences.filter(isCommandDifference).filter(({ sides }) => sides[side] !== null && isSameCommand(sides[side], command)),
+  );
+}
 
 export function slotOf(difference: Difference): Slot | null {
   const subject = difference.kind === 'harm' ? harmOf(difference) : difference;
   return subject.kind === 'ran-twice' ? subject.second.slot : 'slot' in subject ? subject.slot : null;
 }
 
-/** A missed write is shown by the read's row, whose result is a difference of its own. */
+/** A missed write is shown by the rows of `listHarmedCommands`. */
 function listHarmParts(harm: Harm): BoardPart[] {
   switch (harm.kind) {
     case 'missed-write':

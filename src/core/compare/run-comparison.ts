@@ -1,7 +1,7 @@
 // A comparison of two runs: its stops, the stop at which the runs part, and the frame of each stop.
 import { errorResult, formatInteger, ok, type Result } from '../../base/index.ts';
 import { roleTraitsOf } from '../claims/claim-roles.ts';
-import { termsOf } from '../sim/protocol/protocol-catalog.ts';
+import { vocabularyOf } from '../steps/display/render-step.ts';
 import { orderTopics, wordCaption, type CaptionFacts } from './caption.ts';
 import { mapPair, type ComparedRun, type ComparisonFrame, type Pair } from './comparison.ts';
 import type { Difference } from './difference.ts';
@@ -20,6 +20,8 @@ export class RunComparison {
   private hasAllSharedStops = false;
   /** The index in `ownStops` of stop 0, or null if the runs never differ. */
   private partingIndex: number | null = null;
+  /** The differences of the latest frame. After Next, they are those of the previous stop. */
+  private latest: { readonly stop: number; readonly differences: readonly Difference[] } | null = null;
 
   private constructor(runs: ReplayedRuns) {
     this.runs = runs;
@@ -57,7 +59,8 @@ export class RunComparison {
   }
 
   /** Returns the differences at a stop that `reach` has returned, the most important first. */
-  differencesAt(stop: number): Difference[] {
+  differencesAt(stop: number): readonly Difference[] {
+    if (stop === this.latest?.stop) return this.latest.differences;
     return stop < 0 ? [] : findDifferences(this.statesAt(stop + this.origin));
   }
 
@@ -71,12 +74,13 @@ export class RunComparison {
     const everDiffers = this.partingIndex !== null;
     const facts: CaptionFacts = {
       steps: shown.steps,
-      terms: mapPair(moments, ({ world }) => termsOf(world.config)),
+      terms: mapPair(moments, ({ world }) => vocabularyOf(world.config)),
       differences: stop < 0 ? [] : findDifferences(states),
       previous: this.differencesAt(stop - 1),
       parting: !everDiffers || stop < 0 ? 'before' : stop === 0 ? 'at' : 'after',
       end: stop < lastStop ? null : this.runs.isSettled ? 'settled' : 'cut',
     };
+    this.latest = { stop, differences: facts.differences };
     const { lead, others } = orderTopics(facts);
     const isEarliestFound = index + this.sharedStops.length === 0;
     return {

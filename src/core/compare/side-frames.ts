@@ -8,7 +8,7 @@ import { findLastLostSlot } from '../view/project-disk.ts';
 import { buildPictureFrame } from '../view/project-frame.ts';
 import { frameBuilderOf } from '../view/protocol-view.ts';
 import { mapPair, type BoardPart, type Pair } from './comparison.ts';
-import { listParts, slotOf, weightOf, type Difference } from './difference.ts';
+import { listHarmedCommands, listParts, slotOf, weightOf, type Difference } from './difference.ts';
 import type { ReplayedRuns } from './replay-runs.ts';
 import type { Stop } from './stops.ts';
 
@@ -42,7 +42,8 @@ export function buildSideFrames(runs: ReplayedRuns, stop: Stop, moments: Pair<Mo
 /** Outlines the major differences, or the others if there is none. An outline on every detail would hide what matters. */
 export function listOutlines(differences: readonly Difference[]): Pair<BoardPart[]> {
   const major = differences.filter((difference) => weightOf(difference) === 'major');
-  const outlined = major.length > 0 ? major : differences;
+  const harmed = major.flatMap((difference) => (difference.kind === 'harm' ? listHarmedCommands(difference, differences) : []));
+  const outlined = major.length > 0 ? [...major, ...harmed] : differences;
   return mapPair([0, 1] as const, (side) => [
     ...new Map(outlined.flatMap((difference) => listParts(difference, side)).map((part) => [JSON.stringify(part), part])).values(),
   ]);

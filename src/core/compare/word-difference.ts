@@ -2,6 +2,7 @@
 import {
   formatAddress,
   formatDuration,
+  formatInSlot,
   formatPossessive,
   formatWordList,
   groupBy,
@@ -10,14 +11,17 @@ import {
   pluralize,
   type Address,
   type NodeId,
+  type Slot,
   type Terms,
 } from '../../base/index.ts';
 import { formatStateItem } from '../../consensus/index.ts';
 import { nameKey, nameOperation } from '../claims/entry-names.ts';
 import { agree, joinClauses, nodesAndVerb } from '../claims/parts.ts';
+import type { Harm } from '../harm/harm.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import { formatStandingLoss } from '../sim/cluster/standing-loss.ts';
 import {
+  harmOf,
   slotOf,
   type CommandDifference,
   type ComparedMessage,
@@ -25,7 +29,6 @@ import {
   type DifferenceOf,
   type NodeDifference,
 } from './difference.ts';
-import { inSlot, wordHarm } from './word-harm.ts';
 
 /** Differences that are worded together, such as the cells of one slot. They have the same kind. */
 export type Topic = readonly Difference[];
@@ -37,6 +40,9 @@ export function listTopics(differences: readonly Difference[]): Topic[] {
   return [...groupBy(differences, keyOf).values()];
 }
 
+/** Returns ` in slot 3`, or '' if the protocol has only one slot. */
+const inSlot = (slot: Slot, t: Terms): string => (t.onlySlot === undefined ? ` ${formatInSlot(slot, t)}` : '');
+
 /** Returns null if the side has nothing to report, such as no entry or no lost message. The other side then has something. */
 export function wordSide(topic: Topic, side: 0 | 1, t: Terms): string | null {
   const first = topic[0]!;
@@ -45,7 +51,7 @@ export function wordSide(topic: Topic, side: 0 | 1, t: Terms): string | null {
     case 'halted':
       return first.sides[side] ? 'an error has stopped the run' : null;
     case 'harm':
-      return first.sides[side] && wordHarm(first.sides[side], t);
+      return first.sides[side] === null ? wordAbsentHarm(harmOf(first), t) : null;
     case 'result':
     case 'progress':
     case 'latency':
@@ -72,6 +78,22 @@ export function wordSide(topic: Topic, side: 0 | 1, t: Terms): string | null {
       return first.sides[side].length === 0 ? null : `the log has ${pluralize(first.sides[side].length, 'no-op')}`;
     case 'replies':
       return `the other clients have received ${pluralize(first.sides[side], 'reply', 'replies')}`;
+  }
+}
+
+/** Words the side that has done no harm of this kind. The harm itself has the sentence of its step. */
+function wordAbsentHarm(harm: Harm, t: Terms): string {
+  switch (harm.kind) {
+    case 'missed-write':
+      return 'no read has missed a write';
+    case 'diverged':
+      return 'no replicas have diverged';
+    case 'ran-twice':
+      return 'no write has been executed twice';
+    case 'two-chosen':
+      return t.onlySlot === undefined ? `no ${t.slot.singular} has two ${t.choose.participle} entries` : 'no second value is chosen';
+    case 'two-leaders':
+      return `no ${t.ballot.singular} has had two leaders`;
   }
 }
 
