@@ -130,7 +130,7 @@ const STORIES: Record<string, { tells: string[]; omits?: RegExp }> = {
   },
   'two-proposals': { tells: ['n3 proposes y=2 in slot 1', 'x=1 in slot 2 is chosen'], omits: /n[23] writes x=1/ },
   'vote-before-fsync': {
-    tells: ['At this moment, that entry is not chosen.', 'n1 counted its own vote', 'You were told that x=1 is done'],
+    tells: ['At this moment, that entry is not chosen.', 'that it had already counted', 'You were told that x=1 is done'],
     omits: /n1 sent Accepted/,
   },
 };
@@ -148,7 +148,7 @@ eachByTier(
       return rest.slice(rest.indexOf(phrase));
     }, text);
     if (omits !== undefined) expect(text).not.toMatch(omits);
-    expect(steps.filter((s) => s.kind === 'summary' || s.kind === 'violation')).toEqual([steps.at(-1)]);
+    expect(steps.filter((s) => s.kind === 'summary' || s.kind === 'violation')).toEqual([steps.findLast((s) => s.kind !== 'harm')]);
   });
 });
 

@@ -28,7 +28,7 @@ const PHRASES: Readonly<Record<string, readonly string[]>> = {
   'write-after-battery-failure': ['n1 may have it only in a cache whose battery has failed'],
   'failed-batteries': ['After a restart, a node rebuilds'],
   'diverged-read': ['from its own state, without any check.\n'],
-  'premature-checkpoint': ['can give clients wrong results', 'only up to slot 1, but saves a checkpoint of slot 2', 'n1 skips y=3'],
+  'premature-checkpoint': ['includes a slot that is not chosen', 'only up to slot 1, but saves a checkpoint of slot 2', 'n1 skips y=3'],
   'power-failure-copies': ['n1 and n2 lose their unsynced copies of ballot=n2 in slot 2; n3 loses its'],
   'early-truncation': ['the promises and votes that the checkpoint replaced are gone too'],
   'lost-checkpoint': [

@@ -77,6 +77,13 @@ export interface BoardFrame {
 export const isViolationAhead = (frame: Pick<Frame, 'event' | 'board'> | null): boolean =>
   frame?.board?.later.some(({ event, kind }) => event === frame.event && kind === 'violation') === true;
 
+/** Whether the latest step is a violation, or a harm that follows one in the same event. */
+export function isAtViolation(board: BoardFrame | undefined): boolean {
+  const step = board?.recentStep;
+  if (step?.kind !== 'harm') return step?.kind === 'violation';
+  return board!.earlier.some(({ event, kind }) => event === step.event && kind === 'violation');
+}
+
 /** What decides the log's columns: the end of the log and the slots that must be in view, unless an export fixes the columns. */
 export type ColumnChoice = Pick<LogViewModel, 'last' | 'commitIndex'> & {
   readonly slots: readonly Slot[];

@@ -245,7 +245,7 @@ describe('the legend', () => {
 
 it.each([
   ['a current read', '', 'got 2', 'ink'],
-  ['a read that misses a write', 'partition n1 n2 | n3', 'got 1', 'bad'],
+  ['a read that misses a write', 'partition n1 n2 | n3', 'got 1', 'warn'],
 ] as const)('colors the result of %s', (_, fault, status, tone) => {
   const run = openSteppedScenario(`cluster 3 clients=0
 timeout n1

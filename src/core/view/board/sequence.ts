@@ -1,6 +1,6 @@
 // The sequence of a run: its steps, with a teacher's stops attached. The step bar, lectures, lessons and exports all move through it.
 import { sameJson, type EventNumber } from '../../../base/index.ts';
-import type { BoardFrame, StepMarker } from './board-frame.ts';
+import { isAtViolation, type BoardFrame, type StepMarker } from './board-frame.ts';
 import { compareStepPositions, isSamePosition, isSteppedStep, positionOf, type StepPosition } from './step.ts';
 import { positionOfStop, type StopPosition } from '../../history/step-position.ts';
 
@@ -122,4 +122,4 @@ export const mayHaveNextStep = (board: BoardFrame | undefined): boolean =>
   board.omitsLaterSteps === true ||
   board.later.length > 0 ||
   board.story?.status === 'waiting' ||
-  board.recentStep.kind === 'violation';
+  isAtViolation(board);

@@ -5,6 +5,7 @@ import type { BoardScene } from './board-scene.ts';
 import { listTexts, sceneAtEnd, sceneAtPosition, SCREENS } from './cluster-testing.ts';
 import { listCommands } from './command-rows.ts';
 import { describeBoard, drawBoard } from './draw-board.ts';
+import { mayHaveNextStep } from './sequence.ts';
 import { listShownHarms } from './shown-harms.ts';
 import { withoutAnswers } from './without-answers.ts';
 
@@ -44,6 +45,14 @@ describe.each(Object.entries(EXPECTED))('%s', (name, [headline, ...texts]) => {
     expect(describeBoard(scene, 'both')).toContain(sentence);
     expect(describeBoard(withoutAnswers(scene), 'both')).not.toContain(sentence);
   });
+});
+
+it('lets Next go on from a harm in the event of the violation', () => {
+  const { scenario } = HARM_RUNS['a forgotten Raft vote'];
+  const run = openSteppedScenario(scenario.replace('go on\n', '').replace('run 60ms', 'run until violation'));
+  const last = [...run.index.between(0, run.start)].at(-1)!;
+  const { board } = sceneAtPosition(run, last).frame;
+  expect([last.kind, board!.later, mayHaveNextStep(board)]).toEqual(['harm', [], true]);
 });
 
 it('marks an allowed stale read, but not as an error', () => {

@@ -95,7 +95,8 @@ function findListedEnd({ timeline, steps, isOld }: SharedSource, branch: Branch)
   if (planned.event < plannedEnd) return planned.event;
   if (planned.world.config.clients > 0) return Math.max(plannedEnd, findFirstAppliedEvent(steps.indexOf(branch)));
   const later = steps.indexOf(branch).after({ event: lastInputEnd, index: 0 }, Infinity, MAX_SETTLING_EVENTS);
-  const final = later.at(-1);
+  // A harm can follow the violation in the same event.
+  const final = later.findLast(({ kind, event }) => kind !== 'harm' && event === later.at(-1)!.event);
   if (final?.kind === 'summary' || final?.kind === 'violation') return Math.max(plannedEnd, final.event);
   return Math.max(plannedEnd, later.slice(0, STEPS_OF_ENDLESS_RUN).findLast(({ kind }) => kind !== 'time-passes')?.event ?? 0);
 }

@@ -1,6 +1,7 @@
 // The rule of a step as pseudocode, with the executed lines and their actual values. A line that safety depends on can be broken.
 import { Suspense, useState } from 'react';
 import { ruleOfStep, type StepRule } from '../../../core/rules/rule-of-step.ts';
+import { isAtViolation } from '../../../core/view/board/board-frame.ts';
 import { Button } from '../../kit/Button.tsx';
 import { FeatureSlot } from '../../kit/FeatureSlot.tsx';
 import { TranslatableText } from '../../kit/TranslatableText.tsx';
@@ -33,7 +34,7 @@ export function Pseudocode() {
   const { claims = [], wholeClaims = [] } = board?.recentStep ?? {};
   const catalog = ruleCatalogOf(config);
   const rule = ruleOfStep(claims, config, catalog) ?? ruleOfStep(wholeClaims, config, catalog);
-  const isViolation = board?.recentStep?.kind === 'violation';
+  const isViolation = isAtViolation(board);
   const canBreak = rule?.lines.some(({ ruleSwitch }) => ruleSwitch !== null) === true;
   return (
     <div key={captionKeyOf(frame)} className="pseudocode" role="group" aria-label="Rule">
