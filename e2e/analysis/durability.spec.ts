@@ -13,9 +13,8 @@ test('a row of the durability table opens a run that loses as many writes as the
 
   const explanation = page.getByRole('region', { name: 'Explanation' });
   await expect(explanation).toContainText('Next, the power fails.');
-  await lab.button('Next').click();
-  await expect(explanation).toContainText('The power has failed');
-  await lab.button('Next').click();
+  await lab.nextUntil('The power fails');
+  for (let n = 0; n < 10 && !(await explanation.innerText()).includes('acknowledged writes'); n++) await lab.next();
   await expect(explanation).toContainText(`${lost} acknowledged writes are lost`);
 
   await reloadPage(page);

@@ -23,7 +23,8 @@ export interface DurabilityMeasurement {
 /** The runs that have been measured so far. */
 export type DurabilityResults = Readonly<Partial<Record<DurabilityRunId, DurabilityMeasurement>>>;
 
-const SPAN_MICROS = 1_000_000;
+/** Leaves out the start of a run, in which the clients look for the leader. */
+const SPAN_MICROS = 500_000;
 
 const keyOf = ({ session, sequence }: CommandId): string => `${session}#${sequence}`;
 

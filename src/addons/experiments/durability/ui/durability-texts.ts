@@ -34,5 +34,5 @@ export const describeLyingDisk = (run: DurabilityMeasurement): string =>
   `with dead batteries, the run of the last row loses ${describeLoss(run)}.`;
 
 export const describeMethod = ({ config, spanMicros }: DurabilityMeasurement): string =>
-  `Simulated just now: Multi-Paxos, ${config.nodes} nodes, ${config.clients} clients, ${formatDuration(config.syncMicros)} per fsync, ` +
-  `seed ${config.seed}; ${formatDuration(spanMicros)} of writes, then all nodes lose power and recover.`;
+  `Simulated: Multi-Paxos, ${config.nodes} nodes, ${config.clients} clients, ${formatDuration(config.syncMicros)} per fsync, ` +
+  `seed ${config.seed}; rates over the ${formatDuration(spanMicros)} before all nodes lose power.`;

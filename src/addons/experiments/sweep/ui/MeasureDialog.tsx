@@ -40,8 +40,8 @@ export function MeasureDialog() {
     const sweep = buildSweep(useSweepStore.getState().request, run);
     if (!sweep.ok) return;
     startSweep(sweep.value);
-    // On narrow screens the results are below the form, so scroll them into view.
-    if (matchMedia('(max-width: 60rem)').matches) results.current?.scrollIntoView({ block: 'start' });
+    // The form scrolls with the results, and on narrow screens it is above them.
+    results.current?.scrollIntoView({ block: 'start' });
   };
   const startPreset = (preset: SweepPreset): void => {
     applySweepPreset(preset);
