@@ -13,7 +13,7 @@ import {
   type ShapeStyle,
   type TextShape,
 } from '../drawing/shapes.ts';
-import { BOLD_WIDTH_FACTOR, estimateTextWidth, truncateToWidth } from '../drawing/text-width.ts';
+import { BOLD_WIDTH_FACTOR, estimateTextWidth, truncateMiddleToWidth, truncateToWidth } from '../drawing/text-width.ts';
 import type { CheckpointContents, LogCellViewModel } from '../frame.ts';
 import { isKnownChosen, nameCellContent } from '../labels.ts';
 import { CHIP_HEIGHT, drawChip, measureChip } from './chip.ts';
@@ -32,6 +32,8 @@ export interface Label {
   readonly wordings: readonly string[];
   readonly color: string;
   readonly isBold?: boolean;
+  /** A text that does not fit loses its middle instead of its end. */
+  readonly keepsEnd?: boolean;
 }
 
 /** The horizontal room that a cell keeps free of text, and the space between a value and its ballot, as multiples of the smallest text. */
@@ -72,11 +74,11 @@ export function drawRing(box: CellBox, color: string, radius = cornerRadius(box)
 
 /** Draws a line of text whose middle is at height `y`. It shrinks to fit the box, and is truncated only as a last resort. */
 export function drawLabel(box: CellBox, y: number, size: number, label: Label, anchor: 'start' | 'middle' = 'middle'): ImageShape[] {
-  const { wordings, color, isBold = false } = label;
+  const { wordings, color, isBold = false, keepsEnd = false } = label;
   const room = (box.w - box.minFontSize * PADDING) / (isBold ? BOLD_WIDTH_FACTOR : 1);
   const content =
     wordings.find((wording) => estimateTextWidth(wording, box.minFontSize) <= room + 0.01) ??
-    truncateToWidth(wordings.at(-1) ?? '', box.minFontSize, room);
+    (keepsEnd ? truncateMiddleToWidth : truncateToWidth)(wordings.at(-1) ?? '', box.minFontSize, room);
   if (content === '') return [];
   const fitted = Math.max(box.minFontSize, Math.min(size, room / estimateTextWidth(content, 1)));
   return [textShape(anchor === 'start' ? 0 : box.w / 2, y + fitted * 0.36, content, fitted, color, { weight: isBold ? 600 : 400, anchor })];
@@ -128,7 +130,7 @@ function drawValueAndBallot(box: CellBox, cell: LogCellViewModel, ballot: string
   const { w, h, minFontSize } = box;
   // Short values in narrow cells all get the same size.
   const fontSize = Math.min(box.fontSize, w / 3.6);
-  const main = { wordings: listCellWordings(cell), color: inks.value, isBold: inks.isBold };
+  const main = { wordings: listCellWordings(cell), color: inks.value, isBold: inks.isBold, keepsEnd: true };
   if (ballot === '' || hasTwoLines(box))
     return drawLabels({ ...box, fontSize }, main, ballot === '' ? null : { wordings: [ballot], color: inks.ballot });
   const ballotWidth = estimateTextWidth(ballot, minFontSize) + minFontSize * WORD_SPACE;

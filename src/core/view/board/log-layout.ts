@@ -7,7 +7,7 @@ import type { LogViewModel } from '../frame.ts';
 import { firstBoardSlot, MAX_BOARD_COLUMNS, slotsToShow, type BoardLog, type ColumnChoice } from './board-frame.ts';
 import type { BoardArea, BoardScene } from './board-scene.ts';
 import { reserveBracketRoom, type BracketRoom } from './bracket-layout.ts';
-import { cellValueOf, formatPromise, minCellWidth } from './draw-cell.ts';
+import { cellValueOf, formatPromise, listCellWordings, minCellWidth } from './draw-cell.ts';
 import { boardLogOf, diskContentsOf, foldedLogOf } from './log-content.ts';
 import { lastSlotOfColumn, toColumnNumber, toColumnNumbers, toColumnSlot } from './no-op-range.ts';
 
@@ -136,6 +136,13 @@ function measureContents(
   };
 }
 
+/** Returns the slot width at which no entry of these slots is truncated. */
+function measureShortestValues({ cellGap, cellHeight, minFontSize }: RowLayout, log: LogViewModel, slots: readonly Slot[]): number {
+  const cells = slots.flatMap((slot) => log.rows.flatMap((row) => row.disk.cells[slot - log.first] ?? []));
+  const widths = cells.map((cell) => minCellWidth({ h: cellHeight, minFontSize }, listCellWordings(cell).at(-1)!, cell.ballot?.text ?? ''));
+  return cellGap + Math.max(0, ...widths);
+}
+
 /** Names such as n1 and n15 fit every column layout. */
 const SHORT_NAME_LENGTH = 3;
 const MAX_NAME_SHARE = 0.25;
@@ -189,14 +196,19 @@ export function layOutLog(scene: BoardScene, area: BoardArea): LogLayout {
   // A column that the frame lacks would look empty, which is right only after the end of the log.
   const lastPossible = log.first + log.count > log.last ? Infinity : columnOf(log.first + log.count) - count;
   const first = fixed ? log.first : Math.max(log.first, Math.min(lastPossible, Math.max(columnOf(startSlot), preferred)));
+  const slots = Array.from({ length: count }, (_, i) => toColumnSlot(log, first + i));
+  // Empty columns give way to long values, except for the column of the next entry.
+  const used = Math.max(required, slots.filter((slot) => slot <= Math.max(log.last + 1, ...wanted)).length);
+  const uncut = Math.floor(widths.slots / measureShortestValues(rows, log, slots));
+  const shownCount = fixed ? count : Math.min(count, Math.max(used, uncut));
   return {
     ...rows,
     width: area.width,
     log,
     disks,
     columns: placeColumns(widths),
-    slots: Array.from({ length: count }, (_, i) => toColumnSlot(log, first + i)),
-    slotWidth: widths.slots / count,
+    slots: slots.slice(0, shownCount),
+    slotWidth: widths.slots / shownCount,
     startSlot,
   };
 }

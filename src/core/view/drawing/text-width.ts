@@ -65,6 +65,15 @@ export function truncateToWidth(content: string, size: number, width: number): s
   return `${splitToWidth(content, size, width - estimateTextWidth('…', size))[0]!.trimEnd()}…`;
 }
 
+/** Like `truncateToWidth`, but also keeps the end of the text, where values such as `SET_x=1` and `SET_y=2` differ. */
+export function truncateMiddleToWidth(content: string, size: number, width: number): string {
+  if (estimateTextWidth(content, size) <= width) return content;
+  const reverse = (text: string): string => [...text].toReversed().join('');
+  const end = reverse(splitToWidth(reverse(content), size, (width - estimateTextWidth('…', size)) * 0.6)[0]!);
+  const shortened = truncateToWidth(content, size, width - estimateTextWidth(end, size)) + end;
+  return estimateTextWidth(shortened, size) <= width ? shortened : truncateToWidth(content, size, width);
+}
+
 export type TextBox = Readonly<Record<'left' | 'right' | 'top' | 'bottom', number>>;
 
 /** The share of a text's width that lies to the left of its anchor. */
