@@ -9,6 +9,7 @@ import {
   type Micros,
   type NodeId,
   type Slot,
+  formatWordList,
 } from '../../base/index.ts';
 import { clientOfSession, type Ballot } from '../../consensus/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
@@ -135,6 +136,8 @@ export interface LogClaims {
   replaced: { node: NodeId; old: SlotVote; entry: SlotEntry['entry']; messages: readonly MessageRef[] };
   /** The running node has had this vote. It now has another entry in the slot, or none if `isDeleted`. */
   overwritten: { node: NodeId; old: SlotVote; isDeleted: boolean };
+  /** The run has started with each of these entries on some disk. Another entry is chosen in its slot. */
+  'initial-entries-lost': { lost: readonly SlotEntry[] };
   /** A Raft server deletes this many entries after one that conflicts with the leader's. */
   'suffix-deleted': { node: NodeId; count: number };
   /** The entry is not the one that is chosen in the slot, if any is. `isSafe` if no rule is switched off. */
@@ -444,6 +447,10 @@ export const LOG_CLAIMS = {
   overwritten: lasting('reason', 'built-in', ({ node, old, isDeleted }, t) => ({
     text: `${nodeName(node)} had ${nameEntry(old.entry)} from ${nameBallot(old.ballot, t)} there, and has ${isDeleted ? 'deleted' : 'overwritten'} it.`,
   })),
+  'initial-entries-lost': lasting('reason', 'built-in', ({ lost }, t) => {
+    const entries = lost.map(({ slot, entry }) => `${nameEntry(entry)} ${inSlots([slot], t)}`);
+    return { text: `The run started with ${formatWordList(entries, MAX_NAMED_COMMANDS)}, which ${agree(lost, 'is', 'are')} now lost.` };
+  }),
   'suffix-deleted': lasting('reason', 'built-in', ({ node, count }) => ({
     text: `A conflict discards the rest of the log, so ${nodeName(node)} also deletes the ${count === 1 ? 'entry' : `${count} entries`} after it.`,
   })),

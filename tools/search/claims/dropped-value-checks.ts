@@ -6,7 +6,7 @@ import { hasRole, isAbove, isSameBallot, knownEntryOf, voteOf } from './nodes.ts
 import { includesEntry, votesWrittenIn, type Checks, type Scene } from './scene.ts';
 import { promisesOf, proposalsOf } from './takeover-checks.ts';
 
-export type DroppedValueKind = 'value-dropped' | 'overwritten';
+export type DroppedValueKind = 'value-dropped' | 'overwritten' | 'initial-entries-lost';
 
 const isSameVote = (a: SlotVote, b: SlotVote): boolean => includesEntry([a], b) && isSameBallot(a.ballot, b.ballot);
 
@@ -42,6 +42,13 @@ export const DROPPED_VALUE_CHECKS: Checks<DroppedValueKind> = {
       chosen === undefined ? hasRole(scene.node(leader), 'leader', ballot) : !isEqual(chosen.entry, old.entry),
       'the entry has not lost',
     );
+  },
+  'initial-entries-lost'({ lost }, scene) {
+    for (const { slot, entry } of lost) {
+      const wasHeld = scene.after(-1).nodes.some((node) => isEqual(voteOf(node, slot)?.entry, entry));
+      const isReplaced = scene.run.choices.chosen(slot, scene.count).some((chosen) => !isEqual(chosen.entry, entry));
+      ensure(wasHeld && isReplaced, `no node started with the entry in slot ${slot}, or no other entry is chosen there`);
+    }
   },
   overwritten(claim, scene) {
     const { old } = claim;

@@ -6,7 +6,7 @@ import type { CoreClaim } from '../../claims/claim.ts';
 import { isQuorum, makeTally, membersOf, slotsOf, type MessageRef, type Round, type SlotEntry, type SlotVote } from '../../claims/parts.ts';
 import { findChosenByQuorum, isUnsafeConfig, nodeStateReaderOf, syncedVotes, type AnyInFlightMessage } from '../../sim/index.ts';
 import { claimOutranked, canExchangeMessages } from '../delays/connectivity.ts';
-import { claimUnshownOverwrite } from '../faults/overwritten-votes.ts';
+import { claimLostInitialEntries, claimUnshownOverwrite } from '../faults/overwritten-votes.ts';
 import { claimQuorumReplies } from './quorum-replies.ts';
 import {
   claim,
@@ -186,6 +186,7 @@ export function explainUnknownChoices(c: StepContext, votes: readonly SlotVote[]
   return [
     claim(c, 'chosen-unknown', { votes, ...(isSyncDoubtful && { isSyncDoubtful }) }, events),
     ...(isQuorum(tally) ? [claim(c, 'on-disk', { ...vote, tally, ...doubts })] : []),
+    ...claimLostInitialEntries(c, votes),
     ...claimIdeaOnce(c, 'commit-prefix', isPrefix),
   ];
 }

@@ -1,7 +1,7 @@
 // Finds the votes that a node has had in a slot, and says which of them it has overwritten.
 import type { NodeId, Slot } from '../../../base/index.ts';
 import { compareBallots, sameEntry, type Vote } from '../../../consensus/index.ts';
-import type { SlotVote } from '../../claims/parts.ts';
+import type { SlotEntry, SlotVote } from '../../claims/parts.ts';
 import { nodeStateReaderOf } from '../../sim/index.ts';
 import { findErasure } from '../commands/facts.ts';
 import { claim, type Claims, type StepContext } from '../step-context.ts';
@@ -39,4 +39,18 @@ export function claimOverwritten(c: StepContext, id: NodeId, old: SlotVote): Cla
 export function claimUnshownOverwrite(c: StepContext, slot: Slot): Claims {
   const nodes = c.world.nodes.filter(({ id }) => c.memory.takeExpected({ kind: 'unshown-overwrite', node: id, slot }) !== null);
   return nodes.flatMap(({ id }) => listVotesOf(c, id, slot).flatMap((old) => claimOverwritten(c, id, old))).slice(0, 1);
+}
+
+/**
+ * Call when the entries become chosen. Returns a claim if the run has started with other entries in their slots. No client has sent such
+ * an entry, so no other step tells what became of it.
+ */
+export function claimLostInitialEntries(c: StepContext, chosen: readonly SlotEntry[]): Claims {
+  const reader = nodeStateReaderOf(c.world);
+  const disks = (c.world.header.disks ?? []).map((rows) => rows.flatMap(({ record }) => reader.voteIn(record) ?? []));
+  const lost = chosen.flatMap(({ slot, entry }) => {
+    const held = disks.flatMap((votes) => votes.findLast((vote) => vote.slot === slot) ?? []);
+    return latestPerEntry(held).flatMap((vote) => (sameEntry(vote.entry, entry) ? [] : { slot, entry: vote.entry }));
+  });
+  return lost.length === 0 ? [] : [claim(c, 'initial-entries-lost', { lost })];
 }

@@ -93,13 +93,20 @@ export function electionLines(model: TableModel, leader: NodeId, quorum: NodeSet
   ];
 }
 
-/** Elects a leader with the quorum, and continues until its proposal in the slot is chosen. A new command differs from `avoided`. */
+interface ProposalOptions {
+  /** A new command differs from this value. */
+  readonly avoided: string | null;
+  readonly leader?: NodeId | undefined;
+  /** Ends at the step in which the proposal is chosen and another entry is lost, before the leader learns of it. */
+  readonly endsAtChoice?: boolean;
+}
+
+/** Elects a leader with the quorum, and continues until its proposal in the slot is chosen. */
 export function proposalLines(
   model: TableModel,
   quorum: NodeSet,
   slot: Slot,
-  avoided: string | null,
-  leader: NodeId = listNodes(quorum & model.replicas)[0]!,
+  { avoided, leader = listNodes(quorum & model.replicas)[0]!, endsAtChoice = false }: ProposalOptions,
 ): string[] {
   const lines = electionLines(model, leader, quorum);
   if (countNodes(quorum) < model.quorum2) lines.push('heal');
@@ -109,7 +116,7 @@ export function proposalLines(
   const proposed = commandText(reportedValue(votesInSlot(model, slot), quorum) ?? (commands > 0 ? newValue : 'no-op'));
   return [
     ...lines,
-    `run until chosen ${slot} on ${spellNode(leader)}`,
+    `run until chosen ${slot} ${endsAtChoice ? 'in fact' : `on ${spellNode(leader)}`}`,
     `expect voted ${slot} ${spellBallot({ round: nextRound(model), node: leader })} ${proposed} on ${spellNode(leader)}`,
     `expect chosen ${slot} ${proposed} in fact`,
   ];

@@ -81,17 +81,18 @@ function demonstrationLines(model: TableModel, completed: LogTable, claim: Table
       ]
     );
   const quorum = setOfNodes(decision.quorum);
-  if (claim.kind === 'noOp') return [start, ...proposalLines(model, quorum, claim.slot, null, claim.election?.leader)];
+  if (claim.kind === 'noOp') return [start, ...proposalLines(model, quorum, claim.slot, { avoided: null, leader: claim.election?.leader })];
   if (claim.kind === 'elected')
     return [start, ...electionLines(model, claim.node, quorum, claim.round), `expect leader ${spellNode(claim.node)}`];
   const votes = votesInSlot(model, claim.slot);
   const value = claim.node === null ? null : votes.values[claim.node - 1]!;
-  if (claim.kind !== 'chosen') return [start, ...proposalLines(model, quorum, claim.slot, value)];
+  if (claim.kind !== 'chosen')
+    return [start, ...proposalLines(model, quorum, claim.slot, { avoided: value, endsAtChoice: claim.kind === 'lost' })];
   const expectation = `expect chosen ${claim.slot} ${commandText(value!)} in fact`;
   if (findVisibleChoice(model, votes, value!) !== undefined) return [start, expectation];
   // The disks lack the overwritten votes that chose the value. Without a run that casts these votes, the next leader chooses it again.
   const history = historyLines(model);
-  return history === null ? [start, ...proposalLines(model, model.quorums[0]!, claim.slot, value)] : [...history, expectation];
+  return history === null ? [start, ...proposalLines(model, model.quorums[0]!, claim.slot, { avoided: value })] : [...history, expectation];
 }
 
 // Fills in a table's unknown promises and ballot owners, so that a run can start from the table.

@@ -73,3 +73,15 @@ it.each([
   const frames = framesOf(`cluster 3 clients=0 election=${election}\ntimeout n1\nrun 100ms\npartition ${groups}`);
   expect(explainFrame(frames[0]!, false, { suggestsExperiment: true }).sentences.at(-1)).toBe(suggestion);
 });
+
+it('says that a caption is about an earlier moment if it is no longer true in a paused run', () => {
+  const atStep = frameAt('campaign');
+  const { headline } = atStep.board!.step!;
+  const later = (isCaptionPast: boolean): Frame => ({
+    ...atStep,
+    event: atStep.event + 1,
+    board: { ...atStep.board!, step: null, ...(isCaptionPast && { isCaptionPast }) },
+  });
+  expect(explainFrame(later(true), false).headline).toBe(`Earlier: ${headline}`);
+  expect(explainFrame(later(false), false).headline).toBe(headline);
+});

@@ -64,7 +64,9 @@ export function explainFrame(
   }
   const colors = findNameColors(step.claims, frame, CSS_THEME_COLORS);
   if (hidesBallots) return { headline: step.headlineWithoutBallots, sentences: [], colors };
-  const { headline } = step;
+  const isPausedLater = !playing && frame.event > step.event && frame.board?.zoom !== 'out';
+  // The latest event can contradict a caption that is no longer true.
+  const headline = isPausedLater && frame.board?.isCaptionPast === true ? `Earlier: ${step.headline}` : step.headline;
   const sentences = suggestsExperiment
     ? [...step.sentences, ...suggestWriteToEachSide(step, frame), ...suggestTransfer(step, frame)]
     : step.sentences;
@@ -72,6 +74,6 @@ export function explainFrame(
     headline,
     sentences,
     colors,
-    ...(!playing && frame.event > step.event && frame.board?.zoom !== 'out' && { lastEvent: formatSimulationStatus(frame, false) }),
+    ...(isPausedLater && { lastEvent: formatSimulationStatus(frame, false) }),
   };
 }
