@@ -37,11 +37,11 @@ test('the palette opens a scenario, a lesson and the user guide', async ({ lab, 
   await expect.poll(async () => (await lab.run()).title).toBe('An asymmetric partition');
   await choose(lab, LESSON_TITLE);
   await expect.poll(async () => (await lab.run()).title).toBe(LESSON_TITLE);
-  await choose(lab, 'experiment in all panels');
+  await choose(lab, 'compare two runs side by side');
   const guide = page.getByRole('dialog', { name: 'User guide' });
-  await expect(guide.getByRole('heading', { name: 'Experiment in All panels' })).toBeFocused();
+  await expect(guide.getByRole('heading', { name: 'Compare two runs side by side' })).toBeFocused();
   await expectAccessibleDialog(lab);
-  await guide.getByRole('link', { name: 'branch', exact: true }).click();
+  await guide.getByRole('link', { name: 'branches', exact: true }).click();
   await expect(guide.getByRole('heading', { name: 'Branches', exact: true })).toBeInViewport();
 });
 

@@ -29,7 +29,7 @@ export const GLOSSARY_PAGE_ID = 'glossary';
 const FILES = import.meta.glob<string>('../../../../docs/guide/*.md', { query: '?raw', import: 'default', eager: true });
 /** The reference pages that the guide's links open in the page. The others would only enlarge every standalone page. */
 const REFERENCE_FILES = import.meta.glob<string>(
-  '../../../../docs/reference/{browser-storage,comparisons,grading,invariants,load,misconceptions,tables}.md',
+  '../../../../docs/reference/{browser-storage,grading,invariants,tables}.md',
   { query: '?raw', import: 'default', eager: true },
 );
 const REFERENCE_ID_PREFIX = 'reference-';
@@ -37,7 +37,7 @@ const REFERENCE_ID_PREFIX = 'reference-';
 const toPageId = (path: string): string => (path.includes('docs/reference/') ? REFERENCE_ID_PREFIX : '') + path.replace(/^.*\/|\.md$/g, '');
 
 /** These pages come first. The others follow in alphabetical order. */
-const FIRST_PAGES: readonly string[] = ['first-steps', 'tour'];
+const FIRST_PAGES: readonly string[] = ['first-steps', 'experiments'];
 /** The pictures show the page itself, and would enlarge the offline copy and every standalone page, so the guide leaves them out. */
 const PICTURE_LINE = /^!\[.*\)$/gm;
 
