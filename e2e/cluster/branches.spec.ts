@@ -76,7 +76,7 @@ test('undo reverts the last action and the events after it', { tag: ['@shared', 
 });
 
 /** Forks the run into two branches at one event: the leader crashes in the first, and the second has no user inputs. */
-async function makeTwoBranches(lab: LabPage): Promise<{ readonly fork: number; readonly first: number; readonly second: number }> {
+async function makeTwoBranches(lab: LabPage): Promise<{ readonly first: number; readonly second: number }> {
   await lab.openWorld(HEALTHY_SCENARIO);
   const fork = (await lab.digest()).event;
   await lab.until('acknowledged 8');
@@ -86,40 +86,23 @@ async function makeTwoBranches(lab: LabPage): Promise<{ readonly fork: number; r
   await lab.page.keyboard.press('x');
   await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
   await lab.until('leader n2 or leader n3');
-  return { fork, first, second: (await lab.digest()).event };
+  return { first, second: (await lab.digest()).event };
 }
 
-test(
-  'comparing two branches shows the fork point, its cause and the outcomes, and links to either side',
-  { tag: '@shared' },
-  async ({ lab, page }) => {
-    const { fork, first } = await makeTwoBranches(lab);
-    await page.keyboard.press('a');
-    const dialog = page.getByRole('dialog', { name: 'Branches' });
-    const compared = page.getByRole('dialog', { name: 'Branch comparison' });
-    await expect(dialog.getByRole('treeitem')).toHaveCount(2);
-    await expect(dialog.getByRole('treeitem', { name: /^Crash n1/ })).toHaveAttribute('aria-current', 'true');
-    await page.keyboard.press('c');
-    await expect(compared.locator('.compared-lead')).toContainText(`share their first ${fork} events`);
-    await expect(compared.locator('.compared-lead')).toContainText(`Event ${fork + 1} is the first that differs`);
-    const left = compared.getByRole('region', { name: 'First run' });
-    const right = compared.getByRole('region', { name: 'Crash n1' });
-    await expect(left).toContainText('No actions on this branch');
-    await expect(right).toContainText('Actions: Crash n1.');
-    await expect(right.locator('[data-mark="parts"]')).toContainText(/^[\d.]+n1 crashes/);
-    await expect(right.locator(`[data-event="${fork}"]`)).toHaveAttribute('data-mark', 'parts');
-    await expect(left.locator('[data-mark]').first()).toBeVisible();
-    const outcomes = compared.getByRole('region', { name: 'Outcome of each branch' });
-    await outcomes.getByRole('radio', { name: 'End of each branch' }).click();
-    await expect(outcomes.getByRole('row', { name: /^Leader/ })).toHaveText(/differs.*n1 in ballot.*n[23] in ballot/);
-
-    await left.locator(`[data-event="${fork}"]`).click();
-    await expect(compared).toHaveCount(0);
-    await expect.poll(async () => (await lab.digest()).event).toBe(fork + 1);
-    expect((await lab.run()).tipEvent).toBe(first);
-    await expect(lab.card(1)).toHaveAttribute('data-status', 'up');
-  },
-);
+test('the tree compares two branches side by side, and the comparison leads to the other one', async ({ lab, page }) => {
+  const { first } = await makeTwoBranches(lab);
+  await page.keyboard.press('a');
+  const tree = page.getByRole('dialog', { name: 'Branches', exact: true });
+  await expect(tree.getByRole('treeitem', { name: /^Crash n1/ })).toBeFocused();
+  await page.keyboard.press('c');
+  const compared = page.getByRole('dialog', { name: 'Two branches' });
+  await expect(compared.getByRole('region', { name: 'Right: Crash n1' })).toBeVisible();
+  await expect(compared.getByRole('region', { name: 'The difference' })).toContainText('n1');
+  await compared.getByRole('region', { name: 'Left: First run' }).getByRole('button', { name: 'Go to branch' }).click();
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await expect.poll(async () => (await lab.digest()).event).toBe(first);
+  await expect(lab.card(1)).toHaveAttribute('data-status', 'up');
+});
 
 test('the branch tree supports selecting, renaming and removing a subtree by keyboard', { tag: '@shared' }, async ({ lab, page }) => {
   const { second } = await makeTwoBranches(lab);

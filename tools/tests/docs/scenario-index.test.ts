@@ -30,7 +30,7 @@ function formatPage(): string {
   return `${[
     INTRODUCTION,
     '## Start here',
-    'Each idea opens just before its decisive step. An idea that is not in the tables further below has an address only in the page.',
+    'Each idea opens just before its decisive step. The command line takes only the IDs in the later tables.',
     formatTable('Idea', START_IDEAS.map(formatIdea)),
     ...[...groups].flatMap(([group, scenarios]) => [`## ${group}`, formatTable('Scenario', scenarios.map(formatScenario))]),
     CONCLUSION,

@@ -1,7 +1,7 @@
 import { expect, test } from '../support/new-user.ts';
 
 test(
-  'each of the three tools gives a result, and a link repeats a measurement',
+  'a phantom write is compared with the rule on, each tool gives a result, and a link repeats a measurement',
   { tag: '@ci' },
   async ({ lab, page, openInNewProfile }) => {
     const dialog = page.getByRole('dialog');
@@ -9,9 +9,22 @@ test(
       await lab.choose('Tools', 'Compare');
       await lab.button(name).click();
     };
-    await lab.open('#world=failover');
+    await lab.open('#world=phantom-write');
 
-    await test.step('What if replays the crash with another window', async () => {
+    await test.step('Next leads to the harm, which the same actions do not cause with the rule on', async () => {
+      await expect(page.getByRole('region', { name: 'Run status' })).toContainText('A rule is off');
+      await lab.nextUntil('got nothing');
+      await lab.button('Compare with the rule on').click();
+      await dialog.getByRole('button', { name: 'End', exact: true }).click();
+      await expect(dialog.getByRole('region', { name: /^Left: / })).toContainText('done, but lost');
+      await expect(dialog.getByRole('region', { name: 'Right: With the rule' })).not.toContainText('done, but lost');
+      await page.keyboard.press('Escape');
+      await expect(lab.headline()).toContainText('got nothing');
+    });
+
+    await test.step('What if replays a crash with another window', async () => {
+      await page.goto('#world=failover');
+      await expect.poll(async () => (await lab.run()).title).toBe('A leader failover, step by step');
       await openTool(/^What if/);
       await dialog.getByRole('slider', { name: 'Window' }).press('Home');
       await dialog.getByRole('button', { name: 'Compare' }).click();
