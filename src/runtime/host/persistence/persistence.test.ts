@@ -289,7 +289,8 @@ describe('stopping', () => {
     for (const node of [1, 2, 3, 1, 2, 3]) {
       if (page.frame.frame.violation !== null) break;
       await page.request('input', { input: { kind: 'crash', node } });
-      await page.request('input', { input: { kind: 'restart', node } }).catch(() => undefined);
+      if (!(await page.request('holds', { condition: 'violation' })).holds)
+        await page.request('input', { input: { kind: 'restart', node } }).catch(() => undefined);
       await page.advance(700);
     }
     const { violation, event } = page.frame.frame;
