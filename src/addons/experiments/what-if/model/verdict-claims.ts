@@ -1,5 +1,6 @@
 // The claims of a what-if verdict, and one function for the wording of each. `tools/search/claims/verdict-checks.ts` verifies them.
 import {
+  capitalize,
   formatAddress,
   formatDuration,
   formatInSlot,
@@ -12,9 +13,9 @@ import {
 } from '../../../../base/index.ts';
 import type { CommandId, Operation } from '../../../../consensus/index.ts';
 import { nameKey, nameOperation } from '../../../../core/claims/entry-names.ts';
+import { describeHarm } from '../../../../core/claims/harm-claims.ts';
 import { nameLimits } from '../../../../core/claims/load-causes.ts';
 import { mapPair, type Pair } from '../../../../core/compare/comparison.ts';
-import { wordAbsentHarm, wordHarm } from '../../../../core/compare/word-harm.ts';
 import type { Harm } from '../../../../core/harm/harm.ts';
 import type { LoadLimit } from '../../../../core/metrics/load/load-report.ts';
 import { formatNodeNames } from '../../../../core/narration/narration-helpers.ts';
@@ -79,11 +80,15 @@ const WORDINGS: { readonly [K in VerdictClaimKind]: (claim: VerdictClaim<K>, v: 
       mapPair(sides, (error) => (error === null ? 'the run reaches the end of the comparison' : 'an error stops the run')),
       v,
     )} ${sides[1] ?? sides[0]!}`,
-  harm: ({ sides }, v) =>
-    contrast(
-      mapPair(sides, (harm, side) => (harm === null ? wordAbsentHarm(sides[1 - side]!, v.terms[side]) : wordHarm(harm, v.terms[side]))),
-      v,
-    ),
+  harm({ sides }, { terms, changesOnlyProtocol }) {
+    const [original, changed] = mapPair(sides, (harm, side) => harm && describeHarm(harm, terms[side]));
+    if (original === changed) return `In both runs: ${changed!}`;
+    const [without, withChange] = changesOnlyProtocol
+      ? mapPair(terms, ({ title }) => `with ${title}`)
+      : ['without the change', 'with the change'];
+    if (original === null || changed === null) return `Only ${changed === null ? without : withChange}: ${changed ?? original!}`;
+    return `${capitalize(withChange)}: ${changed} ${capitalize(without)}: ${original}`;
+  },
   violation: ({ sides }, v) =>
     contrast(
       mapPair(sides, (violation) => (violation === null ? 'all invariants hold' : `${invariantNameOf(violation.invariant)} is violated`)),
