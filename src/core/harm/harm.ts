@@ -4,7 +4,7 @@ import type { Ballot, Command, Entry, OperationResult } from '../../consensus/in
 import type { StaleRead } from '../metrics/command-times/stale-reads.ts';
 
 /** The replicas that have one value for a key, or none (null). */
-export interface ReplicaGroup {
+interface ReplicaGroup {
   readonly nodes: readonly NodeId[];
   readonly value: string | null;
 }

@@ -73,8 +73,9 @@ function markHarm(world: AnyWorld, harm: Harm, t: Vocabulary): Marks {
   }
 }
 
+/** For a run with a log. The board of Paxos for one value shows a second chosen value through `Frame.chosenValues`. */
 export function projectHarms(world: AnyWorld, harms: readonly Harm[]): HarmViewModel[] {
-  const t: Vocabulary = { ...termsOf(world.config), ...(world.config.oneValue && { oneValue: true }) };
+  const t = termsOf(world.config);
   return harms.map((harm) => ({
     kind: harm.kind,
     event: harm.event,
