@@ -60,6 +60,8 @@ it('breaks a line, opens the result at the break, and returns to the original ru
     await waitFor(() => expect(currentFrame().board!.step).not.toEqual(step));
   }
   expect(currentFrame().board!.step!.headline).toContain('is absent');
+  fireEvent.click(screen.getByRole('button', { name: 'Next' }));
+  await waitFor(() => expect(currentFrame().board!.step!.kind).toBe('harm'));
   await banners.findByRole('button', { name: 'Compare with the rule on' });
   fireEvent.click(screen.getByRole('button', { name: 'Back to the original run' }));
   await waitFor(() => expect(useRunState.getState().run!.title).toBe(title));
