@@ -184,7 +184,7 @@ export class CheckedSide {
     const { ballot } = election.after[leader - 1]!;
     const inherited = this.run.choices.all().filter((p) => hasCommand(p.entry, command) && !isSameBallot(p.ballot, ballot));
     ensure(
-      inherited.some(({ proposedIn }) => proposedIn < election.number),
+      inherited.some(({ proposedIn }) => (this.run.events[proposedIn]?.at ?? 0) <= at),
       `${name} is first proposed by the new leader`,
     );
     const others = reporters.filter((node) => node !== leader);

@@ -83,7 +83,7 @@ describe('the verdict of What if', () => {
     expect(swapped.length).toBeGreaterThan(3);
     expect(swapped.filter((claim) => !isRejected(claim))).toEqual([]);
     const [original, changed] = result.verdict.find((claim) => claim.kind === 'write')!.sides;
-    const { at, actor: leader } = comparison.sides[1].elections.at(-1)!;
-    expect(isRejected({ kind: 'write', sides: [original, { ...changed, rescue: { at, leader, reporters: [] } }] })).toBe(true);
+    const { at, actor: leader } = comparison.sides[0].elections.at(-1)!;
+    expect(isRejected({ kind: 'write', sides: [{ ...original, rescue: { at, leader, reporters: [] } }, changed] })).toBe(true);
   });
 });

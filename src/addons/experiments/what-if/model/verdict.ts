@@ -15,7 +15,7 @@ export interface CompletedRunResult {
   readonly outcomes: RunOutcomeTracker;
   readonly writes: readonly WriteOutcome[];
   readonly violation: Violation | null;
-  readonly harm: Harm | null;
+  readonly harms: readonly Harm[];
   /** The error that has ended the run before the end of the comparison. */
   readonly halt: string | null;
   /** What limits the throughput at the end of the run, if that is established. */
@@ -61,7 +61,7 @@ interface Finding {
 
 function listSafetyClaims(results: Results): readonly Finding[] {
   const findings: Finding[] = [];
-  const harms = mapPair(results, ({ harm }) => harm);
+  const harms = mapPair(results, (result) => result.harms[0] ?? null);
   if (harms.some((harm) => harm !== null))
     findings.push({ claim: { kind: 'harm', sides: harms }, isEffect: harms[0]?.kind !== harms[1]?.kind });
   const lost = mapPair(
@@ -92,11 +92,15 @@ function rankWrite([x, y]: Pair<WriteOutcome>): number {
   return isDecided && [x, y].some(({ rescue, fate }) => rescue !== null || fate.kind === 'retried') ? 1 + own : 0;
 }
 
+/** A diverged replica can have a write from a checkpoint that no application records, so a retry may not be why it takes effect. */
+const listEstablishedWrites = ({ writes, harms }: CompletedRunResult): readonly WriteOutcome[] =>
+  harms.some(({ kind }) => kind === 'diverged') ? writes.filter(({ fate }) => fate.kind !== 'retried') : writes;
+
 /** Picks the write whose outcomes differ most, or else one that outlives its leader. */
 function findWriteClaim([a, b]: Results): Finding | null {
-  const others = new Map(b.writes.map((write) => [write.name, write]));
+  const others = new Map(listEstablishedWrites(b).map((write) => [write.name, write]));
   let best: { readonly sides: Pair<WriteOutcome>; readonly rank: number } | null = null;
-  for (const x of a.writes) {
+  for (const x of listEstablishedWrites(a)) {
     const y = others.get(x.name);
     if (y === undefined || formatOperation(x.operation) !== formatOperation(y.operation)) continue;
     const rank = rankWrite([x, y]);

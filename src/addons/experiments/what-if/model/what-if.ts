@@ -213,7 +213,7 @@ const resultOf = ({ timeline, outcomes, writes }: ComparedRun): CompletedRunResu
   outcomes,
   writes: writes.listOutcomes(),
   violation: timeline.violation,
-  harm: listHarms(timeline.live)[0] ?? null,
+  harms: listHarms(timeline.live),
   halt: timeline.stopped(),
   limits: timeline.live.load.current?.report.limits ?? [],
 });
