@@ -37,7 +37,8 @@ it('refuses a link to a cluster that cannot answer', () => {
 const OTHER_IDS = BUILT_IN_SCENARIOS.map(({ id }) => id).filter((id) => id !== 'by-hand' && !configOf(id).oneValue);
 
 eachByTier(it, { quick: 1, slow: 1 }, ['by-hand', ...OTHER_IDS])('a measurement with the settings of %s gets replies', (id) => {
-  const base = toMeasurableConfig(configOf(id));
+  // A rule switch can really stop the replies, and the dialog names it.
+  const base = toMeasurableConfig({ ...configOf(id), switches: [] });
   const sweep = { base, field: 'syncMicros', values: [1_000], warmUpMicros: 2_000_000, spanMicros: 4_000_000 } as const;
   expect(drainGenerator(measureSweepPoint(sweep, 1_000)).answered).toBeGreaterThan(0);
 });
