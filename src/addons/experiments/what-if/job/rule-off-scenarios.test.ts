@@ -6,6 +6,7 @@ import type { ClaimKind } from '../../../../core/claims/claim.ts';
 import { listHarms } from '../../../../core/harm/harm-tracker.ts';
 import { Moment } from '../../../../core/history/moment.ts';
 import { findBuiltInScenario, LISTED_SCENARIOS, type BuiltInScenario } from '../../../../core/scenario/built-in-scenarios.ts';
+import { conditionHolds, parseCondition } from '../../../../core/scenario/condition.ts';
 import { parseScenario } from '../../../../core/scenario/parse-scenario.ts';
 import { isBrokenOnPurpose } from '../../../../core/sim/config/unsafe-config.ts';
 import { makeSteppedRun } from '../../../../core/steps/testing.ts';
@@ -93,4 +94,10 @@ it('with the rule on, the phantom write gets no reply from n1, succeeds after a 
     expect.stringContaining('from n2 that x=7 is done'),
     expect.stringContaining('from n2 that x is 7'),
   ]);
+});
+
+it('with Phase 1, the second proposer of one-phase learns the value of the first', { tags: ['slow'] }, async () => {
+  const { runs } = await compare(await open(findBuiltInScenario('one-phase')!));
+  const { world, violation, checks } = replay(runs[1].run, runs[1].run.events);
+  expect(conditionHolds(unwrapOrReject(parseCondition('chosen 1 v=tea on n5')), null, world, violation, checks)).toBe(true);
 });

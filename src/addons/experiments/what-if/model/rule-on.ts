@@ -6,6 +6,8 @@ import { conditionHolds } from '../../../../core/scenario/condition.ts';
 import { describeUnsafeQuorums } from '../../../../core/sim/config/quorums.ts';
 import { isBrokenOnPurpose, repliesBeforeSync } from '../../../../core/sim/config/unsafe-config.ts';
 import { configChangeOf } from '../../../../core/sim/input-kinds.ts';
+import { modeOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
+import { nodeStateReaderOf } from '../../../../core/sim/protocol/reader.ts';
 import type { AnyWorld, SimulationInput, Violation, WorldConfig } from '../../../../core/sim/types.ts';
 import type { FlattenedRun } from '../../../../core/trace/exports/replay-events.ts';
 import { countOpenUserCommands, deriveWhatIfActions, isOnlyValueChosen } from './derive-actions.ts';
@@ -35,6 +37,10 @@ const withEveryRule = (config: WorldConfig): WorldConfig => ({
 const turnsRuleOff = (input: SimulationInput, { config, nodes }: AnyWorld): boolean =>
   isBrokenOnPurpose({ ...config, ...configChangeOf(input, config, nodes.length) });
 
+/** A run for one value has no clients, so it ends when its nodes learn the decision. */
+const countNodesWithDecision = (world: AnyWorld): number =>
+  world.nodes.filter(({ node }) => nodeStateReaderOf(world).chosen(node, 1) !== undefined).length;
+
 /** Yields the number of events executed, for progress reporting. */
 export function* repeatWithRuleOn(original: FlattenedRun): Generator<EventNumber, RuleOnRun> {
   const actions = yield* deriveWhatIfActions(original);
@@ -53,6 +59,10 @@ export function* repeatWithRuleOn(original: FlattenedRun): Generator<EventNumber
   // A safe cluster needs longer for the replies that end the original run.
   const { event } = builder.moment;
   yield* waitForReplies(builder, countOpenUserCommands(end.world));
+  if (!modeOf(header.config).hasLog) {
+    const isDecided = (): boolean => countNodesWithDecision(builder.moment.world) >= countNodesWithDecision(end.world);
+    yield* builder.tryRunUntil(isDecided, header.config.electionTimeoutMicros);
+  }
   if (builder.moment.event > event) yield* builder.runFor(header.config.heartbeatMicros, Infinity);
   return {
     run: { header, journal: builder.journal, events: builder.moment.event },
