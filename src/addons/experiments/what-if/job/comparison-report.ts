@@ -37,7 +37,7 @@ export function warnOfImpossibleActions(repeated: RepeatedActions, name: string)
   if (missing[0] === undefined) return [];
   const [action, outcome] = missing[0];
   const others = missing.length === 1 ? '' : ` and ${pluralize(missing.length - 1, 'later action')}`;
-  return [`${name}, “${describeWhatIfAction(action)}”${others} cannot be repeated. ${describeOutcome(outcome)}`];
+  return [`${name}, “${describeWhatIfAction(action)}”${others} cannot be repeated, so the actions differ too. ${describeOutcome(outcome)}`];
 }
 
 function describeOutcome(outcome: ActionOutcome): string {

@@ -37,7 +37,9 @@ it('names an action whose trigger never holds', { tags: ['slow'] }, async () => 
   await loadWhatIfActions({ trace, branch: 0 }, context);
   const { warnings } = await compare('clients=0');
   expect(warnings).toEqual([
-    expect.stringMatching(/^With the change, “Crash n1, the leader” cannot be repeated\. “.+” does not hold within/),
+    expect.stringMatching(
+      /^With the change, “Crash n1, the leader” cannot be repeated, so the actions differ too\. “.+” does not hold within/,
+    ),
   ]);
 });
 

@@ -115,7 +115,7 @@ const WORDINGS: { readonly [K in VerdictClaimKind]: (claim: VerdictClaim<K>, v: 
     return `${counts}. ${v.changesOnlyProtocol ? `With ${v.terms[1].title}` : 'With the change'}, ${nameLimits(changed, v.terms[1], adverb)} at the end.`;
   },
   latency: ({ sides }, v) => `${contrastValues('The median latency is', mapPair(sides, formatDuration), v)}.`,
-  silence: ({ sides }, v) => `${contrastValues('The longest wait for any reply is', mapPair(sides, formatDuration), v)}.`,
+  silence: ({ sides }, v) => `${contrastValues('The longest pause between replies is', mapPair(sides, formatDuration), v)}.`,
   elections: ({ sides }, v) => `${contrastValues('The number of leaders elected is', mapPair(sides, formatInteger), v)}.`,
   messages: ({ sides }, v) =>
     `${contrastValues(
