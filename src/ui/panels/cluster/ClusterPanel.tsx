@@ -10,7 +10,7 @@ import { ContextMenu } from '../../kit/Menu.tsx';
 import { Panel } from '../../kit/Panel.tsx';
 import { TranslatableText } from '../../kit/TranslatableText.tsx';
 import { selectItem, setHoveredCommand } from '../../state/controls/actions.ts';
-import { frameSource, latestSimFrame } from '../../state/engine/frame-source.ts';
+import { latestSimFrame } from '../../state/engine/frame-source.ts';
 import { useHiddenConclusions } from '../../state/lecture/open-question.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
 import { useUiState } from '../../state/ui-state.ts';
@@ -80,7 +80,6 @@ function ClusterBody({ frame, hidden }: { readonly frame: Frame; readonly hidden
       >
         <TrafficBoard
           {...{ frame, playing, speed, highlight, command, hidden, repairs }}
-          source={frameSource}
           pointedFlight={pointed?.id ?? null}
           targets={(shown, cluster) => <BoardTargets frame={shown} cluster={cluster} selectsOnClick />}
         />

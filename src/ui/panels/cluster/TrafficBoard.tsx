@@ -8,7 +8,7 @@ import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { useReducedMotion } from '../../kit/reduced-motion.ts';
 import { SvgShapes } from '../../kit/SvgShapes.tsx';
-import type { FrameSource } from '../../state/engine/frame-source.ts';
+import { frameSource } from '../../state/engine/frame-source.ts';
 import { useBoardSize } from '../guided/use-board-size.ts';
 import { usePlayhead } from '../guided/Board.tsx';
 import { BoardDescription } from '../guided/BoardDescription.tsx';
@@ -18,7 +18,6 @@ import type { Conclusion } from '../../../core/history/question-conclusions.ts';
 
 interface TrafficBoardProps extends Pick<BoardTraffic, 'command'>, Pick<BoardScene, 'pointedFlight' | 'repairs'> {
   readonly frame: Frame;
-  readonly source: FrameSource;
   readonly playing: boolean;
   readonly speed: number;
   readonly view?: 'cluster' | 'log';
@@ -30,13 +29,13 @@ interface TrafficBoardProps extends Pick<BoardTraffic, 'command'>, Pick<BoardSce
 }
 
 export function TrafficBoard(props: TrafficBoardProps) {
-  const { frame: published, source, playing, speed, view = 'cluster', highlight = null } = props;
+  const { frame: published, playing, speed, view = 'cluster', highlight = null } = props;
   const { pointedFlight = null, repairs, command = '', hidden = null } = props;
   const ref = useRef<HTMLDivElement>(null);
   const size = useBoardSize(ref);
   const showsCounts = explainMessageCounts(published, playing, speed) !== '';
   // Counts and cells that changed on every animation frame would be unreadable.
-  const { frame, timeMicros } = usePlayhead(published, playing && (showsCounts || view === 'log') ? null : source);
+  const { frame, timeMicros } = usePlayhead(published, playing && (showsCounts || view === 'log') ? null : frameSource);
   const traffic = { showsCounts, command, isMotionReduced: useReducedMotion() };
   const renderer = useBoardRenderer();
   const scene = { frame, timeMicros, step: null, highlight, traffic, pointedFlight, repairs, colors: CSS_THEME_COLORS };

@@ -1,7 +1,6 @@
 // Takes the log's place in Paxos for one value: each acceptor's promise and vote.
 import type { ReactNode } from 'react';
 import { Panel } from '../../kit/Panel.tsx';
-import { frameSource } from '../../state/engine/frame-source.ts';
 import { useHiddenConclusions } from '../../state/lecture/open-question.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
 import { TrafficBoard } from '../cluster/TrafficBoard.tsx';
@@ -13,9 +12,7 @@ export function AcceptorPanel({ heading }: { readonly heading: ReactNode }) {
   const hidden = useHiddenConclusions();
   return (
     <Panel title="Acceptors" heading={heading} flush className="cluster-panel">
-      <div className="cluster-body">
-        {frame !== null && <TrafficBoard {...{ frame, playing, speed, hidden }} source={frameSource} view="log" />}
-      </div>
+      <div className="cluster-body">{frame !== null && <TrafficBoard {...{ frame, playing, speed, hidden }} view="log" />}</div>
     </Panel>
   );
 }

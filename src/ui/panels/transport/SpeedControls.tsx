@@ -7,7 +7,7 @@ import { Menu, type MenuItem } from '../../kit/Menu.tsx';
 import { useRunState } from '../../state/engine/run-state.ts';
 import { chooseSpeed, formatSpeedChoice, SPEED_CHOICES, nearestSpeedChoice, type SpeedChoice } from '../../state/playback/speed.ts';
 
-export const describeSpeed = (speed: number): string => `One second of playback shows ${formatTimePerSecond(speed)} of simulated time.`;
+const describeSpeed = (speed: number): string => `One second of playback shows ${formatTimePerSecond(speed)} of simulated time.`;
 
 const describeChoice = ({ speed, tempo }: SpeedChoice): string =>
   tempo === null ? describeSpeed(speed) : 'The clock slows down at each step, and hurries through quiet time.';

@@ -11,7 +11,7 @@ export type SpeedChoice = Pick<RunState, 'speed' | 'tempo'>;
 const MIN_SPEED = 0.01;
 const MAX_SPEED = 100;
 
-export const PLAYBACK_SPEEDS = [MIN_SPEED, 0.02, 0.03, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, MAX_SPEED] as const;
+const PLAYBACK_SPEEDS = [MIN_SPEED, 0.02, 0.03, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, MAX_SPEED] as const;
 const AUTOMATIC_SPEED: SpeedChoice = { speed: DEFAULT_PLAYBACK_SPEED, tempo: 1 };
 
 const FIXED_CHOICES = PLAYBACK_SPEEDS.map((speed): SpeedChoice => ({ speed, tempo: null }));
