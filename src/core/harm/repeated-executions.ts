@@ -17,6 +17,10 @@ interface FirstExecution extends Execution {
 
 const canRepeatCommands = ({ switches }: WorldConfig): boolean => switches.includes('no-dedup') || switches.includes('forget-sessions');
 
+const isUserCommand = ({ session }: Command): boolean => clientOfSession(session) === USER_CLIENT_ID;
+
+const NO_REPETITIONS: readonly never[] = [];
+
 /** Mutable; copy with `clone()`. */
 export class RepeatedExecutions {
   /** Oldest first. */
@@ -27,17 +31,18 @@ export class RepeatedExecutions {
     node: NodeId,
     { slot, entry, results }: Extract<CommonNodeDecision, { kind: 'apply' }>,
     config: WorldConfig,
-  ): HarmFields['ran-twice'][] {
+  ): readonly HarmFields['ran-twice'][] {
+    const commands = entry.type === 'commands' ? entry.commands : [];
+    const followsAll = canRepeatCommands(config);
+    if (this.executions.length === 0 && !followsAll && !commands.some(isUserCommand)) return NO_REPETITIONS;
     const bit = 1 << node;
     // The node has restarted, and rebuilds its state from this slot on.
     if (slot <= (this.lastAppliedSlots.get(node) ?? 0)) this.setMembership(node, (e) => e.slot < slot && (e.nodes & bit) !== 0);
     this.lastAppliedSlots.set(node, slot);
     const found: HarmFields['ran-twice'][] = [];
-    if (entry.type !== 'commands') return found;
-    const followsAll = canRepeatCommands(config);
     for (let i = 0; i < results.length; i++) {
-      const command = entry.commands[i]!;
-      if (!followsAll && clientOfSession(command.session) !== USER_CLIENT_ID) continue;
+      const command = commands[i]!;
+      if (!followsAll && !isUserCommand(command)) continue;
       const { result, repeated } = results[i]!;
       if (repeated || command.operation.op === 'get') continue;
       const first = this.executions.findLast((e) => (e.nodes & bit) !== 0 && isSameCommand(e.command, command));
