@@ -26,13 +26,14 @@ const formatIdea = (idea: StartIdea): string => `| ${idea.label} | \`${'command'
 const formatScenario = ({ title, id }: BuiltInScenario): string => `| ${title} | \`#world=${id}\` |`;
 
 function formatPage(): string {
-  const groups = Map.groupBy(LISTED_SCENARIOS, ({ group }) => group);
+  const groups = new Set(LISTED_SCENARIOS.map(({ group }) => group));
+  const rowsOf = (name: string): string[] => LISTED_SCENARIOS.filter(({ group }) => group === name).map(formatScenario);
   return `${[
     INTRODUCTION,
     '## Start here',
     'Each idea opens just before its decisive step. The command line takes only the IDs in the later tables.',
     formatTable('Idea', START_IDEAS.map(formatIdea)),
-    ...[...groups].flatMap(([group, scenarios]) => [`## ${group}`, formatTable('Scenario', scenarios.map(formatScenario))]),
+    ...[...groups].flatMap((group) => [`## ${group}`, formatTable('Scenario', rowsOf(group))]),
     CONCLUSION,
   ].join('\n\n')}\n`;
 }
