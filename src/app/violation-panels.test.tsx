@@ -32,7 +32,7 @@ async function reportsViolationAfter(move: () => Promise<unknown>): Promise<bool
     invariants: document.querySelector('.checks-broken') !== null,
     row: document.querySelector('.checks-row[data-state=broken]') !== null,
     ...(isGuided
-      ? { caption: board?.step?.kind === 'violation' }
+      ? { caption: board?.step?.kind === 'violation' || board?.step?.kind === 'harm' }
       : {
           banner: screen.getByRole('region', { name: 'Run status' }).textContent.includes('Violated'),
           caption: textOf('.now-sentence').includes('is violated'),
@@ -56,6 +56,8 @@ describe.each(['guided', 'panels'] as const)('in the view %s', (view) => {
     expect(await reportsViolationAfter(() => stepForward('event'))).toBe(true);
     await act(() => seekToEvent(0));
     expect(await reportsViolationAfter(() => seekToEvent(end))).toBe(true);
+    if (view === 'guided' && currentFrame().board?.step?.kind === 'harm')
+      expect(await reportsViolationAfter(() => moveInSequence('previous'))).toBe(true);
     while (currentFrame().event === end)
       expect(await reportsViolationAfter(() => moveInSequence('previous'))).toBe(view === 'panels' && currentFrame().event === end);
     while (currentFrame().board?.step?.kind !== 'violation') await reportsViolationAfter(() => moveInSequence('next'));

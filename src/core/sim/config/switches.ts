@@ -36,8 +36,10 @@ export function describeSwitchBug(source: SwitchSource, name: AnyRuleSwitch): st
 /** Like `describeSwitchBug`, but also cites the specification's rule, which the board does not show. */
 export function describeRuleSwitch(source: SwitchSource, name: AnyRuleSwitch): string {
   const text = descriptionsOf(source)[name];
-  return text?.rule === undefined ? describeSwitchBug(source, name) : `${text.bug} (${text.rule} off).`;
+  return text === undefined ? '' : formatRuleSwitchText(text);
 }
+
+export const formatRuleSwitchText = ({ bug, rule }: RuleSwitchText): string => (rule === undefined ? `${bug}.` : `${bug} (${rule} off).`);
 
 /** Lists every switch that a text or a file can name. */
 export const allRuleSwitches = once((): readonly AnyRuleSwitch[] => [...new Set(PROTOCOL_NAMES.flatMap(storedSwitchesOf))]);

@@ -172,7 +172,7 @@ export class PlaybackLoop {
       else if (timeline.nextAt()! > horizon) break;
       else {
         const record = run.forward();
-        // The violation is the last step of its event.
+        // The violation and its harm are the last steps of their event.
         if (hasJustViolated(run)) run.steps.select({ event: timeline.shown.event, index: LAST_STEP_INDEX });
         if (record === null) await this.pause();
         else if (this.stopCondition !== null) {

@@ -1,5 +1,6 @@
 // A violation is a step: Play pauses there once, and every further move or action goes on.
 import { describe, expect, it } from 'vitest';
+import { mayHaveNextStep } from '../../../core/view/board/sequence.ts';
 import { isRunPlayedOut } from '../../../core/view/played-out.ts';
 import { FakeBrowserStorage, HostTestPage, PAINT_WAIT_MS } from '../testing.ts';
 
@@ -144,6 +145,12 @@ it.each([STOPPING, GOING_ON])('a run is played out only after its violation (%#)
   expect(isRunPlayedOut(page.frame.frame)).toBe(false);
   while ((await shownKind(page)) !== 'summary') await page.request('show-step', { to: 'next' });
   expect(isRunPlayedOut(page.frame.frame)).toBe(true);
+});
+
+it('Next stays enabled if the violating event also does harm', async () => {
+  const page = await openAtViolation('cluster 3 exact protocol=raft break=vote-twice\ncut n1 -> n3\ncut n3 -> n1\ntimeout n1\ntimeout n3');
+  await page.request('show-step', { to: 'next' });
+  expect([await shownKind(page), page.frame.frame.wentOn, mayHaveNextStep(page.frame.frame.board)]).toEqual(['harm', false, true]);
 });
 
 it('a spliced input keeps the inputs that follow the violation', async () => {

@@ -1,5 +1,6 @@
 // Finds the rule switches with which an impossible example is possible. A switch is offered only after the engine has played the example.
-import { describeRuleSwitch } from '../../../../core/sim/config/switches.ts';
+import { formatRuleSwitchText } from '../../../../core/sim/config/switches.ts';
+import { oneValueMode } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import { findCompletion } from './completion.ts';
 import { MODELED_SWITCHES, RESTART_SWITCHES, type ModeledSwitch } from './example.ts';
 import type { SwitchOffer } from './message-answer.ts';
@@ -11,7 +12,7 @@ import { BudgetExceededError, type Budget } from './sat-solver.ts';
 
 const MAX_WORK = 25_000_000;
 
-const describeSwitch = (ruleSwitch: ModeledSwitch): string => describeRuleSwitch({ oneValue: true }, ruleSwitch);
+const describeSwitch = (ruleSwitch: ModeledSwitch): string => formatRuleSwitchText(oneValueMode().help.switches[ruleSwitch]!);
 
 /** Returns null if the switch can have no effect, because a completion adds no crash. */
 function adaptProblem(problem: CompletionProblem, ruleSwitch: ModeledSwitch): CompletionProblem | null {
