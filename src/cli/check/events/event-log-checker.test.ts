@@ -48,6 +48,8 @@ describe('runs with all rules on', () => {
       'deposed-leader-read': ['linearizability'],
       'expired-lease': ['linearizability'],
       'under-load': expect.arrayContaining(['sent-before-sync']),
+      'durability-background': expect.arrayContaining(['sent-before-sync']),
+      'durability-lying-disk': expect.arrayContaining(['durability']),
     });
   });
 });
