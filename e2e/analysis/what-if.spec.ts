@@ -78,5 +78,5 @@ test('with the rule on, the same actions do not lose the phantom write', async (
   await expect(page.getByRole('region', { name: 'Left: The leader replies early' })).toBeVisible();
   await expect(page.getByRole('region', { name: 'Right: With the rule' })).toBeVisible();
   await lab.button('End').click();
-  await expect(page.getByRole('region', { name: 'The difference' })).toContainText(/missed x=7.*your read of x got 7/);
+  await expect(page.getByRole('region', { name: 'The difference' })).toContainText(/got nothing.*your read of x got 7/);
 });
