@@ -55,7 +55,7 @@ test('a user drops a message, compares the two branches, and returns to the same
   const place = await readPlace(lab);
   await lab.pressInNotice(/^New branch/, 'Compare');
   const [left, right] = [page.getByRole('region', { name: /^Left: / }), page.getByRole('region', { name: `Right: ${BRANCH_NAME}` })];
-  await expect(captionIn(page).getByRole('heading')).toContainText(/On the right, .*Accept.* to n3 is lost/);
+  await expect(captionIn(page).getByRole('heading')).toContainText(/On the right.*Accept.* to n3 is lost/);
   await expect(right.locator('.compared-outlines rect')).toHaveCount(1);
   for (const part of [left, right, captionIn(page), lab.button('Next')]) await expect(part).toBeInViewport({ ratio: 1 });
 

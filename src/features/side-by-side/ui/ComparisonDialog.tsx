@@ -1,5 +1,5 @@
 // The side-by-side view. It covers the page, and leaves the open run at its step.
-import { CircleAlert, Ellipsis, GitCompareArrows } from 'lucide-react';
+import { CircleAlert, Ellipsis, EqualNot, GitCompareArrows } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import type { ComparisonFrame } from '../../../core/compare/comparison.ts';
 import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
@@ -127,7 +127,7 @@ interface ViewSwitchProps {
   readonly onChange: (view: ComparedView) => void;
 }
 
-/** A phone has room for both clusters or both logs. An option is outlined if its parts differ. */
+/** A phone has room for both clusters or both logs. An option is marked if its parts differ. */
 function ViewSwitch({ frame, view, onChange }: ViewSwitchProps) {
   const differing = new Set(frame.outlines.flat().map(({ kind }) => (kind === 'cell' ? 'log' : 'cluster')));
   const options = (
@@ -140,6 +140,7 @@ function ViewSwitch({ frame, view, onChange }: ViewSwitchProps) {
     label: (
       <span className="comparison-option" data-differs={differing.has(value) || undefined}>
         {name}
+        <EqualNot className="kit-icon" aria-hidden />
         {differing.has(value) && <span className="unseen"> differ</span>}
       </span>
     ),
