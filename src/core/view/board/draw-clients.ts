@@ -163,5 +163,5 @@ export function drawClients(scene: BoardScene, layout: ClusterLayout): ClientsDr
     ...list.shapes,
     ...footer,
   ];
-  return { shapes, rows, commands: shown.map((row, i) => ({ row, box: { ...rowBox(i), w: width - margin } })), width, height };
+  return { shapes, rows, commands: shown.map((row, i) => ({ row, box: { ...rowBox(i), w: width + margin } })), width, height };
 }

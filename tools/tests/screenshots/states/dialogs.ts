@@ -19,13 +19,27 @@ async function openListedFormat(t: PageDriver, entry: 'Slides' | 'For other tool
 
 const scrollToEnd = (dialog: Locator): Promise<void> => dialog.locator('.kit-dialog-body').evaluate((e) => e.scrollTo(0, e.scrollHeight));
 
-async function openBranchComparison(t: PageDriver): Promise<Locator> {
-  await createBranchedRun(t);
-  const dialog = await t.dialog('a');
-  await dialog.getByRole('treeitem', { name: /^First run/ }).click();
-  await dialog.getByRole('button', { name: 'Compare', exact: true }).click();
-  await expect(t.page.locator('.comparison-caption')).toBeVisible();
-  return t.page.getByRole('dialog');
+const ONE_WRITE_SCENARIO = `
+title One write
+cluster 3 seed=3 clients=0
+timeout n1
+run until leader n1
+run 40ms
+command x=7 to n1
+run until sent Accept
+`;
+
+/** Loses the Accept to n3, and shows a stop at which the logs differ. */
+async function openBranchComparison(t: PageDriver): Promise<void> {
+  await t.scenario(ONE_WRITE_SCENARIO.trim());
+  const { event, flights } = await t.lab.frame();
+  await t.until('acknowledged x=7');
+  await t.seek(event);
+  await t.act({ kind: 'drop', flight: flights.find(({ type, to }) => type === 'Accept' && to === 3)!.id });
+  await t.lab.command('Compare branches');
+  await expect(t.page.getByText('Step 1 of')).toBeVisible();
+  for (let n = 0; n < 3; n++) await t.key('ArrowRight');
+  await expect(t.page.getByText('Step 4 of')).toBeVisible();
 }
 
 async function openProtocolComparison(t: PageDriver, tab: string): Promise<void> {
@@ -172,7 +186,7 @@ export const DIALOG_SCREENSHOTS: ScreenshotSetups = {
     await t.world('calm');
     await t.dialog('a');
   },
-  'dialog-compare': async (t) => void (await openBranchComparison(t)),
+  'dialog-compare': openBranchComparison,
   'dialog-measure': async (t) => {
     await t.world('calm');
     const dialog = await t.dialog('Shift+Q');
