@@ -1,7 +1,7 @@
 // Compares built-in scenarios with random branches of them, and checks each stop against the two worlds, which it replays by itself.
 import { describe, expect, it } from 'vitest';
 import { USER_CLIENT_ID, type NodeId, type Slot } from '../../base/index.ts';
-import { eachByTier } from '../../base/tier-testing.ts';
+import { eachByTier, seedRangesByTier } from '../../base/tier-testing.ts';
 import { spellEntry, spellOperation } from '../../consensus/index.ts';
 import { Moment } from '../history/moment.ts';
 import { BUILT_IN_SCENARIOS } from '../scenario/built-in-scenarios.ts';
@@ -141,10 +141,9 @@ function expectFork(id: string, seed: number): void {
 }
 
 describe('a random branch of a built-in scenario', () => {
-  const inCi = ['lost-accept', 'raft-figure-7', 'late-proposer', 'five-chapters', 'phantom-write'];
+  const inCi = ['lost-accept', 'raft-deleted-entry', 'late-proposer', 'five-chapters', 'phantom-write'];
   const ids = [...inCi, ...BUILT_IN_SCENARIOS.map(({ id }) => id).filter((id) => !inCi.includes(id))];
   eachByTier(it, { quick: 1, slow: inCi.length }, ids)('differs from %s as the two worlds do', (id) => expectFork(id, 1));
-  it.for(inCi)('differs from %s as the two worlds do, with further seeds', { tags: ['soak'] }, (id) => {
-    for (let seed = 2; seed <= 10; seed++) expectFork(id, seed);
-  });
+  for (const { seeds, label, tags } of seedRangesByTier({ soak: 10 }))
+    it.for(inCi)(`differs from %s as the two worlds do, with ${label}`, { tags }, (id) => seeds.forEach((seed) => expectFork(id, seed)));
 });
