@@ -1,7 +1,8 @@
 // The run that shows a lost entry of a table ends at a step that says so.
 import '../../../src/protocols/register/all.ts';
 import { expect, it } from 'vitest';
-import { openSteppedScenario } from '../../../src/core/steps/testing.ts';
+import { assert } from '../../../src/base/index.ts';
+import { loadAndSetUpScenario } from '../../../src/core/scenario/open-scenario.ts';
 import { demonstrateClaim } from '../../../src/core/table/table-solver.ts';
 import { paxosTable } from '../../../src/protocols/paxos/table/testing.ts';
 import { findFault } from './check-claims.ts';
@@ -21,7 +22,9 @@ it.each([
   [1, 2, 'The run started with v=b in slot 2 and v=c in slot 3, which are now lost.'],
 ])('ends with the loss of the entry of n%i in slot %i', (node, slot, sentence) => {
   const scenario = demonstrateClaim(TABLE, { kind: 'lost', node, slot })!;
-  const end = openSteppedScenario(scenario).start;
+  const opened = loadAndSetUpScenario(scenario);
+  assert(opened.ok, 'the scenario runs');
+  const end = opened.value.startEvent;
   const { record, explanations, rejected } = checkRun({ ...scenarioToRun(scenario), events: end + 50 });
   expect(rejected).toEqual([]);
   const { claims, text } = explanations.find(({ event }) => event === end)!;

@@ -61,14 +61,15 @@ describe('branch tree', () => {
       defaultComparisonBranch(BRANCHES, 2),
       defaultComparisonBranch(BRANCHES, 3),
       defaultComparisonBranch([BRANCHES[0]!], 1),
-    ]).toEqual([3, 2, null]);
+    ]).toEqual([3, 1, null]);
   });
-  it('compares the displayed branch with its newest parent, sibling or child', () => {
+  it('compares the displayed branch with the relative that shares the most events, or else the newest', () => {
+    const branches = [...BRANCHES, branch(5, 1, 10_000, 40_000)];
     const targetOf = (shown: number): number | null =>
       defaultComparisonBranch(
-        BRANCHES.map((b) => ({ ...b, current: b.id === shown })),
+        branches.map((b) => ({ ...b, current: b.id === shown })),
         shown,
       );
-    expect([1, 2, 3, 4].map(targetOf)).toEqual([3, 4, 2, 2]);
+    expect([1, 2, 3, 4, 5].map(targetOf)).toEqual([3, 4, 1, 2, 3]);
   });
 });

@@ -53,13 +53,15 @@ export function countDescendants(branches: readonly BranchViewModel[], id: numbe
 }
 
 /**
- * Returns the default branch to compare with: the displayed one, or for that branch, the newest of its parent, siblings and children. A
- * user who goes back and tries something else creates a sibling, and wants to compare it with the previous attempt.
+ * Returns the default branch to compare with: the displayed one, or for that branch, the parent, sibling or child that shares the most
+ * events with it. The newest wins a tie, because a user who goes back and tries something else wants to see the previous attempt.
  */
 export function defaultComparisonBranch(branches: readonly BranchViewModel[], id: number): number | null {
   const shown = branches.find((b) => b.current);
   if (shown === undefined) return null;
   if (shown.id !== id) return shown.id;
+  const countSharedEvents = (b: BranchViewModel): number =>
+    b.parent === id ? b.forkEvent : b.id === shown.parent ? shown.forkEvent : Math.min(b.forkEvent, shown.forkEvent);
   const relatives = branches.filter((b) => b !== shown && (b.id === shown.parent || b.parent === shown.parent || b.parent === id));
-  return relatives.length === 0 ? null : Math.max(...relatives.map((b) => b.id));
+  return relatives.toSorted((a, b) => countSharedEvents(b) - countSharedEvents(a) || b.id - a.id)[0]?.id ?? null;
 }
