@@ -11,6 +11,8 @@ export interface ComparedRun {
   readonly name: string;
   /** Inputs of the journal beyond `events` are applied too, as they are when the user presses Next. */
   readonly run: FlattenedRun;
+  /** The comparison has no stop after this virtual time. A caller sets it if its verdict covers the run only up to there. */
+  readonly until?: Micros;
 }
 
 /** Whether the sides are left and right, or top and bottom. Captions name a side by its place. */

@@ -40,8 +40,8 @@ function countSharedEvents([left, right]: Pair<FlattenedRun>): EventNumber {
   return first === Infinity ? Math.max(plannedEventsOf(left), plannedEventsOf(right)) : first;
 }
 
-/** Yields the progress, from 0 to 1. */
-export function* replayRuns(runs: Pair<FlattenedRun>): Generator<number, ReplayedRuns> {
+/** Lists no step after the time `until`. Yields the progress, from 0 to 1. */
+export function* replayRuns(runs: Pair<FlattenedRun>, until: Micros): Generator<number, ReplayedRuns> {
   const replays = mapPair(runs, (run) => new SideReplay(run));
   const [left, right] = replays;
   const shared = countSharedEvents(runs);
@@ -67,7 +67,7 @@ export function* replayRuns(runs: Pair<FlattenedRun>): Generator<number, Replaye
   const endAt = Math.max(left.timeOf(left.events), right.timeOf(right.events));
   const timeout = Math.max(left.config.electionTimeoutMicros, right.config.electionTimeoutMicros);
   const settledAt = mapPair(replays, (replay, side) => findSettlingTime(replay, indexes[side]));
-  let lastAt = Math.max(endAt, ...settledAt.map((at) => at ?? endAt + UNSETTLED.timeouts * timeout));
+  let lastAt = Math.min(until, Math.max(endAt, ...settledAt.map((at) => at ?? endAt + UNSETTLED.timeouts * timeout)));
   for (const replay of replays) {
     const reachesEnd = yield* advance(replay, MAX_COMPARED_EVENTS, Math.min(endAt, lastAt));
     if (!reachesEnd || !(yield* advance(replay, replay.events + UNSETTLED.events, lastAt))) lastAt = replay.timeOf(replay.events);

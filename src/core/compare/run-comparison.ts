@@ -35,7 +35,8 @@ export class RunComparison {
       return errorResult(
         `“${tooLong.name}” has ${formatInteger(plannedEventsOf(tooLong.run))} events. Runs of at most ${formatInteger(MAX_COMPARED_EVENTS)} events can be compared.`,
       );
-    const comparison = new RunComparison(yield* replayRuns(mapPair(sides, ({ run }) => run)));
+    const runs = mapPair(sides, ({ run }) => run);
+    const comparison = new RunComparison(yield* replayRuns(runs, Math.min(...sides.map(({ until }) => until ?? Infinity))));
     for (const [index, stop] of comparison.ownStops.entries()) {
       if (hasOwnAction(stop) || findDifferences(comparison.statesAt(index)).length > 0) {
         comparison.partingIndex = index;

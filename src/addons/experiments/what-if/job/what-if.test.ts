@@ -1,4 +1,7 @@
 import { expect, it } from 'vitest';
+import { assert, formatTime } from '../../../../base/index.ts';
+import { RunComparison } from '../../../../core/compare/run-comparison.ts';
+import { drainGenerator } from '../../../../core/history/searching.ts';
 import { makeRunAnnotations } from '../../../../core/history/run-annotations.ts';
 import { loadAndSetUpScenario } from '../../../../core/scenario/open-scenario.ts';
 import { writeTrace, readTrace } from '../../../../core/trace/trace-file.ts';
@@ -31,6 +34,16 @@ it('lists the actions, and returns both runs with the verdict and the trace of t
   expect(warnings).toEqual([]);
   expect(sections.map(({ title }) => title)).toEqual(['Mean and range over 10 seeds', 'Actions and their times in each run']);
   expect(readTrace(otherRunFile.text)).toMatchObject({ ok: true, value: { run: { header: { config: { syncMicros: 20_000 } } } } });
+});
+
+it('ends the side-by-side view where the verdict ends, although the clients go on', { tags: ['slow'] }, async () => {
+  await loadWhatIfActions({ trace, branch: 0 }, context);
+  const { runs, verdict } = await compare('protocol=raft');
+  const until = runs[0].until!;
+  expect(verdict).toContain(`These results cover both runs up to ${formatTime(until)} ms.`);
+  const opened = drainGenerator(RunComparison.open(runs));
+  assert(opened.ok, 'the runs can be compared');
+  expect(opened.value.frameAt(drainGenerator(opened.value.reach(Infinity))).at).toBeLessThanOrEqual(until);
 });
 
 it('names an action whose trigger never holds', { tags: ['slow'] }, async () => {

@@ -98,7 +98,7 @@ export async function compareWhatIfRuns(
   const other = prepareTraceExport(result.sides[1].timeline);
   return {
     title,
-    runs: mapPair(result.sides, (side, i) => ({ name: names[i], run: side.run })),
+    runs: mapPair(result.sides, (side, i) => ({ name: names[i], run: side.run, until: result.until })),
     verdict: result.verdict.map((claim) => wordVerdictClaim(claim, result.vocabulary)),
     warnings: [...warnOfDroppedBugs(result), ...warnOfImpossibleActions(result, COLUMNS[1])],
     sections: [...buildSeedSection(result), ...buildCaveatSection(result), ...buildActionSection(result, COLUMNS)],
