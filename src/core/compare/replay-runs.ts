@@ -28,6 +28,8 @@ export interface ReplayedRuns {
   readonly steps: Pair<readonly Step[]>;
   /** False if the comparison ends at its limit, while something still happens. */
   readonly isSettled: boolean;
+  /** The end that the caller has given, if it cuts the runs short. */
+  readonly cutAt: Micros | null;
 }
 
 function countSharedEvents([left, right]: Pair<FlattenedRun>): EventNumber {
@@ -77,7 +79,8 @@ export function* replayRuns(runs: Pair<FlattenedRun>, until: Micros): Generator<
   for (const side of [0, 1] as const)
     for (const share of collectSteps(indexes[side], sharedEvents + 1, replays[side].lastEventAt(lastAt), steps[side]))
       yield REPLAY_SHARE + ((1 - REPLAY_SHARE) * (side + share)) / 2;
-  return { replays, indexes, sharedEvents, steps, isSettled: settledAt.every((at) => at !== null && at <= lastAt) };
+  const isSettled = settledAt.every((at) => at !== null && at <= lastAt);
+  return { replays, indexes, sharedEvents, steps, isSettled, cutAt: !isSettled && lastAt === until ? until : null };
 }
 
 /** Adds the steps from event `from` through event `to`, and yields the share that is done. */

@@ -6,7 +6,7 @@ import type { ReplayedRuns } from './replay-runs.ts';
 
 export interface Stop {
   readonly at: Micros;
-  /** At least one side has a step. */
+  /** At least one side has a step, except at an end that the caller has given. */
   readonly steps: Pair<Step | null>;
   /** The state of each side, as its number of events. */
   readonly events: Pair<EventNumber>;
@@ -36,12 +36,12 @@ function pairSteps(left: readonly Step[], right: readonly Step[]): StepPair[] {
 }
 
 /** Returns the stops after the shared past, in the order of virtual time and then of steps. */
-export function listStops({ steps, replays, sharedEvents }: ReplayedRuns): Stop[] {
+export function listStops({ steps, replays, sharedEvents, cutAt }: ReplayedRuns): Stop[] {
   const byTime = mapPair(steps, (list) => groupBy(list, ({ at }) => at));
   const times = [...new Set([...byTime[0].keys(), ...byTime[1].keys()])].sort((a, b) => a - b);
   const taken = [0, 0];
   let previous: Pair<EventNumber> = [Math.max(0, sharedEvents), Math.max(0, sharedEvents)];
-  return times.flatMap((at) =>
+  const stops = times.flatMap((at) =>
     pairSteps(byTime[0].get(at) ?? [], byTime[1].get(at) ?? []).map((pair): Stop => {
       const before = mapPair(replays, (replay) => replay.lastEventAt(at - 1));
       // A side without a step goes only as far into the instant as the other side, so that equal runs show equal states.
@@ -54,6 +54,8 @@ export function listStops({ steps, replays, sharedEvents }: ReplayedRuns): Stop[
       return { at, steps: pair, events: previous };
     }),
   );
+  if (cutAt !== null) stops.push({ at: cutAt, steps: [null, null], events: mapPair(replays, (replay) => replay.lastEventAt(cutAt)) });
+  return stops;
 }
 
 /** Returns the stop of the shared past that precedes `later`, or the last one if `later` is null. It finds only the steps near that stop. */
