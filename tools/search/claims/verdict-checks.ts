@@ -1,6 +1,6 @@
 // Verifies the claims of a what-if verdict against the checker's own record of both runs.
 import type { VerdictClaim, VerdictClaimKind } from '../../../src/addons/experiments/what-if/model/verdict-claims.ts';
-import { NOTABLE_RATIO } from '../../../src/addons/experiments/what-if/model/verdict.ts';
+import { MIN_COMMANDS, NOTABLE_RATIO } from '../../../src/addons/experiments/what-if/model/compared-metrics.ts';
 import type { Rescue, WriteOutcome } from '../../../src/addons/experiments/what-if/model/write-outcomes.ts';
 import { USER_CLIENT_ID, type Micros } from '../../../src/base/units.ts';
 import { formatCommandId, type CommandId } from '../../../src/consensus/entry.ts';
@@ -28,6 +28,7 @@ export class CheckedSide {
   readonly run: RunRecord;
   readonly scene: Scene;
   readonly waits: readonly Wait[];
+  readonly userWaits: readonly Wait[];
   readonly replies: readonly (Wait & { readonly answeredAt: Micros })[];
   /** The events in which a node becomes the leader. */
   readonly elections: readonly RunEvent[];
@@ -45,6 +46,7 @@ export class CheckedSide {
       sentAt: run.events[command.requests[0]!.sentIn]!.at,
       answeredAt: command.answer === null ? null : run.events[command.answer.event]!.at,
     }));
+    this.userWaits = this.waits.filter(({ command }) => command.client === USER_CLIENT_ID);
     this.replies = this.waits
       .flatMap(({ answeredAt, ...wait }) => (answeredAt === null ? [] : { ...wait, answeredAt }))
       .toSorted((a, b) => a.answeredAt - b.answeredAt);
@@ -216,6 +218,29 @@ type VerdictChecks = { readonly [K in VerdictClaimKind]: (claim: VerdictClaim<K>
 
 const isSimilar = ([x, y]: Pair<number | null>): boolean => x === null || y === null || Math.max(x, y) <= NOTABLE_RATIO * Math.min(x, y);
 
+const latencyOf = (wait: Wait | undefined): Micros | null =>
+  wait === undefined || wait.answeredAt === null ? null : wait.answeredAt - wait.sentAt;
+
+/** Pairs each of the user's commands with the first unpaired one of the other run that has the same operation. */
+function pairUserWaits({ sides }: CheckedComparison): Pair<Wait>[] {
+  const unpaired = [...sides[1].userWaits];
+  return sides[0].userWaits.flatMap((wait) => {
+    const index = unpaired.findIndex(({ command }) => isEqual(command.operation, wait.command.operation));
+    return index < 0 ? [] : [[wait, unpaired.splice(index, 1)[0]!] as const];
+  });
+}
+
+/** Whether the latency of one of the user's commands differs notably, or the median does and is not that of a few such commands. */
+function showsOtherLatency(comparison: CheckedComparison): boolean {
+  const { sides, changedAt } = comparison;
+  const commands = pairUserWaits(comparison)
+    .map((waits) => mapPair(waits, latencyOf))
+    .filter((latencies) => !latencies.includes(null));
+  if (!commands.every(isSimilar)) return true;
+  const hasMedian = commands.length === 0 || sides.every(({ replies }) => replies.length >= MIN_COMMANDS);
+  return hasMedian && !isSimilar(mapPair(sides, (side) => side.medianLatency(changedAt)));
+}
+
 const ensureSides = <T>(claimed: Pair<T>, { sides }: CheckedComparison, measure: (side: CheckedSide) => T): void =>
   ensureEqual(claimed, mapPair(sides, measure), 'values');
 
@@ -230,12 +255,19 @@ const CHECKS: VerdictChecks = {
       ensure(least <= count && count <= greatest, `claimed ${count}, found ${least} to ${greatest}`);
     }),
   write: (claim, { sides }) => mapPair(claim.sides, (write, i) => sides[i].checkWrite(write)),
-  command: ({ id, operation, sides }, comparison) =>
-    ensureSides(sides, comparison, ({ replies }) => {
-      const { command, sentAt, answeredAt } = replies.find((reply) => idOf(reply.command) === idOf(id)) ?? reject('no reply');
-      ensureEqual([operation, USER_CLIENT_ID], [command.operation, command.client], 'operation and client');
-      return answeredAt - sentAt;
-    }),
+  command({ ids, operation, sides }, comparison) {
+    const found = mapPair(comparison.sides, (side, i) => side.userWaits.find(({ command }) => idOf(command) === idOf(ids[i])));
+    ensureEqual(
+      mapPair(found, (wait) => wait?.command.operation),
+      [operation, operation],
+      'operation of the user',
+    );
+    ensureEqual(sides, mapPair(found, latencyOf), 'values');
+    ensure(
+      pairUserWaits(comparison).some(([x, y]) => x === found[0] && y === found[1]),
+      'the commands do not correspond',
+    );
+  },
   replies: (claim, comparison) => ensureSides(claim.sides, comparison, ({ replies }) => replies.length),
   latency: (claim, comparison) => ensureSides(claim.sides, comparison, (side) => side.medianLatency(comparison.changedAt)),
   silence: (claim, comparison) => ensureSides(claim.sides, comparison, (side) => side.longestSilence(comparison.until)),
@@ -245,13 +277,20 @@ const CHECKS: VerdictChecks = {
   similar(claim, comparison) {
     ensureSides(claim.sides, comparison, ({ replies }) => replies.length);
     ensure(isSimilar(claim.sides), 'the replies differ');
-    ensure(isSimilar(mapPair(comparison.sides, (side) => side.medianLatency(comparison.changedAt))), 'the latencies differ');
+    ensure(!showsOtherLatency(comparison), 'the latencies differ');
+    if (claim.latency !== null) checkVerdictClaim(claim.latency, comparison);
   },
-  seeds({ repetitions }) {
+  seeds({ repetitions }, comparison) {
     if (repetitions.kind !== 'measured') return;
-    for (const { name, samples, order } of repetitions.metrics) {
-      const [without, withChange] = mapPair(samples, (sample) => sample.reduce((sum, value) => sum + value, 0));
-      if (order !== 'no-difference') ensureEqual(order, withChange > without ? 'higher' : 'lower', `order of ${name}`);
+    for (const { metric, samples, order } of repetitions.metrics) {
+      const sums = mapPair(samples, (sample) => sample.reduce((sum, value) => sum + value, 0));
+      if (order === 'higher' || order === 'lower') ensureEqual(order, sums[1] > sums[0] ? 'higher' : 'lower', `order of ${metric.name}`);
+      if (order === 'no-difference') ensure(isSimilar(sums) && isSimilar(metric.shown ?? [null, null]), `${metric.name} differs`);
+      if (metric.shown === null) continue;
+      const { name, shown: sides } = metric;
+      if (name === 'command') CHECKS.command({ ...metric, kind: name, sides }, comparison);
+      else if (name === 'pace') CHECKS.replies({ kind: 'replies', sides, limits: [[], []] }, comparison);
+      else checkVerdictClaim({ kind: name, sides }, comparison);
     }
   },
   span: (claim, { sides }) => mapPair(sides, ({ scene }) => ensure(scene.world.now <= claim.until, 'a run goes further')),
@@ -263,18 +302,18 @@ export const checkVerdictClaim = <K extends VerdictClaimKind>(claim: VerdictClai
 /** Whether the claim tells the runs apart, or says that the change has little effect. */
 function isAboutEffect(claim: VerdictClaim): boolean {
   if (claim.kind === 'similar' || claim.kind === 'halt') return true;
-  if (claim.kind === 'seeds') return claim.repetitions.kind === 'measured';
   if (claim.kind === 'harm') return claim.sides[0]?.kind !== claim.sides[1]?.kind;
   if (claim.kind === 'violation') return claim.sides.includes(null);
   if (claim.kind === 'write') return !isEqual(...mapPair(claim.sides, ({ fate, answeredAt }) => [fate.kind, answeredAt === null]));
-  return claim.kind !== 'span' && claim.sides[0] !== claim.sides[1];
+  return claim.kind !== 'span' && claim.kind !== 'seeds' && claim.sides[0] !== claim.sides[1];
 }
 
-/** Checks each claim, and that the verdict starts with the effect of the change and omits no violation or lost write. */
+/** Checks each claim, and that the verdict starts with the effect of the change and omits no violation, lost write or latency. */
 export function checkVerdict(verdict: readonly VerdictClaim[], comparison: CheckedComparison): void {
   ensure(verdict[0] !== undefined && isAboutEffect(verdict[0]), 'the first claim is not about the effect of the change');
   const has = (kind: VerdictClaimKind): boolean => verdict.some((claim) => claim.kind === kind);
   ensure(has('violation') || comparison.sides.every(({ run }) => run.violation === null), 'a violation is omitted');
   ensure(has('lost-writes') || comparison.sides.every((side) => side.countLostWrites()[0] === 0), 'a lost write is omitted');
+  ensure(has('latency') || has('command') || has('halt') || !showsOtherLatency(comparison), 'a difference in latency is omitted');
   for (const claim of verdict) checkVerdictClaim(claim, comparison);
 }

@@ -40,10 +40,23 @@ export function warnOfImpossibleActions(repeated: RepeatedActions, name: string)
   return [`${name}, “${describeWhatIfAction(action)}”${others} cannot be repeated, so the actions differ too. ${describeOutcome(outcome)}`];
 }
 
+/** Names the first action that the side called `name` has performed on other nodes, and prefers one on a node to one on a message. */
+export function warnOfOtherNodes(repeated: RepeatedActions, name: string): readonly string[] {
+  const moved = listUserActions(repeated).flatMap(([action, outcome]) => {
+    const isCommand = action.directive.kind === 'input' && action.directive.input.kind === 'command';
+    return outcome.kind !== 'done' || outcome.onOtherNodes === undefined || isCommand ? [] : { action, performed: outcome.onOtherNodes };
+  });
+  const first = moved.find(({ action }) => action.directive.kind === 'input') ?? moved[0];
+  if (first === undefined) return [];
+  return [
+    `${name}, “${describeWhatIfAction(first.action)}” becomes “${describeWhatIfAction(first.performed)}”: an action is repeated on the node that has the same role.`,
+  ];
+}
+
 function describeOutcome(outcome: ActionOutcome): string {
   switch (outcome.kind) {
     case 'done':
-      return `${formatTime(outcome.at)} ms`;
+      return `${formatTime(outcome.at)} ms${outcome.onOtherNodes === undefined ? '' : `, as “${describeWhatIfAction(outcome.onOtherNodes)}”`}`;
     case 'omitted':
       return 'Omitted, because it would undo the change.';
     case 'not-reached':

@@ -4,17 +4,23 @@ import { RunComparison } from '../../../../core/compare/run-comparison.ts';
 import { drainGenerator } from '../../../../core/history/searching.ts';
 import { makeRunAnnotations } from '../../../../core/history/run-annotations.ts';
 import { loadAndSetUpScenario } from '../../../../core/scenario/open-scenario.ts';
+import type { InputJournalEntry, RunHeader } from '../../../../core/sim/types.ts';
 import { writeTrace, readTrace } from '../../../../core/trace/trace-file.ts';
 import { makeTestJobContext } from '../../../../runtime/jobs/testing.ts';
+import { makeInterruptedStory } from '../model/testing.ts';
 import { compareWhatIfRuns, loadWhatIfActions, writeWhatIfScenario } from './what-if.ts';
 
 const opened = loadAndSetUpScenario(
   'cluster 3 clients=2 seed=3\ntimeout n1\nrun until acknowledged 2\nrun until in flight 1 Accept\ncrash n1\nrun 400ms',
 );
 if (!opened.ok) throw new Error(opened.error);
-const { header, journal, startEvent: tip } = opened.value;
-const branches = [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip }];
-const trace = writeTrace({ ...makeRunAnnotations('A crash'), header, branches, journal: new Map([[0, journal]]), current: 0 }, new Map());
+
+function toTrace(header: RunHeader, journal: readonly InputJournalEntry[], tip: number): string {
+  const branches = [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip }];
+  return writeTrace({ ...makeRunAnnotations('A crash'), header, branches, journal: new Map([[0, journal]]), current: 0 }, new Map());
+}
+
+const trace = toTrace(opened.value.header, opened.value.journal, opened.value.startEvent);
 
 const { context } = makeTestJobContext();
 
@@ -43,7 +49,18 @@ it('ends the side-by-side view where the verdict ends, although the clients go o
   expect(verdict).toContain(`These results cover both runs up to ${formatTime(until)} ms.`);
   const opened = drainGenerator(RunComparison.open(runs));
   assert(opened.ok, 'the runs can be compared');
-  expect(opened.value.frameAt(drainGenerator(opened.value.reach(Infinity))).at).toBeLessThanOrEqual(until);
+  expect(opened.value.frameAt(drainGenerator(opened.value.reach(Infinity))).at).toBe(until);
+});
+
+it('says that a crash is repeated on another node, because that node leads', { tags: ['slow'] }, async () => {
+  const story = makeInterruptedStory();
+  await loadWhatIfActions({ trace: toTrace(story.header, story.journal, story.events), branch: 0 }, context);
+  const { warnings, sections } = await compare('sync=55ms');
+  expect(warnings).toEqual([
+    'With the change, “Crash n1, the leader” becomes “Crash n2, the leader”: an action is repeated on the node that has the same role.',
+  ]);
+  expect(sections.at(-1)!.table!.rows.at(-1)![2]).toMatch(/ ms, as “Crash n2, the leader”$/);
+  expect((await compare('sync=2ms')).warnings).toEqual([]);
 });
 
 it('names an action whose trigger never holds', { tags: ['slow'] }, async () => {

@@ -20,7 +20,13 @@ import {
   type WhatIfActions,
 } from '../model/what-if-actions.ts';
 import { runWhatIf, type WhatIfResult, type WhatIfProgress } from '../model/what-if.ts';
-import { buildActionSection, warnOfImpossibleActions, type ComparisonReport, type ReportSection } from './comparison-report.ts';
+import {
+  buildActionSection,
+  warnOfImpossibleActions,
+  warnOfOtherNodes,
+  type ComparisonReport,
+  type ReportSection,
+} from './comparison-report.ts';
 import { readBranch, type BranchOfTrace } from './read-branch.ts';
 
 export interface WhatIfActionDescription {
@@ -100,7 +106,7 @@ export async function compareWhatIfRuns(
     title,
     runs: mapPair(result.sides, (side, i) => ({ name: names[i], run: side.run, until: result.until })),
     verdict: result.verdict.map((claim) => wordVerdictClaim(claim, result.vocabulary)),
-    warnings: [...warnOfDroppedBugs(result), ...warnOfImpossibleActions(result, COLUMNS[1])],
+    warnings: [...warnOfDroppedBugs(result), ...warnOfImpossibleActions(result, COLUMNS[1]), ...warnOfOtherNodes(result, COLUMNS[1])],
     sections: [...buildSeedSection(result), ...buildCaveatSection(result), ...buildActionSection(result, COLUMNS)],
     otherRunFile: { name, text: writeTrace({ ...other.run, title: name, header: withoutStory(other.run.header) }, other.digests) },
   };

@@ -1,6 +1,15 @@
 // Replays what-if actions under other settings, performing each action when its trigger condition holds. The result is an ordinary run,
 // plus the actions that could not be performed and why.
-import { formatExactDuration, isClient, nodeName, type EventNumber, type Micros, type NodeId, type Slot } from '../../../../base/index.ts';
+import {
+  formatExactDuration,
+  isClient,
+  nodeName,
+  sameJson,
+  type EventNumber,
+  type Micros,
+  type NodeId,
+  type Slot,
+} from '../../../../base/index.ts';
 import { Moment } from '../../../../core/history/moment.ts';
 import { conditionHolds, formatCondition, type ScenarioCondition } from '../../../../core/scenario/condition.ts';
 import { findCurrentLeader, highestLogSlot } from '../../../../core/sim/protocol/reader.ts';
@@ -15,7 +24,7 @@ import { INPUT_ADDRESS_FIELDS, traitsOf } from '../../../../core/sim/input-kinds
 /** What became of an action in the alternative run. An `omitted` action would undo the change. A replay that has
  * ended early has `not-reached` the later actions. */
 export type ActionOutcome =
-  | { readonly kind: 'done'; readonly at: Micros }
+  | ({ readonly kind: 'done' } & Pick<PerformedAction, 'at' | 'onOtherNodes'>)
   | { readonly kind: 'omitted' | 'not-reached' }
   | { readonly kind: 'impossible'; readonly why: string };
 
@@ -25,6 +34,8 @@ interface PerformedAction {
   readonly step: number;
   readonly event: EventNumber;
   readonly at: Micros;
+  /** The action as it was performed, if other nodes have the roles of those that the original action names. */
+  readonly onOtherNodes?: Pick<WhatIfAction, 'directive' | 'leader' | 'protocol'> | undefined;
 }
 
 /** An action that could not be performed, with the reason. */
@@ -133,7 +144,8 @@ class ActionReplayer {
 
   private perform(step: WhatIfAction): Outcome {
     this.roleMapping = this.roleMappingFor(step.leader);
-    const inputs = actionToInputs(applyRoleMapping(step.directive, this.roleMapping, this.shift), this.moment.world, step.nodeCount);
+    const directive = applyRoleMapping(step.directive, this.roleMapping, this.shift);
+    const inputs = actionToInputs(directive, this.moment.world, step.nodeCount);
     if (typeof inputs === 'string') return { why: inputs, skippable: false };
     const { event } = this.moment;
     for (const input of inputs) {
@@ -141,7 +153,9 @@ class ActionReplayer {
       if (rejection !== null) return { why: rejection, skippable: false };
     }
     this.reached = highestLogSlot(this.moment.world);
-    return { event, at: this.run.at };
+    if (sameJson(applyRoleMapping(step.directive, this.roleMapping), step.directive)) return { event, at: this.run.at };
+    const leader = mappedNodeId(this.roleMapping, step.leader);
+    return { event, at: this.run.at, onOtherNodes: { directive, leader, protocol: this.moment.world.config.protocol } };
   }
 
   // Performs a `go-on` action (continue past a violation). Skips it if no invariant fails in this run.

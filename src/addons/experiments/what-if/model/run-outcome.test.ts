@@ -119,7 +119,8 @@ describe('repeating a comparison with other seeds', () => {
 
   it('finds no difference when only the seed changes', { tags: ['slow'] }, () => {
     const result = compare(CRASH, { seed: 7 }, { repeatsWithOtherSeeds: true });
-    expect(wordVerdict(result)[0]).toMatch(/^Over 10 seeds, there is no measurable difference in replies, median/);
+    expect(wordVerdict(result)[0]).toMatch(/^In these runs, the change makes little difference|may be due to chance\.$/);
+    expect(describeSeedRepetitions(result.repetitions!)).not.toMatch(/raises|lowers/);
   });
 
   eachByTier(

@@ -1,6 +1,9 @@
 // Repeats a what-if comparison with other seeds, to tell the effect of the change from chance. For each seed, the actions are replayed with
 // and without the change, and both runs are measured up to the same virtual time.
-import { formatDuration, formatWordList, type EventNumber, type Micros } from '../../../../base/index.ts';
+import { capitalize, formatDuration, formatWordList, type EventNumber, type Micros } from '../../../../base/index.ts';
+import type { Operation } from '../../../../consensus/index.ts';
+import { nameKey, nameOperation } from '../../../../core/claims/entry-names.ts';
+import { mapPair, type Pair } from '../../../../core/compare/comparison.ts';
 import { Moment } from '../../../../core/history/moment.ts';
 import {
   compareSamples,
@@ -8,7 +11,6 @@ import {
   formatSampleRange,
   sampleMean,
   SEED_RULE_TEXT,
-  type SampleOrder,
   type SeedSample,
 } from '../../../../core/metrics/seed-statistics.ts';
 import { applyConfigChange, configChangeToInputs, type ConfigChange } from '../../../../core/scenario/config-change.ts';
@@ -16,7 +18,8 @@ import type { RunHeader } from '../../../../core/sim/types.ts';
 import { adaptActionToOtherProtocol, type WhatIfActions, type WhatIfAction } from './what-if-actions.ts';
 import { replayWhatIfActions, type ReplayForkPoint, type ActionReplayResult } from './replay-actions.ts';
 import { EVENTS_PER_YIELD } from './run-builder.ts';
-import { RUN_METRIC_NAMES, runMetricsOf, RunOutcomeTracker, type RunMetricName, type RunMetrics } from './run-outcome.ts';
+import { isNotable, measureMetric, type ComparedMetric } from './compared-metrics.ts';
+import { RunOutcomeTracker, type RunMetricName } from './run-outcome.ts';
 
 type ForkEvent = Pick<WhatIfAction, 'event' | 'at'>;
 
@@ -33,14 +36,18 @@ export interface RepetitionPlan {
   readonly settleMicros: Micros;
   /** Total number of events in the original pair of runs. */
   readonly events: number;
+  readonly metrics: readonly ComparedMetric[];
 }
 
-interface MetricOverSeeds {
-  readonly name: RunMetricName;
+export interface MetricOverSeeds {
+  readonly metric: ComparedMetric;
   /** The values without and with the change. */
-  readonly samples: readonly [SeedSample, SeedSample];
-  /** The order of the values with the change, relative to the values without it. */
-  readonly order: SampleOrder;
+  readonly samples: Pair<SeedSample>;
+  /**
+   * The order of the values with the change, relative to the values without it. If the test establishes no order, the result is
+   * `inconclusive` when the means or the runs shown differ notably, and `no-difference` otherwise.
+   */
+  readonly order: 'higher' | 'lower' | 'inconclusive' | 'no-difference';
 }
 
 export type SeedRepetitions =
@@ -53,29 +60,32 @@ const MAX_SEEDS = 10;
 /** Limit on the events of all repeated runs together, which keeps the comparison within a few seconds. */
 const EVENT_BUDGET = 400_000;
 
-type MetricsPair = readonly [RunMetrics, RunMetrics];
+type MeasuredPair = Pair<RunOutcomeTracker>;
 
 /** Yields event counts, for progress reporting. */
 export function* repeatWithOtherSeeds(plan: RepetitionPlan): Generator<EventNumber, SeedRepetitions> {
   const tried = Math.min(MAX_SEEDS, Math.floor(EVENT_BUDGET / plan.events));
   if (tried < MIN_SEEDS) return { kind: 'too-long' };
-  const pairs: MetricsPair[] = [];
+  const pairs: MeasuredPair[] = [];
   for (let seed = 1, failed = 0; seed <= tried; seed++) {
     const pair = yield* measurePair(plan, seed);
     if (pair !== null) pairs.push(pair);
     else if (tried - ++failed < MIN_SEEDS) return { kind: 'not-repeatable' };
   }
-  return { kind: 'measured', seeds: pairs.length, tried, metrics: RUN_METRIC_NAMES.flatMap((name) => compareMetric(pairs, name)) };
+  return { kind: 'measured', seeds: pairs.length, tried, metrics: plan.metrics.flatMap((metric) => compareMetric(pairs, metric)) };
 }
 
-function compareMetric(pairs: readonly MetricsPair[], name: RunMetricName): readonly MetricOverSeeds[] {
-  const complete = pairs.filter((pair) => pair.every((metrics) => metrics[name] !== null));
-  const [original, changed] = [complete.map(([a]) => a[name]!), complete.map(([, b]) => b[name]!)];
-  return complete.length < MIN_SEEDS ? [] : [{ name, samples: [original, changed], order: compareSamples(changed, original) }];
+function compareMetric(pairs: readonly MeasuredPair[], metric: ComparedMetric): readonly MetricOverSeeds[] {
+  const complete = pairs.map((pair) => mapPair(pair, (run) => measureMetric(metric, run))).filter((values) => !values.includes(null));
+  if (complete.length < MIN_SEEDS) return [];
+  const samples = [complete.map(([a]) => a!), complete.map(([, b]) => b!)] as const;
+  const order = compareSamples(samples[1], samples[0]);
+  if (order === 'higher' || order === 'lower') return [{ metric, samples, order }];
+  return [{ metric, samples, order: [metric.shown, mapPair(samples, sampleMean)].some(isNotable) ? 'inconclusive' : 'no-difference' }];
 }
 
 /** Returns null if the actions cannot be completed with this seed, or if an invariant fails. */
-function* measurePair(plan: RepetitionPlan, seed: number): Generator<EventNumber, MetricsPair | null> {
+function* measurePair(plan: RepetitionPlan, seed: number): Generator<EventNumber, MeasuredPair | null> {
   const { actions, change, omittedActionIndexes, fork } = plan;
   const header = { ...plan.header, config: { ...plan.header.config, seed } };
   const start = fork === null ? undefined : yield* replayUpToFork(header, actions, fork);
@@ -121,7 +131,11 @@ function* replayUpToFork(header: RunHeader, actions: WhatIfActions, fork: ForkEv
   return { moment, journal, at, inputs: [] };
 }
 
-function* measureRun({ header, journal }: ActionReplayResult, changedAt: Micros, until: Micros): Generator<EventNumber, RunMetrics | null> {
+function* measureRun(
+  { header, journal }: ActionReplayResult,
+  changedAt: Micros,
+  until: Micros,
+): Generator<EventNumber, RunOutcomeTracker | null> {
   const moment = Moment.first(header);
   const tracker = new RunOutcomeTracker();
   tracker.meter.extendWarmUp(changedAt);
@@ -131,7 +145,7 @@ function* measureRun({ header, journal }: ActionReplayResult, changedAt: Micros,
     if (moment.event % EVENTS_PER_YIELD === 0) yield moment.event;
   }
   tracker.closeSilentPeriod(until, moment.world);
-  return runMetricsOf(tracker);
+  return tracker;
 }
 
 // Describes the results of repeating a what-if comparison with other seeds.
@@ -146,6 +160,19 @@ const METRIC_TEXTS: Readonly<Record<RunMetricName, { readonly label: string; rea
   messages: { label: 'Messages per command', format: formatOneDecimal },
 };
 
+const nameCommand = (operation: Operation): string =>
+  operation.op === 'get' ? `the read of ${nameKey(operation)}` : nameOperation(operation);
+
+const textsOf = (metric: ComparedMetric): (typeof METRIC_TEXTS)[RunMetricName] =>
+  metric.name === 'command' ? { label: `Latency of ${nameCommand(metric.operation)}`, format: formatDuration } : METRIC_TEXTS[metric.name];
+
+const ORDER_LABELS: Readonly<Record<MetricOverSeeds['order'], string>> = {
+  higher: 'Higher',
+  lower: 'Lower',
+  inconclusive: 'Inconclusive',
+  'no-difference': 'No measurable difference',
+};
+
 const FAILURE_TEXTS = {
   'too-long': 'The run is too long to repeat with other seeds.',
   'not-repeatable': 'Too many other seeds lead to an impossible action or an invariant violation.',
@@ -155,34 +182,46 @@ export function describeSeedRepetitions(repetitions: SeedRepetitions): string {
   if (repetitions.kind !== 'measured')
     return `${FAILURE_TEXTS[repetitions.kind]} The results come from one pair of runs, so the differences may be due to chance.`;
   const { seeds, metrics } = repetitions;
-  const labelOf = ({ name }: MetricOverSeeds): string => METRIC_TEXTS[name].label.toLowerCase();
-  const changes = metrics
-    .filter((m) => m.order !== 'no-difference')
-    .map((m) => {
-      const [before, after] = m.samples.map((sample) => METRIC_TEXTS[m.name].format(sampleMean(sample)));
-      return `${m.order === 'higher' ? 'raises' : 'lowers'} ${labelOf(m)} from ${before!} to ${after!}`;
-    });
-  const unchanged = formatWordList(metrics.filter((m) => m.order === 'no-difference').map(labelOf));
-  if (changes.length === 0) return `Over ${seeds} seeds, there is no measurable difference in ${unchanged}.`;
-  const rest = unchanged === '' ? '' : ` There is no measurable difference in ${unchanged}.`;
-  return `Over ${seeds} seeds, the change ${formatWordList(changes)}.${rest}`;
+  const withOrder = (order: MetricOverSeeds['order']): readonly MetricOverSeeds[] => metrics.filter((m) => m.order === order);
+  const [raised, lowered] = mapPair(['higher', 'lower'] as const, (order) => nameMetrics(withOrder(order), true));
+  const [unchanged, open] = mapPair(['no-difference', 'inconclusive'] as const, (order) => nameMetrics(withOrder(order), false));
+  const [first, ...others] = [
+    raised && `the change raises ${raised}`,
+    lowered && `the change lowers ${lowered}`,
+    open && `the test is inconclusive for ${open}`,
+    unchanged && `there is no measurable difference in ${unchanged}`,
+  ].filter((clause) => clause !== '');
+  return [`Over ${seeds} seeds, ${first!}.`, ...others.map((clause) => `${capitalize(clause)}.`)].join(' ');
+}
+
+/** Only the table has the means of the user's commands. Returns '' for no metrics. */
+function nameMetrics(metrics: readonly MetricOverSeeds[], hasMeans: boolean): string {
+  const commands = metrics.flatMap(({ metric }) => (metric.name === 'command' ? nameCommand(metric.operation) : []));
+  const others = metrics.flatMap(({ metric, samples }) => {
+    if (metric.name === 'command') return [];
+    const { label, format } = METRIC_TEXTS[metric.name];
+    const [before, after] = mapPair(samples, (sample) => format(sampleMean(sample)));
+    return `${label.toLowerCase()}${hasMeans ? ` from ${before} to ${after}` : ''}`;
+  });
+  if (commands.length === 0) return formatWordList(others);
+  const latencies = `the latency of ${formatWordList(commands)}`;
+  return hasMeans && others.length > 0 ? `${latencies}, and ${formatWordList(others)}` : formatWordList([...others, latencies]);
 }
 
 /** Each row has the metric, its values without and with the change, and the result. */
 export function buildSeedTable(repetitions: SeedRepetitions | null): { title: string; rows: string[][]; method: string } | null {
   if (repetitions?.kind !== 'measured') return null;
   const { seeds, tried, metrics } = repetitions;
-  const rows = metrics.map(({ name, samples, order }) => {
-    const { label, format } = METRIC_TEXTS[name];
+  const rows = metrics.map(({ metric, samples, order }) => {
+    const { label, format } = textsOf(metric);
     const cell = (sample: SeedSample): string => `${format(sampleMean(sample))} (${formatSampleRange(sample, format)})`;
-    const result = order === 'no-difference' ? 'No measurable difference' : order === 'higher' ? 'Higher' : 'Lower';
-    return [label, ...samples.map(cell), result];
+    return [label, ...samples.map(cell), ORDER_LABELS[order]];
   });
   const omitted =
     seeds === tried ? '' : `, except ${tried - seeds} with which an action could not be performed or an invariant was violated`;
   return {
     title: `Mean and range over ${seeds} seeds`,
     rows,
-    method: `The actions are replayed with seeds 1 to ${tried}${omitted}. If the protocols differ, both runs omit any action that one protocol cannot perform. Latency excludes requests sent before the first election or before the change. ${SEED_RULE_TEXT}`,
+    method: `The actions are replayed with seeds 1 to ${tried}${omitted}. If the protocols differ, both runs omit any action that one protocol cannot perform. The median latency excludes requests sent before the first election or before the change. ${SEED_RULE_TEXT} An inconclusive test does not show that the change has no effect.`,
   };
 }

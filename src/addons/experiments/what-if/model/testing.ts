@@ -1,5 +1,10 @@
 import { randomBetween, makeRandomStream, pickRandom, type RandomStream } from '../../../../base/prng.ts';
 import { drainGenerator } from '../../../../core/history/searching.ts';
+import { Moment } from '../../../../core/history/moment.ts';
+import { findBuiltInScenario } from '../../../../core/scenario/built-in-scenarios.ts';
+import { planScript } from '../../../../core/scripts/plan-script.ts';
+import { scriptEndOf, type ScriptName } from '../../../../core/sim/script-mark.ts';
+import type { InputJournalEntry } from '../../../../core/sim/types.ts';
 import { Timeline } from '../../../../core/history/timeline.ts';
 import { loadAndSetUpScenario } from '../../../../core/scenario/open-scenario.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../../core/sim/config/config.ts';
@@ -64,6 +69,35 @@ export function runFromScenario(text: string): FlattenedRun {
   if (!opened.ok) throw new Error(opened.error);
   const { header, journal, startEvent } = opened.value;
   return { header, journal, events: startEvent };
+}
+
+/** Plays the story of a built-in scenario through the chapters that `scripts` start. */
+export function runFromStory(id: string, scripts: readonly ScriptName[]): FlattenedRun {
+  const { header } = runFromScenario(findBuiltInScenario(id)!.text);
+  const journal: InputJournalEntry[] = [];
+  const moment = Moment.first(header);
+  for (const script of scripts) {
+    const plan = planScript(script, { world: moment.world, journal, at: moment.at }, true);
+    if (!plan.ok) throw new Error(plan.error);
+    journal.push(...plan.value);
+    while (moment.event < scriptEndOf(plan.value[0]!.script!)) moment.step(journal);
+  }
+  return { header, journal, events: moment.event };
+}
+
+/** After the story's three writes, sends x=4, drops its Accept to n2, and crashes the leader. */
+export function makeInterruptedStory(): FlattenedRun {
+  const { header, journal, events } = runFromStory('five-chapters', ['election', 'three-writes']);
+  const timeline = new Timeline(header, journal);
+  const findAccept = (): number | undefined =>
+    timeline.live.world.flights().find(({ message, to }) => message.type === 'Accept' && to === 2)?.id;
+  while (timeline.tipEvent < events) timeline.forward();
+  timeline.act({ kind: 'command', operation: { op: 'put', key: 'x', value: '4' } }, timeline.live.at);
+  while (findAccept() === undefined) timeline.forward();
+  timeline.act({ kind: 'drop', flight: findAccept()! }, timeline.live.at);
+  timeline.act({ kind: 'crash', node: 1 }, timeline.live.at);
+  timeline.forward();
+  return toFlattenedRun(timeline.run());
 }
 
 /** Throws if What if refuses the change. */

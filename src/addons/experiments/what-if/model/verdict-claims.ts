@@ -24,6 +24,18 @@ import { invariantNameOf } from '../../../../core/view/labels.ts';
 import { describeSeedRepetitions, formatOneDecimal, type SeedRepetitions } from './seed-repetitions.ts';
 import type { Rescue, WriteOutcome } from './write-outcomes.ts';
 
+/** Of the `seeds` measured, `agreeing` differ in the same direction as the runs shown. */
+export interface SeedAgreement {
+  readonly agreeing: number;
+  readonly seeds: number;
+}
+
+interface MetricFields {
+  sides: Pair<number>;
+  /** Set if the test over other seeds does not confirm the difference. */
+  unconfirmed?: SeedAgreement;
+}
+
 /** In `sides`, the first value belongs to the original run, and the second to the run with the change. */
 interface ClaimFields {
   /** The error that ends a run early. */
@@ -35,15 +47,15 @@ interface ClaimFields {
   'lost-writes': { sides: Pair<number> };
   write: { sides: Pair<WriteOutcome> };
   /** The latency of one of the user's commands. */
-  command: { id: CommandId; operation: Operation; sides: Pair<Micros> };
+  command: MetricFields & { ids: Pair<CommandId>; operation: Operation };
   /** `limits` are those of the load reports at the end. */
-  replies: { sides: Pair<number>; limits: Pair<readonly LoadLimit[]> };
-  latency: { sides: Pair<Micros> };
-  silence: { sides: Pair<Micros> };
-  elections: { sides: Pair<number> };
-  messages: { sides: Pair<number> };
-  /** The replies of each run. Neither their number nor their median latency differs notably. */
-  similar: { sides: Pair<number> };
+  replies: MetricFields & { limits: Pair<readonly LoadLimit[]> };
+  latency: MetricFields;
+  silence: MetricFields;
+  elections: MetricFields;
+  messages: MetricFields;
+  /** The replies of each run, and a typical latency. Neither the number of replies nor a compared latency differs notably. */
+  similar: { sides: Pair<number>; latency: VerdictClaim<'command' | 'latency'> | null };
   seeds: { repetitions: SeedRepetitions };
   /** The other claims cover both runs up to this time. */
   span: { until: Micros };
@@ -123,16 +135,21 @@ const WORDINGS: { readonly [K in VerdictClaimKind]: (claim: VerdictClaim<K>, v: 
       mapPair(sides, (count) => `${formatOneDecimal(count)} messages`),
       v,
     )}.`,
-  similar: ({ sides }, v) =>
-    Math.max(...sides) === 0
-      ? 'The change makes no difference to the clients: neither run has a reply.'
-      : `The change makes little difference to the clients. ${contrastValues('They get', mapPair(sides, countReplies), v)}.`,
+  similar({ sides, latency }, v) {
+    if (Math.max(...sides) === 0) return 'The change makes no difference to the clients: neither run has a reply.';
+    const figures = latency === null ? `${contrastValues('They get', mapPair(sides, countReplies), v)}.` : wordVerdictClaim(latency, v);
+    return `In these runs, the change makes little difference to the clients. ${figures}`;
+  },
   seeds: ({ repetitions }) => describeSeedRepetitions(repetitions),
   span: ({ until }) => `These results cover both runs up to ${formatTime(until)} ms.`,
 };
 
-export const wordVerdictClaim = <K extends VerdictClaimKind>(claim: VerdictClaim<K>, vocabulary: VerdictVocabulary): string =>
-  WORDINGS[claim.kind](claim, vocabulary);
+export function wordVerdictClaim<K extends VerdictClaimKind>(claim: VerdictClaim<K>, vocabulary: VerdictVocabulary): string {
+  const text = WORDINGS[claim.kind](claim, vocabulary);
+  const { unconfirmed } = claim as Partial<MetricFields>;
+  if (unconfirmed === undefined) return text;
+  return `${text} The difference has this direction with ${unconfirmed.agreeing} of ${unconfirmed.seeds} seeds, and may be due to chance.`;
+}
 
 /** Example: "is acknowledged and survives, because n3 reports its vote to n2, the new leader". */
 function wordWriteOutcome(write: WriteOutcome, t: Terms): string {

@@ -1,12 +1,13 @@
 // Chooses the claims of a what-if verdict from the results of both runs. The effects of the change come before what the runs share.
 import type { Micros } from '../../../../base/index.ts';
-import { formatCommandId, formatOperation } from '../../../../consensus/index.ts';
+import { formatOperation } from '../../../../consensus/index.ts';
 import { mapPair, type Pair } from '../../../../core/compare/comparison.ts';
 import type { Harm } from '../../../../core/harm/harm.ts';
 import type { LoadLimit } from '../../../../core/metrics/load/load-report.ts';
 import type { Violation, WorldConfig } from '../../../../core/sim/types.ts';
-import { runMetricsOf, type RunMetricName, type RunOutcomeTracker } from './run-outcome.ts';
-import type { SeedRepetitions } from './seed-repetitions.ts';
+import { isNotable, MIN_COMMANDS, ratioOf, type ComparedMetric } from './compared-metrics.ts';
+import type { RunOutcomeTracker } from './run-outcome.ts';
+import type { MetricOverSeeds, SeedRepetitions } from './seed-repetitions.ts';
 import type { VerdictClaim } from './verdict-claims.ts';
 import type { WriteOutcome } from './write-outcomes.ts';
 
@@ -24,15 +25,13 @@ export interface CompletedRunResult {
 
 type Results = Pair<CompletedRunResult>;
 
-/** An average over fewer commands says little about a typical one. */
-const MIN_COMMANDS = 10;
-/** Without results from other seeds, a metric is mentioned only if its values in the two runs differ by more than this factor. */
-export const NOTABLE_RATIO = 1.15;
-
-const ratioOf = (values: Pair<number>): number => (values[0] === values[1] ? 1 : Math.max(...values) / Math.min(...values));
-
 /** The first claim always says what effect the change has, or that it has little. */
-export function judgeRuns(results: Results, until: Micros, repetitions: SeedRepetitions | null): readonly VerdictClaim[] {
+export function judgeRuns(
+  results: Results,
+  metrics: readonly ComparedMetric[],
+  until: Micros,
+  repetitions: SeedRepetitions | null,
+): readonly VerdictClaim[] {
   const safety = listSafetyClaims(results);
   const write = findWriteClaim(results);
   const halts = mapPair(results, ({ halt }) => halt);
@@ -41,16 +40,21 @@ export function judgeRuns(results: Results, until: Micros, repetitions: SeedRepe
   // Other seeds are measured only while all invariants hold, so they say nothing about a change that decides whether they do.
   const seeds: VerdictClaim[] = repetitions === null || changesSafety || isHalted ? [] : [{ kind: 'seeds', repetitions }];
   const findings = [...safety, ...(write === null ? [] : [write])];
-  const effects: VerdictClaim[] = [
-    ...(isHalted ? [{ kind: 'halt', sides: halts } as const] : []),
-    ...findings.filter(({ isEffect }) => isEffect).map(({ claim }) => claim),
-    ...(isHalted ? [] : listMetricClaims(results, seeds.length === 0 ? null : repetitions)),
-  ];
-  const rest: VerdictClaim[] = findings.filter(({ isEffect }) => !isEffect).map(({ claim }) => claim);
+  const overSeeds = seeds.length > 0 && repetitions?.kind === 'measured' ? repetitions.metrics : [];
+  const outcomes = findings.filter(({ isEffect }) => isEffect).map(({ claim }) => claim);
+  const rest = findings.filter(({ isEffect }) => !isEffect).map(({ claim }) => claim);
   const span: VerdictClaim = { kind: 'span', until };
-  if (effects.length > 0) return [...effects, ...rest, ...seeds, span];
-  if (repetitions?.kind === 'measured') return [...seeds, describeReplies(results), ...rest, span];
-  return [{ kind: 'similar', sides: describeReplies(results).sides }, ...rest, ...seeds, span];
+  if (isHalted) return [{ kind: 'halt', sides: halts }, ...outcomes, ...rest, span];
+  const differences = metrics.flatMap((metric) => findDifference(metric, results, overSeeds) ?? []);
+  // Whether a write needs a retry often depends on timing alone, so that follows the latencies.
+  const late = changesSafety ? [] : outcomes.filter(isRetryOnly);
+  const forClients = [...outcomes.filter((claim) => !late.includes(claim)), ...orderClientClaims(differences), ...late];
+  const forCluster = differences.filter(({ kind }) => kind === 'elections' || kind === 'messages').toSorted(byFactor);
+  if (forClients.length > 0) return [...forClients, ...forCluster, ...rest, ...seeds, span];
+  const [latency = null] = withTypicalFirst(metrics.flatMap((metric) => toMetricClaim(metric, results) ?? []).filter(isLatencyClaim));
+  const similar: VerdictClaim = { kind: 'similar', sides: countReplies(results), latency };
+  const [confirmed, ...unconfirmed] = groupBySupport(forCluster);
+  return [...confirmed!, similar, ...unconfirmed.flat(), ...rest, ...seeds, span];
 }
 
 interface Finding {
@@ -77,6 +81,12 @@ function listSafetyClaims(results: Results): readonly Finding[] {
 
 const breaksPromise = ({ answeredAt, fate }: WriteOutcome): boolean =>
   answeredAt !== null && (fate.kind === 'lost' || fate.kind === 'diverged');
+
+/** Whether the write takes effect in both runs, and its client has a reply in both or in neither. */
+const isRetryOnly = (claim: VerdictClaim): boolean =>
+  claim.kind === 'write' &&
+  claim.sides.every(({ fate }) => fate.kind === 'kept' || fate.kind === 'retried') &&
+  (claim.sides[0].answeredAt === null) === (claim.sides[1].answeredAt === null);
 
 /** The rank from which a write's outcomes are an effect of the change. Which write of a simulated client meets a fault is chance. */
 const EFFECT_RANK = 6;
@@ -109,57 +119,80 @@ function findWriteClaim([a, b]: Results): Finding | null {
   return best && { claim: { kind: 'write', sides: best.sides }, isEffect: best.rank >= EFFECT_RANK };
 }
 
-const describeReplies = (results: Results): VerdictClaim<'replies'> => ({
-  kind: 'replies',
-  sides: mapPair(results, ({ outcomes }) => outcomes.meter.totals.acknowledged),
-  limits: mapPair(results, ({ limits }) => limits),
-});
+type MetricClaim = VerdictClaim<'replies' | 'latency' | 'command' | 'silence' | 'elections' | 'messages'>;
 
-/** Returns the metrics that differ notably, the largest factor first. */
-function listMetricClaims(results: Results, repetitions: SeedRepetitions | null): readonly VerdictClaim[] {
-  const [original, changed] = mapPair(results, ({ outcomes }) => runMetricsOf(outcomes));
-  const valuesOf = (name: RunMetricName): Pair<number> | null => {
-    const [x, y] = [original[name], changed[name]];
-    if (x === null || y === null || x === y) return null;
-    const isNotable =
-      repetitions?.kind === 'measured'
-        ? repetitions.metrics.some((metric) => metric.name === name && metric.order === (y > x ? 'higher' : 'lower'))
-        : ratioOf([x, y]) > NOTABLE_RATIO;
-    return isNotable ? [x, y] : null;
-  };
-  const [silence, elections, messages] = (['silence', 'elections', 'messages'] as const).map(valuesOf);
-  const replies = describeReplies(results);
-  // Among a few commands, the median is lower in the run whose slowest commands have no reply.
-  const isComparable = Math.min(...replies.sides) >= MIN_COMMANDS || ratioOf(replies.sides) <= NOTABLE_RATIO;
-  const hasMedians = isComparable && original.latency !== null && changed.latency !== null;
-  const latency = hasMedians ? valuesOf('latency') : null;
-  const command = hasMedians ? null : findCommandClaim(results);
-  const isOutage = (waits: Pair<Micros>): boolean => Math.max(...waits) > results[0].config.electionTimeoutMicros;
-  const hasManyCommands = results.every(({ outcomes }) => outcomes.meter.totals.commands >= MIN_COMMANDS);
-  const forClients = [
-    valuesOf('pace') && replies,
-    latency && ({ kind: 'latency', sides: latency } as const),
-    command,
-    silence && isOutage(silence) ? ({ kind: 'silence', sides: silence } as const) : null,
-  ];
-  const forCluster = [
-    elections && ({ kind: 'elections', sides: elections } as const),
-    messages && hasManyCommands ? ({ kind: 'messages', sides: messages } as const) : null,
-  ];
-  return [forClients, forCluster].flatMap((claims) =>
-    claims.flatMap((claim) => claim ?? []).toSorted((a, b) => ratioOf(b.sides) - ratioOf(a.sides)),
-  );
+const countReplies = (results: Results): Pair<number> => mapPair(results, ({ outcomes }) => outcomes.meter.totals.acknowledged);
+
+/** Returns null if the values of the two runs are not comparable, or say nothing that another metric does not. */
+function toMetricClaim(metric: ComparedMetric, results: Results): MetricClaim | null {
+  const { shown: sides } = metric;
+  if (sides === null) return null;
+  switch (metric.name) {
+    case 'pace':
+      return { kind: 'replies', sides, limits: mapPair(results, ({ limits }) => limits) };
+    case 'command':
+      return { kind: 'command', sides, ids: metric.ids, operation: metric.operation };
+    case 'latency':
+      return { kind: 'latency', sides };
+    case 'silence':
+      return Math.max(...sides) > results[0].config.electionTimeoutMicros ? { kind: 'silence', sides } : null;
+    case 'elections':
+      return { kind: 'elections', sides };
+    case 'messages':
+      return results.every(({ outcomes }) => outcomes.meter.totals.commands >= MIN_COMMANDS) ? { kind: 'messages', sides } : null;
+  }
 }
 
-/** The median omits the commands that wait for the first election, so a short run can have none. */
-function findCommandClaim([a, b]: Results): VerdictClaim<'command'> | null {
-  const others = new Map(b.outcomes.userReplies.map((reply) => [formatCommandId(reply.id.session, reply.id.sequence), reply]));
-  const claims = a.outcomes.userReplies.flatMap(({ id, operation, micros }): VerdictClaim<'command'>[] => {
-    const other = others.get(formatCommandId(id.session, id.sequence));
-    const isSame = other !== undefined && formatOperation(other.operation) === formatOperation(operation);
-    return isSame && ratioOf([micros, other.micros]) > NOTABLE_RATIO
-      ? [{ kind: 'command', id, operation, sides: [micros, other.micros] }]
-      : [];
+/** A notable difference between the runs shown is always reported. Other seeds can add a smaller one, or cast doubt on it. */
+function findDifference(metric: ComparedMetric, results: Results, overSeeds: readonly MetricOverSeeds[]): MetricClaim | null {
+  const claim = toMetricClaim(metric, results);
+  const direction = claim === null ? 0 : directionOf(claim.sides);
+  if (claim === null || direction === 0) return null;
+  const tested = overSeeds.find((m) => m.metric === metric);
+  if (tested?.order === (direction > 0 ? 'higher' : 'lower')) return claim;
+  if (!isNotable(claim.sides)) return null;
+  if (tested === undefined) return claim;
+  const [without, withChange] = tested.samples;
+  const agreeing = without.filter((value, i) => directionOf([value, withChange[i]!]) === direction).length;
+  return { ...claim, unconfirmed: { agreeing, seeds: without.length } };
+}
+
+const directionOf = ([original, changed]: Pair<number>): number => Math.sign(changed - original);
+
+const byFactor = (a: MetricClaim, b: MetricClaim): number => ratioOf(b.sides) - ratioOf(a.sides);
+
+const isLatencyClaim = (claim: MetricClaim): claim is VerdictClaim<'command' | 'latency'> =>
+  claim.kind === 'command' || claim.kind === 'latency';
+
+/** Returns the differences that other seeds confirm or have not tested, those that most seeds share, and the rest. */
+function groupBySupport(claims: readonly MetricClaim[]): readonly (readonly MetricClaim[])[] {
+  const groupOf = ({ unconfirmed: u }: MetricClaim): number => (u === undefined ? 0 : 2 * u.agreeing > u.seeds ? 1 : 2);
+  return [0, 1, 2].map((group) => claims.filter((claim) => groupOf(claim) === group));
+}
+
+/** Moves the median to the front, or else the notable command with the median change. The largest change is often a retry in one run. */
+function withTypicalFirst<C extends MetricClaim>(claims: readonly C[]): readonly C[] {
+  const notable = claims.filter(({ sides }) => isNotable(sides));
+  const candidates = (notable.length > 0 ? notable : claims).toSorted(byFactor);
+  const typical = candidates.find(({ kind }) => kind === 'latency') ?? candidates[candidates.length >> 1];
+  return typical === undefined ? [] : [typical, ...claims.filter((claim) => claim !== typical)];
+}
+
+/** The replies or the longest pause are more serious than latency if their factor is this many times larger. */
+const SERIOUS_RATIO = 2;
+
+function isMoreSerious({ kind, sides }: MetricClaim, latency: MetricClaim | undefined): boolean {
+  if (latency === undefined || ratioOf(sides) > SERIOUS_RATIO * ratioOf(latency.sides)) return true;
+  // A lower median misleads if its run has fewer replies, because the slowest commands may be the unanswered ones.
+  return kind === 'replies' && latency.kind === 'latency' && isNotable(sides) && directionOf(sides) === directionOf(latency.sides);
+}
+
+/** Latency comes first, unless something more serious differs. What other seeds do not confirm comes last. */
+function orderClientClaims(claims: readonly MetricClaim[]): readonly MetricClaim[] {
+  return groupBySupport(claims).flatMap((group) => {
+    const latencies = withTypicalFirst(group.filter(isLatencyClaim));
+    const others = group.filter(({ kind }) => kind === 'replies' || kind === 'silence').toSorted(byFactor);
+    const serious = others.filter((claim) => isMoreSerious(claim, latencies[0]));
+    return [...serious, ...latencies, ...others.filter((claim) => !serious.includes(claim))];
   });
-  return claims.toSorted((x, y) => ratioOf(y.sides) - ratioOf(x.sides))[0] ?? null;
 }

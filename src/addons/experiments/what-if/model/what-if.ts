@@ -16,6 +16,7 @@ import { mapPair, type Pair } from '../../../../core/compare/comparison.ts';
 import { listHarms } from '../../../../core/harm/harm-tracker.ts';
 import { termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import { listBugHeadings } from './bug-names.ts';
+import { listComparedMetrics } from './compared-metrics.ts';
 import { countOpenUserCommands } from './derive-actions.ts';
 import { EVENTS_PER_YIELD, replayRunTo } from './run-builder.ts';
 import { judgeRuns, type CompletedRunResult } from './verdict.ts';
@@ -148,7 +149,8 @@ export function* runWhatIf(options: WhatIfOptions): Generator<WhatIfProgress, Re
   const until = yield* withProgress(RUNNING_LABEL, runToCommonEnd(sides, lastActionAt, settleMicros));
   const fork = from === 0 ? null : { event: from, at: start.at };
   const events = original.timeline.tipEvent + alternative.timeline.tipEvent;
-  const plan = { header, actions, change, omittedActionIndexes, fork, until, settleMicros, events };
+  const metrics = listComparedMetrics(mapPair(sides, ({ outcomes }) => outcomes));
+  const plan = { header, actions, change, omittedActionIndexes, fork, until, settleMicros, events, metrics };
   const repetitions =
     options.repeatsWithOtherSeeds === true ? yield* withProgress('Repeating with other seeds', repeatWithOtherSeeds(plan)) : null;
   const results = mapPair(sides, resultOf);
@@ -164,7 +166,7 @@ export function* runWhatIf(options: WhatIfOptions): Generator<WhatIfProgress, Re
     replayed,
     sides,
     until,
-    verdict: judgeRuns(results, until, repetitions),
+    verdict: judgeRuns(results, metrics, until, repetitions),
     vocabulary: { terms: mapPair(results, ({ config }) => termsOf(config)), changesOnlyProtocol },
     repetitions,
     droppedBugs,
@@ -188,8 +190,8 @@ function* runToCommonEnd(sides: Pair<ComparedRun>, lastActionAt: Micros, settleM
 }
 
 function findOutcome({ done, skipped, ends }: ActionReplayResult, index: number): ActionOutcome {
-  const at = done.find(({ step }) => step === index)?.at;
-  if (at !== undefined) return { kind: 'done', at };
+  const performed = done.find(({ step }) => step === index);
+  if (performed !== undefined) return { kind: 'done', at: performed.at, onOtherNodes: performed.onOtherNodes };
   const why = [...skipped, ends].find((action) => action?.step === index)?.why;
   return why === undefined ? { kind: 'not-reached' } : { kind: 'impossible', why };
 }
