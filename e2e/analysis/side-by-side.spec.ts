@@ -55,7 +55,7 @@ test('a user drops a message, compares the two branches, and returns to the same
   const place = await readPlace(lab);
   await lab.pressInNotice(/^New branch/, 'Compare');
   const [left, right] = [page.getByRole('region', { name: /^Left: / }), page.getByRole('region', { name: `Right: ${BRANCH_NAME}` })];
-  await expect(captionIn(page).getByRole('heading')).toContainText(/On the right.*Accept.* to n3 is lost/);
+  await expect(captionIn(page).getByRole('heading')).toContainText(/Right.*Accept.* to n3 is lost/);
   await expect(right.locator('.compared-outlines rect')).toHaveCount(1);
   for (const part of [left, right, captionIn(page), lab.button('Next')]) await expect(part).toBeInViewport({ ratio: 1 });
 
@@ -134,14 +134,14 @@ test.describe('on a phone', () => {
     await dropAcceptToN3(lab);
     await lab.pressInNotice(/^New branch/, 'Compare');
     const sides = [page.getByRole('region', { name: /^Top: / }), page.getByRole('region', { name: `Bottom: ${BRANCH_NAME}` })];
-    await expect(captionIn(page)).toContainText('At the bottom');
+    await expect(captionIn(page)).toContainText('Bottom');
     for (const part of [...sides, captionIn(page), lab.button('Next')]) await expect(part).toBeInViewport({ ratio: 1 });
     expect(await findLayoutProblems(page)).toEqual([]);
     await expect(page.getByRole('radio', { name: 'Clusters differ' })).toBeChecked();
     await page.getByRole('radio', { name: 'Logs' }).tap();
     for (const side of sides) await expect(side.locator('svg.board-picture')).toContainText('Chosen');
     await page.setViewportSize({ width: 664, height: 390 });
-    await expect(captionIn(page)).toContainText('On the right');
+    await expect(captionIn(page)).toContainText('Right');
     await expect(lab.button('Next')).toBeInViewport({ ratio: 1 });
   });
 });

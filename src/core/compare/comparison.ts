@@ -18,6 +18,8 @@ export interface ComparedRun {
 /** Whether the sides are left and right, or top and bottom. Captions name a side by its place. */
 export type Arrangement = 'beside' | 'stacked';
 
+export const PLACE_NAMES: Readonly<Record<Arrangement, Pair<string>>> = { beside: ['Left', 'Right'], stacked: ['Top', 'Bottom'] };
+
 export interface ComparisonCaption {
   readonly headline: string;
   readonly detail: string;
@@ -28,6 +30,8 @@ export type BoardPart =
   | { readonly kind: 'node'; readonly node: NodeId }
   /** A `node` of null is the row of chosen entries. Paxos for one value has only slot 1. */
   | { readonly kind: 'cell'; readonly node: NodeId | null; readonly slot: Slot }
+  /** A node's promise, or the contents of its state machine. */
+  | { readonly kind: 'promise' | 'memory'; readonly node: NodeId }
   /** A row of the clients' list, with the fields of its `CommandRow`. */
   | { readonly kind: 'command'; readonly client: ClientId; readonly operation: string; readonly since: Micros }
   /** A message in flight, or one that the side's step shows as lost. */
@@ -48,6 +52,8 @@ export interface ComparisonFrame {
   readonly frames: Pair<Frame>;
   /** The parts that differ from the other side. */
   readonly outlines: Pair<readonly BoardPart[]>;
+  /** The IDs of the messages that have an outline or that the caption names. The board draws them whatever its step is. */
+  readonly namedMessages: Pair<readonly number[]>;
   readonly captions: Readonly<Record<Arrangement, ComparisonCaption>>;
 }
 

@@ -15,8 +15,7 @@ export interface CommandState extends CommandId {
 
 export type ComparedMessage = Pick<MessageViewModel, 'id' | 'from' | 'to' | 'content'>;
 
-/** `chosen` means that the node knows it. */
-export type EntryState = 'unsynced' | 'synced' | 'chosen' | 'damaged';
+export type RecordState = 'unsynced' | 'synced' | 'damaged';
 
 interface Of<Kind extends string, Value> {
   readonly kind: Kind;
@@ -25,8 +24,11 @@ interface Of<Kind extends string, Value> {
 type OfNode<Kind extends string, Value> = Of<Kind, Value> & { readonly node: NodeId };
 type OfCell<Kind extends string, Value> = OfNode<Kind, Value> & { readonly slot: Slot };
 
-/** A command of the user has another result, is further on one side, or has taken longer. It is null on a side that has not sent it. */
-export type CommandDifference = Of<'result' | 'progress' | 'latency', CommandState | null> & { readonly operation: Operation };
+/**
+ * A command of the user has another result, is further on one side, or has taken longer. A `delay` is a retry or a much higher latency. The
+ * command is null on a side that has not sent it.
+ */
+export type CommandDifference = Of<'result' | 'progress' | 'delay' | 'latency', CommandState | null> & { readonly operation: Operation };
 
 /** `sides` has the value of each side. Entries, ballots and values are written as the board writes them. */
 export type Difference =
@@ -51,7 +53,9 @@ export type Difference =
   /** In Paxos for one value, the value that the node knows to be chosen. */
   | OfNode<'decision', string | null>
   /** Both sides have `entry` in the cell. */
-  | (OfCell<'entry-state', EntryState> & { readonly entry: string })
+  | (OfCell<'entry-record', RecordState> & { readonly entry: string })
+  /** Whether the node knows that the entry is chosen. */
+  | (OfCell<'entry-known', boolean> & { readonly entry: string })
   | (OfCell<'entry-ballot', string> & { readonly entry: string })
   | OfNode<'promise', string | null>
   /** The value of the first key that differs in the node's state machine, or null if it is absent. */
@@ -66,11 +70,11 @@ export type Difference =
 export type DifferenceOf<Kind extends Difference['kind']> = Extract<Difference, { readonly kind: Kind }>;
 export type NodeDifference = Extract<Difference, { readonly node: NodeId }>;
 
-const isCommandDifference = (difference: Difference): difference is CommandDifference => 'operation' in difference;
+export const isCommandDifference = (difference: Difference): difference is CommandDifference => 'operation' in difference;
 
 /**
- * A `major` difference gets the headline when it appears, and always has an outline. A `minor` one is a detail, or passes quickly. A `past`
- * one only records how the sides got to their state. The kinds are in the order of their importance.
+ * A `major` difference gets the headline when it appears. A `minor` one is a detail, or passes quickly. A `past` one only records how the
+ * sides got to their state. The kinds are in the order of their importance.
  */
 const WEIGHTS: Readonly<Record<Difference['kind'], 'major' | 'minor' | 'past'>> = {
   halted: 'major',
@@ -87,7 +91,8 @@ const WEIGHTS: Readonly<Record<Difference['kind'], 'major' | 'minor' | 'past'>> 
   role: 'major',
   checkpoint: 'major',
   decision: 'major',
-  'entry-state': 'minor',
+  'entry-record': 'minor',
+  'entry-known': 'minor',
   value: 'minor',
   promise: 'minor',
   'entry-ballot': 'minor',
@@ -95,11 +100,18 @@ const WEIGHTS: Readonly<Record<Difference['kind'], 'major' | 'minor' | 'past'>> 
   replies: 'minor',
   size: 'minor',
   'no-ops': 'minor',
+  delay: 'past',
   latency: 'past',
 };
 const KINDS = Object.keys(WEIGHTS);
 
 export const weightOf = ({ kind }: Difference): 'major' | 'minor' | 'past' => WEIGHTS[kind];
+
+/** After any change of timing or of the leader, these differ almost everywhere, so their outlines would hide the others. */
+const KINDS_WITHOUT_OUTLINE: ReadonlySet<Difference['kind']> = new Set(['in-flight', 'entry-ballot', 'latency']);
+
+/** Only the kind decides, so a difference keeps its outline for as long as it lasts. */
+export const hasOutline = ({ kind }: Difference): boolean => !KINDS_WITHOUT_OUTLINE.has(kind);
 
 /** Sorts the most important difference first. Two chosen entries in one slot matter more than a slot that only one side has reached. */
 export function sortDifferences(differences: readonly Difference[]): Difference[] {
@@ -127,13 +139,12 @@ export function slotOf(difference: Difference): Slot | null {
   return subject.kind === 'ran-twice' ? subject.second.slot : 'slot' in subject ? subject.slot : null;
 }
 
-/** A missed write is shown by the rows of `listHarmedCommands`. */
+/** A missed write is shown by the rows of `listHarmedCommands`, and a divergence by the differences of kind `value`. */
 function listHarmParts(harm: Harm): BoardPart[] {
   switch (harm.kind) {
     case 'missed-write':
-      return [];
     case 'diverged':
-      return harm.groups.flatMap(({ nodes }) => nodes.map((node): BoardPart => ({ kind: 'node', node })));
+      return [];
     case 'ran-twice':
       return [harm.first, harm.second].map(({ slot }) => ({ kind: 'cell', node: null, slot }));
     case 'two-chosen':
@@ -150,6 +161,7 @@ export function listParts(difference: Difference, side: 0 | 1): BoardPart[] {
       return difference.sides[side] === null ? [] : listHarmParts(harmOf(difference));
     case 'result':
     case 'progress':
+    case 'delay':
     case 'latency': {
       const state = difference.sides[side];
       const operation = formatOperation(difference.operation);
@@ -158,7 +170,8 @@ export function listParts(difference: Difference, side: 0 | 1): BoardPart[] {
     case 'chosen':
       return [{ kind: 'cell', node: null, slot: difference.slot }];
     case 'entry':
-    case 'entry-state':
+    case 'entry-record':
+    case 'entry-known':
     case 'entry-ballot':
       return [{ kind: 'cell', node: difference.node, slot: difference.slot }];
     case 'lost':
@@ -175,9 +188,11 @@ export function listParts(difference: Difference, side: 0 | 1): BoardPart[] {
     case 'role':
     case 'checkpoint':
     case 'decision':
-    case 'promise':
-    case 'value':
       return [{ kind: 'node', node: difference.node }];
+    case 'promise':
+      return [{ kind: 'promise', node: difference.node }];
+    case 'value':
+      return [{ kind: 'memory', node: difference.node }];
     case 'leader': {
       const leader = difference.sides[side];
       return leader === null ? [] : [{ kind: 'node', node: leader }];

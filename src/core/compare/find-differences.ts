@@ -13,11 +13,20 @@ import { buildPictureFrame } from '../view/project-frame.ts';
 import { buildLogFrame } from '../view/project-log.ts';
 import { frameBuilderOf } from '../view/protocol-view.ts';
 import { mapPair, type Pair } from './comparison.ts';
-import { sortDifferences, type CommandState, type ComparedMessage, type Difference, type EntryState } from './difference.ts';
+import {
+  sortDifferences,
+  type CommandDifference,
+  type CommandState,
+  type ComparedMessage,
+  type Difference,
+  type RecordState,
+} from './difference.ts';
 import type { UserCommand } from './side-replay.ts';
 
 /** The number of slots whose cells are compared. */
 const COMPARED_SLOTS = 32;
+/** A command counts as delayed if it takes this many times as long as on the other side. */
+const DELAY_FACTOR = 1.25;
 
 export interface SideState {
   readonly moment: Moment;
@@ -26,6 +35,8 @@ export interface SideState {
   /** The messages that the side has lost since the shared past. */
   readonly losses: readonly AnyInFlightMessage[];
   readonly isHalted: boolean;
+  /** Set if a later step of the same event shows a harm. The board does not show that harm yet. */
+  readonly isHarmAhead: boolean;
 }
 
 const differ = <T>([left, right]: Pair<T>): boolean => !sameJson(left, right);
@@ -38,7 +49,7 @@ export function findDifferences(states: Pair<SideState>): Difference[] {
   const inFlight = mapPair(frames, ({ flights }) => flights.filter(({ shape }) => shape !== 'heartbeat'));
   const candidates: Difference[] = [
     { kind: 'halted', sides: mapPair(states, ({ isHalted }) => isHalted) },
-    ...compareHarms(moments),
+    ...compareHarms(states),
     ...compareCommands(states),
     ...compareChosen(frames),
     compareLosses(states),
@@ -70,8 +81,13 @@ function chooseComparedSlots(moments: Pair<Moment>): { readonly firstSlot: Slot;
 }
 
 /** Returns the latest harm of each kind that the other side has not done. */
-function compareHarms(moments: Pair<Moment>): Difference[] {
-  const kinds = mapPair(moments, (moment) => groupBy(listHarms(moment), ({ kind }) => kind));
+function compareHarms(states: Pair<SideState>): Difference[] {
+  const kinds = mapPair(states, ({ moment, isHarmAhead }) =>
+    groupBy(
+      listHarms(moment).filter(({ event }) => !isHarmAhead || event < moment.event - 1),
+      ({ kind }) => kind,
+    ),
+  );
   return [...new Set([...kinds[0].keys(), ...kinds[1].keys()])].toReversed().flatMap((kind) => {
     const sides = mapPair(kinds, (harms) => harms.get(kind)?.at(-1) ?? null);
     return sides.includes(null) ? { kind: 'harm', sides } : [];
@@ -103,12 +119,14 @@ const toCommandState = ({ since, reply, session, sequence }: UserCommand, { worl
   reply: reply && { result: reply.result, micros: reply.micros },
 });
 
-function classifyCommandDifference([left, right]: Pair<CommandState | null>): 'result' | 'progress' | 'latency' | null {
+function classifyCommandDifference([left, right]: Pair<CommandState | null>): CommandDifference['kind'] | null {
   if (left === null || right === null) return 'progress';
   if (left.reply === null || right.reply === null) return left.reply === right.reply && left.retries === right.retries ? null : 'progress';
   const replies = [left.reply, right.reply] as const;
   if (differ(mapPair(replies, ({ result }) => [result.value, result.ok]))) return 'result';
-  return left.retries !== right.retries || differ(mapPair(replies, ({ micros }) => formatDuration(micros))) ? 'latency' : null;
+  const latencies = mapPair(replies, ({ micros }) => micros);
+  if (left.retries !== right.retries || Math.max(...latencies) > DELAY_FACTOR * Math.min(...latencies)) return 'delay';
+  return differ(mapPair(latencies, (micros) => formatDuration(micros))) ? 'latency' : null;
 }
 
 /** Returns a cell's entry, null if it is empty, or undefined if a checkpoint has replaced it. */
@@ -201,7 +219,7 @@ function compareNodes(frames: Pair<Frame>, moments: Pair<Moment>): Difference[] 
       const hasMemory = statuses.every((status) => status === 'up' || status === 'paused');
       return [
         { kind: 'status', node, sides: statuses },
-        ...compareDisks(frames, node),
+        ...compareDisks(frames, node, hasMemory),
         ...(hasMemory ? compareMemory(nodes, frames, moments) : []),
       ];
     }),
@@ -230,10 +248,9 @@ function compareMemory(nodes: Pair<NodeViewModel>, frames: Pair<Frame>, moments:
   ];
 }
 
-const stateOf = (cell: DiskCell): EntryState =>
-  cell.isDamaged ? 'damaged' : cell.isUnsynced ? 'unsynced' : isKnownChosen(cell) ? 'chosen' : 'synced';
+const recordStateOf = (cell: DiskCell): RecordState => (cell.isDamaged ? 'damaged' : cell.isUnsynced ? 'unsynced' : 'synced');
 
-function compareDisks(frames: Pair<Frame>, node: NodeId): Difference[] {
+function compareDisks(frames: Pair<Frame>, node: NodeId, hasMemory: boolean): Difference[] {
   const disks = mapPair(frames, ({ log }) => log.rows[node - 1]!.disk);
   // A ballot cannot be compared with a term.
   const comparesBallots = frames[0].config.protocol === frames[1].config.protocol;
@@ -242,16 +259,18 @@ function compareDisks(frames: Pair<Frame>, node: NodeId): Difference[] {
     mapPair(disks, ({ cells }) => cells),
     frames,
   );
-  const cellDifferences = disks[0].cells.flatMap((_, column): Difference | [] => {
+  const cellDifferences = disks[0].cells.flatMap((_, column): Difference[] => {
     const cells = mapPair(disks, (disk) => disk.cells[column]!);
     const slot = frames[0].log.first + column;
     const [entry, other] = mapPair(rows, (row) => row[column]);
     if (entry === undefined || other === undefined) return [];
-    if (entry === null || entry !== other) return { kind: 'entry', node, slot, sides: [entry, other] };
-    const states = mapPair(cells, stateOf);
-    if (differ(states)) return { kind: 'entry-state', node, slot, entry, sides: states };
+    if (entry === null || entry !== other) return [{ kind: 'entry', node, slot, sides: [entry, other] }];
     const [left, right] = mapPair(cells, ({ ballot }) => ballot?.text);
-    return comparesBallots && left && right ? { kind: 'entry-ballot', node, slot, entry, sides: [left, right] } : [];
+    return [
+      { kind: 'entry-record', node, slot, entry, sides: mapPair(cells, recordStateOf) },
+      ...(hasMemory ? [{ kind: 'entry-known', node, slot, entry, sides: mapPair(cells, isKnownChosen) } as const] : []),
+      ...(comparesBallots && left && right ? [{ kind: 'entry-ballot', node, slot, entry, sides: [left, right] } as const] : []),
+    ];
   });
   return [
     ...cellDifferences,

@@ -136,7 +136,7 @@ function expectFork(id: string, seed: number): void {
         label,
       ).toBe(true);
     expect(JSON.stringify(captions), label).not.toMatch(/undefined|null|NaN|\[object| {2}|, \./);
-    expect(JSON.stringify(captions.stacked), label).not.toMatch(/On the (left|right)/);
+    expect(JSON.stringify(captions.stacked), label).not.toMatch(/(Left|Right)( only)?:/);
   }
 }
 

@@ -2,12 +2,14 @@
 import { errorResult, formatInteger, ok, type Result } from '../../base/index.ts';
 import { roleTraitsOf } from '../claims/claim-roles.ts';
 import { vocabularyOf } from '../steps/display/render-step.ts';
-import { orderTopics, wordCaption, type CaptionFacts } from './caption.ts';
+import type { Step } from '../view/board/step.ts';
+import { orderTopics, wordCaption, type StopFacts } from './caption.ts';
 import { mapPair, type ComparedRun, type ComparisonFrame, type Pair } from './comparison.ts';
 import type { Difference } from './difference.ts';
 import { findDifferences, type SideState } from './find-differences.ts';
+import { findOutcome } from './outcome.ts';
 import { MAX_COMPARED_EVENTS, replayRuns, type ReplayedRuns } from './replay-runs.ts';
-import { buildSideFrames, listOutlines } from './side-frames.ts';
+import { buildSideFrames, listNamedMessages, listOutlines } from './side-frames.ts';
 import { plannedEventsOf } from './side-replay.ts';
 import { findSharedStop, isSameStep, listStops, type Stop } from './stops.ts';
 
@@ -73,16 +75,21 @@ export class RunComparison {
     const moments = mapPair(states, ({ moment }) => moment);
     const lastStop = this.ownStops.length - 1 - this.origin;
     const everDiffers = this.partingIndex !== null;
-    const facts: CaptionFacts = {
+    const facts: StopFacts = {
       steps: shown.steps,
-      terms: mapPair(moments, ({ world }) => vocabularyOf(world.config)),
       differences: stop < 0 ? [] : findDifferences(states),
       previous: this.differencesAt(stop - 1),
       parting: !everDiffers || stop < 0 ? 'before' : stop === 0 ? 'at' : 'after',
-      end: stop < lastStop ? null : this.runs.isSettled ? 'settled' : 'cut',
+      end: stop < lastStop ? null : { ...findOutcome(states), isCut: !this.runs.isSettled },
     };
     this.latest = { stop, differences: facts.differences };
     const { lead, others } = orderTopics(facts);
+    const frames = buildSideFrames(this.runs, shown, moments, [...(lead ?? []), ...others.flat()]);
+    const captionFacts = {
+      ...facts,
+      terms: mapPair(moments, ({ world }) => vocabularyOf(world.config)),
+      harms: mapPair(frames, ({ harms = [] }) => harms),
+    };
     const isEarliestFound = index + this.sharedStops.length === 0;
     return {
       stop,
@@ -90,9 +97,10 @@ export class RunComparison {
       isFirst: isEarliestFound && (this.hasAllSharedStops || this.runs.sharedEvents < 0 || shown.events.includes(0)),
       everDiffers,
       at: shown.at,
-      frames: buildSideFrames(this.runs, shown, moments, [...(lead ?? []), ...others.flat()]),
+      frames,
       outlines: listOutlines(facts.differences),
-      captions: { beside: wordCaption(facts, 'beside'), stacked: wordCaption(facts, 'stacked') },
+      namedMessages: listNamedMessages(facts.differences, lead ?? others[0] ?? []),
+      captions: { beside: wordCaption(captionFacts, 'beside'), stacked: wordCaption(captionFacts, 'stacked') },
     };
   }
 
@@ -113,9 +121,13 @@ export class RunComparison {
       losses: replay.listLosses(this.runs.sharedEvents, events[side]),
       step: steps[side],
       isHalted: replay.ending === 'error' && events[side] === replay.events,
+      isHarmAhead: precedesHarm(steps[side], this.runs.steps[side]),
     }));
   }
 }
+
+const precedesHarm = (step: Step | null, steps: readonly Step[]): boolean =>
+  step !== null && steps.some(({ kind, event, index }) => kind === 'harm' && event === step.event && index > step.index);
 
 /** Whether a side has an action that the other lacks. One that changes a setting or delays a message leaves the picture as it is. */
 const hasOwnAction = ({ steps }: Stop): boolean =>

@@ -8,7 +8,7 @@ import { findLastLostSlot } from '../view/project-disk.ts';
 import { buildPictureFrame } from '../view/project-frame.ts';
 import { frameBuilderOf } from '../view/protocol-view.ts';
 import { mapPair, type BoardPart, type Pair } from './comparison.ts';
-import { listHarmedCommands, listParts, slotOf, weightOf, type Difference } from './difference.ts';
+import { hasOutline, listHarmedCommands, listParts, slotOf, type Difference } from './difference.ts';
 import type { ReplayedRuns } from './replay-runs.ts';
 import type { Stop } from './stops.ts';
 
@@ -39,12 +39,18 @@ export function buildSideFrames(runs: ReplayedRuns, stop: Stop, moments: Pair<Mo
   });
 }
 
-/** Outlines the major differences, or the others if there is none. An outline on every detail would hide what matters. */
 export function listOutlines(differences: readonly Difference[]): Pair<BoardPart[]> {
-  const major = differences.filter((difference) => weightOf(difference) === 'major');
-  const harmed = major.flatMap((difference) => (difference.kind === 'harm' ? listHarmedCommands(difference, differences) : []));
-  const outlined = major.length > 0 ? [...major, ...harmed] : differences;
+  const harmed = differences.flatMap((difference) => (difference.kind === 'harm' ? listHarmedCommands(difference, differences) : []));
+  const outlined = [...differences.filter(hasOutline), ...harmed];
   return mapPair([0, 1] as const, (side) => [
     ...new Map(outlined.flatMap((difference) => listParts(difference, side)).map((part) => [JSON.stringify(part), part])).values(),
   ]);
+}
+
+/** `captioned` are the differences that the caption can name. */
+export function listNamedMessages(differences: readonly Difference[], captioned: readonly Difference[]): Pair<number[]> {
+  const named = differences.filter((difference) => hasOutline(difference) || captioned.includes(difference));
+  return mapPair([0, 1] as const, (side) =>
+    named.flatMap((difference) => listParts(difference, side)).flatMap((part) => (part.kind === 'message' ? part.id : [])),
+  );
 }

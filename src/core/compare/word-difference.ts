@@ -14,7 +14,7 @@ import {
   type Slot,
   type Terms,
 } from '../../base/index.ts';
-import { formatStateItem } from '../../consensus/index.ts';
+import { formatStateItem, type Operation } from '../../consensus/index.ts';
 import { nameKey, nameOperation } from '../claims/entry-names.ts';
 import { agree, joinClauses, nodesAndVerb } from '../claims/parts.ts';
 import type { Harm } from '../harm/harm.ts';
@@ -23,7 +23,7 @@ import { formatStandingLoss } from '../sim/cluster/standing-loss.ts';
 import {
   harmOf,
   slotOf,
-  type CommandDifference,
+  type CommandState,
   type ComparedMessage,
   type Difference,
   type DifferenceOf,
@@ -49,13 +49,15 @@ export function wordSide(topic: Topic, side: 0 | 1, t: Terms): string | null {
   if ('node' in first) return wordNodeTopic(first, topic, side, t);
   switch (first.kind) {
     case 'halted':
-      return first.sides[side] ? 'an error has stopped the run' : null;
+      return first.sides[side] ? 'An error has stopped the run' : null;
     case 'harm':
       return first.sides[side] === null ? wordAbsentHarm(harmOf(first), t) : null;
     case 'result':
     case 'progress':
+      return wordCommand(first.operation, first.sides[side], false);
+    case 'delay':
     case 'latency':
-      return wordCommand(first, side, first.kind === 'latency');
+      return wordCommand(first.operation, first.sides[side], true);
     case 'chosen': {
       const values = first.sides[side];
       return values.length === 0
@@ -69,7 +71,7 @@ export function wordSide(topic: Topic, side: 0 | 1, t: Terms): string | null {
     case 'network':
       return wordNetwork(first, side);
     case 'leader':
-      return first.sides[side] === null ? 'there is no leader' : `${nodeName(first.sides[side])} is the leader`;
+      return first.sides[side] === null ? 'There is no leader' : `${nodeName(first.sides[side])} is the leader`;
     case 'members':
       return `the members are ${formatNodeNames(first.sides[side])}`;
     case 'size':
@@ -85,15 +87,15 @@ export function wordSide(topic: Topic, side: 0 | 1, t: Terms): string | null {
 function wordAbsentHarm(harm: Harm, t: Terms): string {
   switch (harm.kind) {
     case 'missed-write':
-      return 'no read has missed a write';
+      return 'No read has missed a write';
     case 'diverged':
-      return 'no replicas have diverged';
+      return 'No replicas have diverged';
     case 'ran-twice':
-      return 'no write has been executed twice';
+      return 'No write has been executed twice';
     case 'two-chosen':
-      return t.onlySlot === undefined ? `no ${t.slot.singular} has two ${t.choose.participle} entries` : 'no second value is chosen';
+      return t.onlySlot === undefined ? `No ${t.slot.singular} has two ${t.choose.participle} entries` : 'No second value is chosen';
     case 'two-leaders':
-      return `no ${t.ballot.singular} has had two leaders`;
+      return `No ${t.ballot.singular} has had two leaders`;
   }
 }
 
@@ -150,12 +152,13 @@ function wordNodeTopic(first: NodeDifference, topic: Topic, side: 0 | 1, t: Term
       );
     case 'decision':
       return byValue(first, (nodes, value) => value && `${know(nodes)} that ${value} is ${t.choose.participle}`);
-    case 'entry-state':
+    case 'entry-record':
       return byValue(first, (nodes, state) => {
-        if (state === 'chosen') return `${know(nodes)} that ${first.entry} is ${t.choose.participle}`;
         if (state === 'damaged') return `${have(nodes)} a damaged record of ${first.entry}`;
         return state === 'unsynced' ? `${have(nodes)} not synced ${first.entry} yet` : null;
       });
+    case 'entry-known':
+      return byValue(first, (nodes, isKnown) => (isKnown ? `${know(nodes)} that ${first.entry} is ${t.choose.participle}` : null));
     case 'entry-ballot':
       return byValue(first, (nodes, ballot) => `${have(nodes)} ${first.entry} from ${t.nameBallot(ballot)}`);
     case 'promise':
@@ -167,8 +170,7 @@ function wordNodeTopic(first: NodeDifference, topic: Topic, side: 0 | 1, t: Term
   }
 }
 
-export function wordCommand({ operation, sides }: CommandDifference, side: 0 | 1, showsLatency: boolean): string {
-  const state = sides[side];
+export function wordCommand(operation: Operation, state: Pick<CommandState, 'retries' | 'reply'> | null, showsLatency: boolean): string {
   if (state === null) return `you have not sent ${nameOperation(operation)}`;
   const name = operation.op === 'get' ? `your read of ${nameKey(operation)}` : nameOperation(operation);
   const retries = state.retries === 0 ? '' : pluralize(state.retries, 'retry', 'retries');
@@ -214,5 +216,5 @@ function wordNetwork({ sides }: DifferenceOf<'network'>, side: 0 | 1): string | 
     return from < to ? `between ${formatAddress(from)} and ${formatAddress(to)}` : [];
   });
   if (links.length === 0) return null;
-  return links.length > MAX_NAMED_LINKS ? `${pluralize(links.length, 'link')} are cut` : `no messages pass ${links.join(', or ')}`;
+  return links.length > MAX_NAMED_LINKS ? `${pluralize(links.length, 'link')} are cut` : `No messages pass ${links.join(', or ')}`;
 }

@@ -3,11 +3,11 @@ import { isClient } from '../../../base/index.ts';
 import { TIME_KINDS } from '../../metrics/command-times/time-segments.ts';
 import { makeGroupShape, pathShape, rectShape, textShape, type ImageShape } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/text-width.ts';
-import { focusOfStep } from './board-frame.ts';
 import type { BoardScene } from './board-scene.ts';
 import { fittedText, type ClusterLayout } from './cluster-layout.ts';
 import type { CommandRow, RowLabel } from './command-rows.ts';
 import { hides } from './conclusions.ts';
+import { findLogSubject } from './log-subject.ts';
 import { drawBar, sizeParts, totalWidthOf, type BarScale, type SizedPart } from './time-bar.ts';
 
 type NamedRow = CommandRow & { readonly name: string };
@@ -105,9 +105,10 @@ export const drawRetrySymbol = (x: number, y: number, size: number, stroke: stri
   });
 
 /** A step has one subject. If that is a part of the log, and no message of a client, the bars are faded. */
-function areBarsFaded({ step, highlight, isPrinted }: BoardScene): boolean {
+function areBarsFaded(scene: BoardScene): boolean {
+  const { step, highlight, isPrinted } = scene;
   if (step === null || isPrinted === true || (highlight?.clients.length ?? 0) > 0) return false;
-  return focusOfStep(step).length > 0 && !(step.messages ?? []).some(({ from, to }) => isClient(from) || isClient(to));
+  return findLogSubject(scene).slots.length > 0 && !(step.messages ?? []).some(({ from, to }) => isClient(from) || isClient(to));
 }
 
 function drawRow(scene: BoardScene, layout: ClusterLayout, placed: PlacedRow, left: number, y: number, size: number): Drawing {

@@ -1,7 +1,7 @@
 // One run of a comparison: its name, and its board with the differences outlined.
 import { Hammer } from 'lucide-react';
 import { useId, useRef, type ReactNode } from 'react';
-import type { Arrangement, ComparisonFrame } from '../../../core/compare/comparison.ts';
+import { PLACE_NAMES, type Arrangement, type ComparisonFrame } from '../../../core/compare/comparison.ts';
 import { isBrokenOnPurpose } from '../../../core/sim/config/unsafe-config.ts';
 import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
 import { SvgShapes } from '../../../ui/kit/SvgShapes.tsx';
@@ -16,9 +16,6 @@ export type ComparedView = 'both' | 'cluster' | 'log';
 
 /** A side has half of the page, where the board would otherwise choose smaller text. */
 const MIN_TEXT_PIXELS = 12;
-
-/** The captions name a side by its place, which a screen reader cannot tell from the layout. */
-const PLACE_NAMES = { beside: ['Left', 'Right'], stacked: ['Top', 'Bottom'] } as const;
 
 interface ComparedSideProps {
   readonly comparison: ComparisonFrame;
@@ -46,6 +43,7 @@ export function ComparedSide({ comparison, side, name, arrangement, view, childr
       <header data-broken={isBroken || undefined}>
         {isBroken && <Hammer className="kit-icon" role="img" aria-label="Broken on purpose" />}
         <h3 id={headingId} title={name}>
+          {/* The captions name a side by its place, which a screen reader cannot tell from the layout. */}
           <span className="unseen">{PLACE_NAMES[arrangement][side]}: </span>
           {name}
         </h3>

@@ -4,6 +4,7 @@ import { listFrames, openComparisonOf, runScenario } from '../../../core/compare
 import type { BoardDrawing } from '../../../core/view/board/draw-board.ts';
 import { drawBoardView } from '../../../core/view/board/draw-view.ts';
 import { rowTop, slotColumn } from '../../../core/view/board/log-layout.ts';
+import { findLogSubject, isFadedSlot } from '../../../core/view/board/log-subject.ts';
 import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
 import type { RectShape } from '../../../core/view/drawing/shapes.ts';
 import { buildSideScene, outlineDifferences } from './draw-side.ts';
@@ -44,7 +45,12 @@ it('draws and outlines every part that differs, even a message of a later step',
         expect(outline(drawing, [part]), JSON.stringify([frame.captions.beside, part])).toHaveLength(1);
       }
     }
-  expect([...kinds].sort()).toEqual(['cell', 'command', 'message', 'node']);
+  expect([...kinds].sort()).toEqual(['cell', 'command', 'memory', 'message', 'node']);
+});
+
+it('fades no slot, even on the only side that has a step', () => {
+  for (const frame of compare(writeOnce('3'), writeOnce('3', 'drop Accept to n3')))
+    for (const side of [0, 1] as const) expect(isFadedSlot(findLogSubject(buildSideScene(frame, side, CSS_THEME_COLORS)), 2)).toBe(false);
 });
 
 it('gives the cells above each other one outline, and none to a slot that is out of view', () => {
@@ -57,4 +63,5 @@ it('gives the cells above each other one outline, and none to a slot that is out
   expect(box!.x).toBeCloseTo(slotColumn(log, 1).left, 0);
   expect(box!.y + box!.h / 2).toBeCloseTo(log.y + rowTop(log, 2), 0);
   expect(outline(drawing, [cell(1, 1), cell(3, 1)])).toHaveLength(2);
+  expect(outline(drawing, [{ kind: 'promise', node: 1 }])[0]!.x).toBeCloseTo(log.columns.promise.left, 0);
 });

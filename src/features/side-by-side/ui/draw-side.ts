@@ -1,41 +1,54 @@
 // The scene of one side, and an outline around each part of its board that differs from the other side.
 import type { BoardPart, ComparisonFrame } from '../../../core/compare/comparison.ts';
-import type { BoardScene } from '../../../core/view/board/board-scene.ts';
+import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
+import type { BoardHighlight, BoardScene } from '../../../core/view/board/board-scene.ts';
 import { boxShape, padBox } from '../../../core/view/board/cluster-layout.ts';
 import type { BoardDrawing } from '../../../core/view/board/draw-board.ts';
-import { rowTop, slotColumn } from '../../../core/view/board/log-layout.ts';
+import { rowTop, slotColumn, type Column } from '../../../core/view/board/log-layout.ts';
 import type { ThemeColors } from '../../../core/view/drawing/colors.ts';
 import type { CenteredBox, RectShape } from '../../../core/view/drawing/shapes.ts';
 
 /** In multiples of the text size. The line is solid, because on the board a dashed line means not synced, lost or crashed. */
 const OUTLINE = { width: 0.15, padding: 0.25, radius: 0.35 } as const;
 
-export function buildSideScene({ frames, outlines, at }: ComparisonFrame, side: 0 | 1, colors: ThemeColors): BoardScene {
+/** Replaces the step's subject in the log. Otherwise only the side with the step would fade its other slots, and equal slots would differ. */
+const NO_HIGHLIGHT: BoardHighlight = { nodes: [], slots: [], clients: [] };
+
+export function buildSideScene({ frames, namedMessages, at }: ComparisonFrame, side: 0 | 1, colors: ThemeColors): BoardScene {
   const frame = frames[side];
-  const namedFlights = outlines[side].flatMap((part) => (part.kind === 'message' ? part.id : []));
+  const highlight = modeOf(frame.config).hasLog ? NO_HIGHLIGHT : null;
   // A side without a step of its own has none, because an earlier step's messages and notes would look like a difference.
-  return { frame, step: frame.board!.step, timeMicros: at, namedFlights, colors };
+  return { frame, step: frame.board!.step, highlight, timeMicros: at, namedFlights: namedMessages[side], colors };
+}
+
+/** The outline runs in the gaps around the cell. */
+function boxInLog(log: NonNullable<BoardDrawing['log']>, { left, width }: Column, row: number): CenteredBox {
+  const h = Math.min(log.rowHeight, log.cellHeight + log.cellGap);
+  return { x: log.x + left + width / 2, y: log.y + rowTop(log, row) + log.rowHeight / 2, w: width, h };
 }
 
 function findCellBox({ log, cluster }: BoardDrawing, { node, slot }: Extract<BoardPart, { kind: 'cell' }>): CenteredBox | undefined {
   if (log === undefined) return cluster?.votes?.find((vote) => vote.node === node)?.box;
   if (!log.slots.includes(slot)) return undefined;
-  const { left, width } = slotColumn(log, slot);
-  const top = rowTop(log, node === null ? log.disks.length : node - 1);
-  // The outline runs in the gaps around the cell.
-  const h = Math.min(log.rowHeight, log.cellHeight + log.cellGap);
-  return { x: log.x + left + width / 2, y: log.y + top + log.rowHeight / 2, w: width, h };
+  return boxInLog(log, slotColumn(log, slot), node === null ? log.disks.length : node - 1);
 }
 
 /** Returns undefined for a part that the drawing does not have. */
 function findBox(drawing: BoardDrawing, part: BoardPart, padding: number): CenteredBox | undefined {
-  const { cluster } = drawing;
+  const { cluster, log } = drawing;
   const pad = (box: CenteredBox | undefined): CenteredBox | undefined => box && padBox(box, padding);
   switch (part.kind) {
     case 'node':
       return pad(cluster?.cards.get(part.node));
     case 'cell':
       return findCellBox(drawing, part);
+    case 'promise':
+    case 'memory': {
+      if (log === undefined || log.columns[part.kind].width === 0) return pad(cluster?.cards.get(part.node));
+      const column = log.columns[part.kind];
+      // The state's text extends to the edge of the log.
+      return boxInLog(log, part.kind === 'memory' ? { ...column, width: column.width + padding } : column, part.node - 1);
+    }
     case 'command':
       return cluster?.commands?.find(
         ({ row }) => row.client === part.client && row.since === part.since && row.operation === part.operation,
