@@ -100,8 +100,9 @@ test('the tree compares two branches side by side, and the comparison leads to t
   await expect(compared.getByRole('region', { name: 'The difference' })).toContainText('n1');
   await compared.getByRole('region', { name: 'Left: First run' }).getByRole('button', { name: 'Go to branch' }).click();
   await expect(page.getByRole('dialog')).toHaveCount(0);
-  await expect.poll(async () => (await lab.digest()).event).toBe(first);
   await expect(lab.card(1)).toHaveAttribute('data-status', 'up');
+  // The branch opens at the compared step, and not at its end.
+  await expect.poll(async () => (await lab.digest()).event).toBeLessThan(first);
 });
 
 test('the branch tree supports selecting, renaming and removing a subtree by keyboard', { tag: '@shared' }, async ({ lab, page }) => {

@@ -1,9 +1,9 @@
 // Shows two branches of the open run side by side.
-import { requestOrShowError, switchBranch } from '../../../ui/state/controls/actions.ts';
+import { requestOrShowError, showBranchEvent } from '../../../ui/state/controls/actions.ts';
 import { engine } from '../../../ui/state/engine/engine-client.ts';
 import { useRunState } from '../../../ui/state/engine/run-state.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
-import { closeComparison, openComparison, type ComparisonButton } from '../../side-by-side/state/open-comparison.ts';
+import { closeComparison, openComparison, type SideButton } from '../../side-by-side/state/open-comparison.ts';
 import { defaultComparisonBranch } from '../ui/tree-layout.ts';
 
 /** The older branch is on the left. */
@@ -26,13 +26,15 @@ export async function compareWithDisplayedBranch(other?: number): Promise<void> 
 }
 
 /** The displayed branch needs no button, because closing the comparison returns to it. */
-function makeSwitchButton(branch: number): ComparisonButton | null {
-  if (useRunState.getState().run?.branches.some(({ id, current }) => current && id === branch) === true) return null;
+function makeSwitchButton(branch: number): SideButton | null {
+  const compared = useRunState.getState().run?.branches.find(({ id }) => id === branch);
+  if (compared === undefined || compared.current) return null;
   return {
     label: 'Go to branch',
-    run: () => {
+    run: (event) => {
       closeComparison();
-      return switchBranch(branch);
+      // The comparison continues a branch beyond its end.
+      return showBranchEvent(branch, Math.min(event, compared.tipEvent));
     },
   };
 }

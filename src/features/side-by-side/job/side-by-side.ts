@@ -26,9 +26,9 @@ export async function openSideBySide(runs: Pair<ComparedRun>, context: JobContex
 }
 
 /** Returns a stop of the open comparison, or the nearest one that exists. */
-export async function showSideBySideStop(target: number | 'first', context: JobContext<number>): Promise<ComparisonFrame> {
+export async function showSideBySideStop(stop: number, context: JobContext<number>): Promise<ComparisonFrame> {
   if (open === null) throw new UserFacingError('No comparison is open.');
   if (open.notation !== printNotation(currentNotation())) open = await compareRuns(open.runs, context);
   const { comparison } = open;
-  return comparison.frameAt(await context.drive(comparison.reach(target === 'first' ? -Infinity : target)));
+  return comparison.frameAt(await context.drive(comparison.reach(stop)));
 }

@@ -1,5 +1,6 @@
 // Opens and closes the side-by-side view. This module is part of the first load, so it holds only the request.
 import { create } from 'zustand';
+import type { EventNumber } from '../../../base/index.ts';
 import type { ComparedRun, Pair } from '../../../core/compare/comparison.ts';
 import { scopeToRun } from '../../../ui/state/runs/run-scope.ts';
 
@@ -9,7 +10,13 @@ export interface ComparisonButton {
   readonly run: () => void | Promise<unknown>;
 }
 
-/** A section of the summary, which is folded at first. */
+/** A button beside the name of a side. */
+export interface SideButton extends Pick<ComparisonButton, 'label'> {
+  /** `event` is the number of events in the state that the side shows. It can be beyond the end of the side's run. */
+  readonly run: (event: EventNumber) => void | Promise<unknown>;
+}
+
+/** A section of the summary. It is folded at first, unless it is the only content. */
 export interface ComparisonSection {
   readonly title: string;
   /** The first cell of a row is its heading. */
@@ -30,7 +37,7 @@ export interface ComparisonTexts {
 export interface ComparisonRequest extends ComparisonTexts {
   readonly runs: Pair<ComparedRun>;
   /** Shown beside the name of a side, such as "Open this branch". */
-  readonly sideButtons?: Pair<ComparisonButton | null>;
+  readonly sideButtons?: Pair<SideButton | null>;
   /** Shown in the header. */
   readonly buttons?: readonly ComparisonButton[];
   /** Called once, when the view closes for any reason or another request replaces this one. */

@@ -90,7 +90,9 @@ function LoadedComparison({ request, shown }: { readonly request: ComparisonRequ
   const [phoneView, setPhoneView] = useState<ComparedView>('cluster');
   // The nodes of Paxos for one value include the acceptors' table.
   const hasSwitch = isPhone && modeOf(frame.frames[0].config).hasLog;
-  const [left, right] = (request.sideButtons ?? []).map((button) => button && <RequestButton {...button} />);
+  const [left, right] = (request.sideButtons ?? []).map(
+    (button, side) => button && <RequestButton label={button.label} run={() => button.run(frame.frames[side]!.event)} />,
+  );
   useCaptionAnnouncement(frame);
   return (
     <div className="comparison" data-phone={isPhone || undefined}>
@@ -129,7 +131,7 @@ interface ViewSwitchProps {
 
 /** A phone has room for both clusters or both logs. An option is marked if its parts differ. */
 function ViewSwitch({ frame, view, onChange }: ViewSwitchProps) {
-  const differing = new Set(frame.outlines.flat().map(({ kind }) => (kind === 'cell' ? 'log' : 'cluster')));
+  const differing = new Set(frame.outlines.flat().map(({ kind }) => (kind === 'cell' || kind === 'promise' ? 'log' : 'cluster')));
   const options = (
     [
       ['cluster', 'Clusters'],

@@ -12,15 +12,15 @@ export function ComparisonSummary({ texts: { verdict = [], sections = [] } }: { 
     <Dialog title="Summary" width="wide" onClose={() => setSummaryOpen(false)}>
       {verdict.length > 0 && <TextList className="comparison-verdict" items={verdict} />}
       {sections.map((section, i) => (
-        <FoldedSection key={i} {...section} />
+        <FoldedSection key={i} {...section} isOpen={verdict.length === 0 && sections.length === 1} />
       ))}
     </Dialog>
   );
 }
 
-function FoldedSection({ title, table, sentences = [] }: ComparisonSection) {
+function FoldedSection({ title, table, sentences = [], isOpen }: ComparisonSection & { readonly isOpen: boolean }) {
   return (
-    <details className="kit-more comparison-section">
+    <details className="kit-more comparison-section" open={isOpen}>
       <summary>{title}</summary>
       {table !== undefined && (
         <table className="kit-table kit-table-ruled">
