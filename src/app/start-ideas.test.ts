@@ -10,13 +10,13 @@ import { searchGallery } from '../ui/panels/start/find-scenarios.ts';
 import { toOpenRequest } from '../ui/state/runs/open-run.ts';
 
 const DECISIVE_CLAIMS: Readonly<Record<string, { readonly kind: ClaimKind } & Readonly<Record<string, unknown>>>> = {
-  'phase-1-once': { kind: 'idea', name: 'one-phase' },
+  'phase-1-once': { kind: 'answered', micros: 41_000 },
   'leader-failover': { kind: 'elected', leader: 1 },
   'gap-no-op': { kind: 'fill' },
   'two-leaders': { kind: 'two-leaders' },
   'leader-churn': { kind: 'timeout-too-short' },
   'log-truncation': { kind: 'checkpoint', node: 1 },
-  'recovery-replay': { kind: 'checkpoint-loaded' },
+  'recovery-replay': { kind: 'entries-replayed' },
   'early-reply': { kind: 'rule-skipped' },
   'diverged-replica': { kind: 'rule-skipped' },
   'fsync-bottleneck': { kind: 'load', report: expect.objectContaining({ limits: ['disks'] }) },

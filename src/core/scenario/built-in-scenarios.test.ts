@@ -84,6 +84,7 @@ const EXPECTED_CONDITIONS: Readonly<Record<string, readonly string[]>> = {
   minority: ['retry', 'acknowledged 8'],
   'minority-leader': ['resend'],
   'split-brain': ['retry you', 'acknowledged x=1', 'acknowledged z=3'],
+  'recovery-replay': ['applied 4 everywhere'],
   'log-replay': ['applied 6 everywhere'],
   'checkpoint-recovery': ['applied 7 everywhere'],
   'torn-write': ['applied 2 everywhere'],

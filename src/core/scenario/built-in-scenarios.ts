@@ -46,6 +46,7 @@ const ORDER = [
     'blocking-checkpoint',
     'idle-checkpoint',
     'slow-follower',
+    'recovery-replay',
     'log-replay',
     'checkpoint-recovery',
   ],

@@ -95,17 +95,7 @@ export const START_IDEAS: readonly StartIdea[] = [
         'n1 has applied three writes, and is saving a checkpoint: a snapshot of its state. Once the checkpoint is on disk, n1 no longer needs slots 1–3 of its log.',
     },
   },
-  {
-    id: 'recovery-replay',
-    label: 'Recovery replays the log',
-    aliases: ['WAL', 'WAL replay', 'write-ahead log', 'crash recovery', 'restart'],
-    scenarioId: 'log-replay',
-    opening: {
-      event: 201,
-      description:
-        'n3 has crashed while it wrote y=9, and has lost its memory. It is about to restart, and will rebuild its state from the records on its disk: first the checkpoint, then the later writes.',
-    },
-  },
+  ideaOfScenario('recovery-replay', ['WAL', 'WAL replay', 'write-ahead log', 'crash recovery', 'restart']),
   {
     id: 'early-reply',
     label: 'A phantom write is acknowledged',

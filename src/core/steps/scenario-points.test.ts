@@ -34,6 +34,7 @@ const POINTS: Readonly<Record<string, ClaimKind>> = {
   'heavy-tail': 'timeout-too-short',
   'nearest-quorum': 'remote-quorum',
   'checkpoints-coordinated': 'checkpoint-round-ended',
+  'recovery-replay': 'restart',
   'log-replay': 'restart',
   'members-queue': 'queued',
   'members-window': 'takes-effect',
