@@ -94,13 +94,14 @@ function StepCaption() {
   const hidesBallots = useUiState((c) => c.hidesBallots);
   const suggestsAutoSpeed = useRunState((s) => s.tempo === null);
   const caption = useSequenceGuide(({ guide }) => guide?.caption);
+  const isInScenario = useRunState(({ run }) => run?.acts === 0 && frame !== null && frame.event < run.tipEvent);
   const isDimmed = useIsCaptionDimmed(frame);
   if (frame === null || isHidden) return <p className="explanation-text">{isHidden ? HIDDEN_EXPLANATION_MESSAGE : ''}</p>;
   const { headline, sentences, colors, lastEvent } = explainFrame(frame, playing, {
     caption,
     hidesBallots,
     suggestsAutoSpeed,
-    suggestsExperiment: isUnguided(),
+    suggestsExperiment: isUnguided() && !isInScenario,
   });
   return (
     <FittedText className="explanation-text" isDimmed={isDimmed && headline !== ''}>

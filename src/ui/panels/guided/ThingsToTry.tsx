@@ -1,6 +1,7 @@
 // What a visitor can do at a summary: experiments that suit the cluster's state and, after the story, what to see next.
 import { nodeName } from '../../../base/index.ts';
 import { findBuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
+import { isBrokenOnPurpose } from '../../../core/sim/config/unsafe-config.ts';
 import { modeOf, termsOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import { DEFAULT_PROTOCOL } from '../../../core/sim/protocol/protocol-registry.ts';
 import { hasNetworkFault } from '../../../core/view/describe-cluster.ts';
@@ -71,7 +72,8 @@ export function ThingsToTry({ frame }: { readonly frame: Frame }) {
   const isPaxos = frame.config.protocol === DEFAULT_PROTOCOL;
   const otherProtocol = termsOf({ protocol: isPaxos ? 'raft' : DEFAULT_PROTOCOL }).title;
   const { loadScenarioId } = modeOf(frame.config);
-  const suggestions = listSuggestions(frame).slice(0, MAX_SUGGESTIONS);
+  const suggestions = isBrokenOnPurpose(frame.config) ? [] : listSuggestions(frame).slice(0, MAX_SUGGESTIONS);
+  if (suggestions.length === 0 && frame.board?.story === undefined) return null;
   return (
     <div className="story-controls" role="group" aria-label="What to try next">
       {suggestions.map(({ label, needs, run }) => (

@@ -74,6 +74,11 @@ it.each([
   expect(explainFrame(frames[0]!, false, { suggestsExperiment: true }).sentences.at(-1)).toBe(suggestion);
 });
 
+it('suggests no experiment with a rule off', { tags: ['slow'] }, () => {
+  const [frame] = framesOf('cluster 3 clients=0 break=own-value\ntimeout n1\nrun 100ms\npartition n1 | n2 n3');
+  expect(explainFrame(frame!, false, { suggestsExperiment: true })).toEqual(explainFrame(frame!, false));
+});
+
 it('says that a caption is about an earlier moment if it is no longer true in a paused run', () => {
   const atStep = frameAt('campaign');
   const { headline } = atStep.board!.step!;

@@ -1,3 +1,4 @@
+import { isBrokenOnPurpose } from '../../../core/sim/config/unsafe-config.ts';
 import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import { findNameColors, type NameColors } from '../../../core/view/board/caption-colors.ts';
 import { positionKeyOf, type Step } from '../../../core/view/board/step.ts';
@@ -67,9 +68,10 @@ export function explainFrame(
   const isPausedLater = !playing && frame.event > step.event && frame.board?.zoom !== 'out';
   // The latest event can contradict a caption that is no longer true.
   const headline = isPausedLater && frame.board?.isCaptionPast === true ? `Earlier: ${step.headline}` : step.headline;
-  const sentences = suggestsExperiment
-    ? [...step.sentences, ...suggestWriteToEachSide(step, frame), ...suggestTransfer(step, frame)]
-    : step.sentences;
+  const sentences =
+    suggestsExperiment && !isBrokenOnPurpose(frame.config)
+      ? [...step.sentences, ...suggestWriteToEachSide(step, frame), ...suggestTransfer(step, frame)]
+      : step.sentences;
   return {
     headline,
     sentences,
