@@ -82,6 +82,8 @@ export interface ClientClaims {
     segments?: readonly TimeSegment[];
     isStale?: true;
   };
+  /** The read is the first command of the entry that is chosen in `slot`. The node replied when it had applied exactly the earlier slots. */
+  'early-read': ClientCommand & { node: NodeId; slot: Slot };
   /** This write to the key of a read is chosen in `slot`, which the node has not applied. */
   'unapplied-write': { node: NodeId; slot: Slot; operation: Operation };
   /** The node has applied every slot that is chosen, and has the state that the chosen entries produce. */
@@ -251,6 +253,9 @@ export const CLIENT_CLAIMS = {
     label: 'Reply',
     text: `${formatClientAndVerb(client, 'hears', 'hear')} from ${nodeName(message.from)} that ${describeResult(operation, result)}, after ${formatDuration(micros)}${timeouts === 0 ? '' : ` and ${pluralize(timeouts, 'timeout')}`}.`,
     messages: draw([message], 'arrived'),
+  })),
+  'early-read': lasting('reason', 'built-in', ({ node, slot }, t) => ({
+    text: `${nodeName(node)} replied early to this read too, but waiting for ${t.slot.singular} ${slot} would have given the same result.`,
   })),
   'unapplied-write': temporary(
     'reason',

@@ -313,7 +313,7 @@ export const LOG_CLAIMS = {
     (claim, t) => ({
       text: isQuorum(claim.tally)
         ? `For ${nameRound(claim, t)}, ${nodeName(claim.node)} may still get ${nameQuorum(claim.tally.electorates)}, from ${formatNodeNames(claim.tally.nodes)}.`
-        : `For ${nameRound(claim, t)}, ${nodeName(claim.node)} has or can expect ${describeShortfall(claim.tally, claim.slot === null ? t.promise.plural : 'acknowledgments', { addsOnly: true })}.`,
+        : `For ${nameRound(claim, t)}, ${nodeName(claim.node)} can get ${describeShortfall(claim.tally, claim.slot === null ? t.promise.plural : 'acknowledgments', { addsOnly: true })}, unless it tries again.`,
     }),
   ),
   'lease-wait': temporary(

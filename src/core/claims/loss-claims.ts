@@ -4,7 +4,7 @@ import { formatWordList, pluralize } from '../../base/index.ts';
 import { formatCommandId } from '../../consensus/index.ts';
 import { formatClientAndVerb } from '../narration/narration-helpers.ts';
 import { MAX_NAMED_COMMANDS, nameCommand } from './client-claims.ts';
-import { agree, type ClientCommand } from './parts.ts';
+import { agree, draw, type ClientCommand, type MessageRef } from './parts.ts';
 import { nameOperation } from './entry-names.ts';
 import { lasting, type ClaimRows } from './claim-row.ts';
 
@@ -22,8 +22,8 @@ export interface LossClaims {
   'acknowledged-at-risk': ClientCommand;
   /** As `acknowledged-at-risk`, but the first reply is still in flight. */
   'reply-at-risk': ClientCommand;
-  /** The event of the violation sends the reply to this command, and the violated invariant is about replies. `showsId` if the violation's text names it by its ID. */
-  'wrong-reply': ClientCommand & { showsId?: true };
+  /** The event of the violation sends this reply to the command, and the violated invariant is about replies. `showsId` if the violation's text names it by its ID. */
+  'wrong-reply': ClientCommand & { message: MessageRef; showsId?: true };
   /** A client has received a reply. The claim leaves open whether an acknowledged write is lost. */
   'loss-unknown': object;
   /**
@@ -60,6 +60,7 @@ export const LOSS_CLAIMS = {
   })),
   'wrong-reply': lasting('reason', 'neutral', (command) => ({
     text: `The reply to ${nameCommand(command)}${command.showsId ? `, called ${formatCommandId(command.session, command.sequence)} here,` : ''} cannot be trusted.`,
+    messages: draw([command.message], 'sent'),
   })),
   'loss-unknown': lasting('outcome', 'built-in', () => ({
     label: 'Possible loss',

@@ -205,10 +205,10 @@ export function nameOtherBallot(order: 'higher' | 'earlier', ballot: Ballot, t: 
 /** `in ballot 2.n1`, `with proposal number 2.n1` or `in term 2`. */
 export const inBallot = (ballot: Ballot, t: Vocabulary): string => `${t.ballotPreposition} ${nameBallot(ballot, t)}`;
 
-/** `the line “wait for fsync”`. The switch of a rule that the current engine lacks has no line. */
+/** `the rule “wait for fsync”`. The switch of a rule that the current engine lacks has no line. */
 export function nameRemovedLine(ruleSwitch: AnyRuleSwitch, t: Vocabulary): string {
   const line = t.findRemovedLine?.(ruleSwitch);
-  return line === undefined ? 'one line of their rules' : `the line “${line}”`;
+  return line === undefined ? 'one of their rules' : `the rule “${line}”`;
 }
 
 /** `slots 7–9`, or `indexes 7–9`. */

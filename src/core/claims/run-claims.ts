@@ -11,6 +11,7 @@ import {
   type Slot,
 } from '../../base/index.ts';
 import type { Ballot } from '../../consensus/index.ts';
+import type { HarmKind } from '../harm/harm.ts';
 import { lowercaseFirst } from '../narration/describe-input.ts';
 import { describeSwitchBug } from '../sim/config/switches.ts';
 import type { Violation } from '../sim/types.ts';
@@ -78,7 +79,8 @@ export interface RunClaims {
    * The run has no later input, unless `endsChapter`. `leader` is the leader with the highest ballot among the nodes that are up. It is null
    * if so many members are bound to a higher ballot that this node has no quorum left, and in a run with rule code. `awaitsDelivery` if
    * a message waits for manual delivery. A played diagram ends here, and `chosen` lists all its chosen entries. If it starts
-   * from a checkpoint, `afterSlot` is the checkpoint's last slot, and `chosen` omits the slots up to it.
+   * from a checkpoint, `afterSlot` is the checkpoint's last slot, and `chosen` omits the slots up to it. `harm` is the kind of the
+   * harm that the step's next claim describes.
    */
   summary: {
     leader: { readonly node: NodeId; readonly ballot: Ballot } | null;
@@ -86,6 +88,7 @@ export interface RunClaims {
     awaitsDelivery?: true;
     chosen?: readonly SlotEntry[];
     afterSlot?: Slot;
+    harm?: HarmKind;
   };
   /** These nodes are up, are no witnesses, and have applied exactly the log up to `slot`. `values` are all their keys, or null if they are not shown. */
   agreed: { nodes: readonly NodeId[]; slot: Slot; values: readonly (readonly [string, string])[] | null };
@@ -114,15 +117,23 @@ export interface RunClaims {
   };
   /**
    * The invariant checks report this violation in this event. If it is a second execution, `repeated` is that command. If it is a reply to
-   * a command that is not chosen, `unchosen` is.
+   * a command that is not chosen, `unchosen` is, with the slot in which this event proposes it.
    */
-  violation: { violation: Violation; repeated?: ClientCommand; unchosen?: ClientCommand };
+  violation: { violation: Violation; repeated?: ClientCommand; unchosen?: ClientCommand & { readonly slot?: Slot } };
 }
 
 const UNSAFE_SETTINGS = {
   'replies-before-sync': 'nodes reply before their records are on disk',
   'disjoint-quorums': 'its Phase 1 and Phase 2 quorums do not always intersect',
 } as const;
+
+const FAILURES: Readonly<Record<HarmKind, string>> = {
+  'missed-write': 'a read has missed an earlier write',
+  diverged: 'the replicas have diverged',
+  'ran-twice': 'a command has run twice',
+  'two-chosen': 'two decisions contradict each other',
+  'two-leaders': 'two leaders have won one term',
+};
 
 const highlightViolation = ({ nodes, slot }: Violation): Omit<Wording, 'text'> => ({ nodes, slots: slot === null ? [] : [slot] });
 
@@ -158,7 +169,7 @@ function describeUnsafeAction({ action, received }: RunClaims['rule-skipped'], t
     case 'send':
       return `${received === null ? '' : `acts on ${nameReceivedMessage(received)}, and `}sends ${action.message.type} to ${formatAddress(action.message.to)}`;
     case undefined:
-      return received === null ? 'skips a rule' : `acts on ${nameReceivedMessage(received)}`;
+      return received === null ? 'handles this event' : `acts on ${nameReceivedMessage(received)}`;
   }
 }
 
@@ -210,12 +221,12 @@ export const RUN_CLAIMS = {
     'built-in',
     (_claim, now) => now.leaders(),
     (claim, t) => {
-      const { leader } = claim;
+      const { leader, harm } = claim;
       const leadership = leader === null ? 'no leader' : `${nodeName(leader.node)} as the leader ${inBallot(leader.ballot, t)}`;
       return {
         label: 'Summary',
         episode: 'Summary',
-        text: `${describeEnd(claim, t)} ${leadership}.`,
+        text: harm === undefined ? `${describeEnd(claim, t)} ${leadership}.` : `The run ends in a failure: ${FAILURES[harm]}.`,
         nodes: leader === null ? [] : [leader.node],
       };
     },
@@ -263,10 +274,10 @@ export const RUN_CLAIMS = {
     return {
       label: 'Missing rule',
       text: [
-        `${node === null ? 'Each node' : nodeName(node)} ${describeUnsafeAction(claim, t)}.`,
+        `${node === null ? 'Each node' : nodeName(node)} skips the rule when it ${describeUnsafeAction(claim, t)}.`,
         `In this run, ${lowercaseFirst(describeSwitchBug({ protocol, oneValue: t.oneValue }, ruleSwitch))}`,
-        ...(node === null || difference === '' ? [] : [`With the rule, ${nodeName(node)} would ${difference}.`]),
-        'This was the rule’s last chance to prevent the violation.',
+        ...(node === null || difference === '' ? [] : [`With the rule on, ${nodeName(node)} would ${difference}.`]),
+        'Following the rule here would have prevented the violation.',
       ],
       nodes: node === null ? [] : [node],
       messages: [...draw(received === null ? [] : [received], 'arrived'), ...draw(unsent, 'sent')],
@@ -280,6 +291,7 @@ export const RUN_CLAIMS = {
       (unchosen && `${nodeName(violation.nodes[0]!)} answers ${nameCommand(unchosen)}, which is not ${t.choose.participle}`);
     return {
       ...highlightViolation(violation),
+      ...(unchosen?.slot !== undefined && { slots: [unchosen.slot] }),
       label: 'Violation',
       episode: 'Violation',
       // The violation's facts have event numbers and digests, so Show the rule lists them.

@@ -1,6 +1,8 @@
 // The steps about a run as a whole: its start, a violation, and the summary of a run that has settled.
 import type { EventNumber, Slot } from '../../base/index.ts';
+import { isSameCommand, type CommandId } from '../../consensus/index.ts';
 import { membersOf, type SlotEntry } from '../claims/parts.ts';
+import type { RunClaims } from '../claims/run-claims.ts';
 import {
   configuredQuorumSize,
   describeUnsafeQuorums,
@@ -15,7 +17,7 @@ import { isPlayedDiagram } from '../sim/config/directed-run.ts';
 import { claimPendingCommands, claimSkippedGap } from './faults/skipped-gap.ts';
 import { shownValues } from './consensus/common-note-steps.ts';
 import { claimFenced, claimOutranked, explainConnectivity, findNodeWithQuorum, runningLeaders } from './delays/connectivity.ts';
-import { claim, ballotOf, isWitnessNode, mayBeForgotten, type Claims, type StepContext } from './step-context.ts';
+import { claim, ballotOf, commandsOf, isWitnessNode, mayBeForgotten, type Claims, type StepContext } from './step-context.ts';
 import { DEFAULT_PROTOCOL } from '../sim/protocol/protocol-registry.ts';
 import { claimRisk, claimPastViolation, explainNewLoss } from './faults/loss-steps.ts';
 import { modeOf } from '../sim/protocol/protocol-catalog.ts';
@@ -69,12 +71,19 @@ export function explainViolationOrLoss(c: StepContext, violation: Violation | nu
   return violation?.event === c.record.number ? explainViolation(c, violation) : explainNewLoss(c);
 }
 
+function findUnchosenCommand({ world, record, history }: StepContext, id: CommandId): RunClaims['violation']['unchosen'] {
+  const { notes } = nodeStateReaderOf(world).common(record);
+  const slot = notes.filter((note) => note.kind === 'propose').find((note) => commandsOf([note]).some((x) => isSameCommand(x, id)))?.slot;
+  const command = history.command(id)?.command;
+  return command && { ...command, ...(slot !== undefined && { slot }) };
+}
+
 function explainViolation(c: StepContext, violation: Violation): Claims {
   const repetition = violation.invariant === 'I8' ? harmsOfKind(listNewHarms(c), 'ran-twice')[0] : undefined;
   const repeated = repetition?.second.slot === violation.slot ? c.history.command(repetition.command)?.command : undefined;
   const risk = repeated === undefined ? claimRisk(c, violation) : undefined;
   const isEarlyReply = violation.invariant === 'I9' && violation.slot === null && risk?.kind === 'wrong-reply';
-  const unchosen = isEarlyReply ? c.history.command(risk)?.command : undefined;
+  const unchosen = isEarlyReply ? findUnchosenCommand(c, risk) : undefined;
   const showsId = risk?.kind === 'wrong-reply' && !isEarlyReply && ['I8', 'I9'].includes(violation.invariant);
   return [
     claim(c, 'violation', { violation, ...(repeated && { repeated }), ...(unchosen && { unchosen }) }),
@@ -114,20 +123,24 @@ export function summarizeRun(c: StepContext, violation: Violation | null, endsCh
   const afterSlot = isDiagramEnd ? initialCheckpointOf(world) : 0;
   const chosen = isDiagramEnd ? listChosenEntries(c, afterSlot) : null;
   const harms = summarizeHarms(c, slot);
+  const awaitsDelivery = world.flights().some(({ waits }) => waits === true);
+  // A chapter, a diagram, rule code and a run that waits for the user have their own headlines.
+  const headlineHarm = endsChapter || isDiagramEnd || awaitsDelivery || world.config.rules !== undefined ? undefined : harms[0];
   const digests = new Set(current.map((n) => n.node.machine.digest()));
   const values = digests.size === 1 ? shownValues(current[0]!.node.machine.contents()) : null;
   return [
     claim(c, 'summary', {
       leader: leader === undefined || fenced.length > 0 ? null : { node: leader, ballot: ballotOf(world, leader) },
       ...(endsChapter && { endsChapter }),
-      ...(world.flights().some(({ waits }) => waits === true) && { awaitsDelivery: true }),
+      ...(awaitsDelivery && { awaitsDelivery }),
       ...(chosen !== null && { chosen }),
       ...(chosen !== null && afterSlot > 0 && { afterSlot }),
+      ...(headlineHarm && { harm: headlineHarm.kind === 'past-harm' ? headlineHarm.harm.kind : 'diverged' }),
     }),
+    ...harms,
     ...fenced,
     ...(deposed === undefined ? [] : claimOutranked(c, deposed)),
     claim(c, 'agreed', { nodes: current.map((n) => n.id), slot, values }),
-    ...harms,
     ...(violation === null || harms.length > 0 ? [] : [claimPastViolation(c, violation)]),
     ...(behind.length + stopped.length === 0 ? [] : [notCurrent]),
     ...(leader === undefined ? [] : claimLeftBehind(c, leader, unrepaired)),

@@ -12,8 +12,15 @@ export interface HarmViewModel {
   readonly slots: readonly Slot[];
   /** Both chosen values, oldest first. */
   readonly cells: readonly LogCellViewModel[];
-  /** What the board writes at a node: the value in which it differs or that a second execution wrote, or that it shares its term. */
-  readonly nodes: readonly { readonly node: NodeId; readonly text: string }[];
+  readonly nodes: readonly NodeHarmViewModel[];
+}
+
+export interface NodeHarmViewModel {
+  readonly node: NodeId;
+  /** The value in which the node differs or that a second execution wrote, or that it shares its term. */
+  readonly text: string;
+  /** Set if it is established that the chosen log produces this value. The node is then not marked as wrong. */
+  readonly isCorrect?: boolean;
 }
 
 /**

@@ -105,7 +105,7 @@ export function buildPictureFrame(world: AnyWorld, log: LogViewModel, checks: In
     crashCost: estimatePowerFailureLoss(world),
     checks: [],
     violation: extras.violation ?? null,
-    ...(harms.length > 0 && modeOf(world.config).hasLog && { harms: projectHarms(world, harms) }),
+    ...(harms.length > 0 && modeOf(world.config).hasLog && { harms: projectHarms(world, harms, checks) }),
     counters: { ...ZERO_COUNTERS, acknowledged: world.sessions.reduce((sum, s) => sum + s.acknowledged, 0), ...extras.counters },
     sentence: '',
   };

@@ -4,10 +4,12 @@ import { isSameCommand, type OperationResult } from '../../consensus/index.ts';
 import { nameEntry } from '../claims/entry-names.ts';
 import { describeDivergence, describeHarm, nameKeyState, slotsOfHarm } from '../claims/harm-claims.ts';
 import { inSlots, nameBallot, type Vocabulary } from '../claims/parts.ts';
+import { findChosenState } from '../harm/chosen-state.ts';
 import { findDivergence, isReplica } from '../harm/divergence.ts';
 import type { Harm } from '../harm/harm.ts';
 import { isStillLeading } from '../metrics/leaderships.ts';
 import type { AnsweredCommand } from '../sim/cluster/clients.ts';
+import type { ChosenValueLookup } from '../sim/index.ts';
 import { termsOf } from '../sim/protocol/protocol-catalog.ts';
 import type { AnyWorld } from '../sim/types.ts';
 import type { AnswerHarm, HarmViewModel } from './harm-view-model.ts';
@@ -16,18 +18,22 @@ import { makeLogCell, toBallotViewModel } from './labels.ts';
 type Marks = Pick<HarmViewModel, 'wordings'> & Partial<Pick<HarmViewModel, 'nodes' | 'cells'>>;
 
 /** Replicas can be compared only at equal applied indexes. In between, the marks stay as long as the nodes keep their first values. */
-function markDivergence(world: AnyWorld, harm: Harm<'diverged'>, t: Terms): Marks {
+function markDivergence(world: AnyWorld, harm: Harm<'diverged'>, chosenLog: ChosenValueLookup, t: Terms): Marks {
   const replicas = world.nodes.filter(
     (n) => (n.status === 'up' || n.status === 'paused') && n.node.appliedIndex >= harm.slot && isReplica(world, n),
   );
   const current = replicas.map(({ node }) => findDivergence(world, node.appliedIndex)).find((found) => found !== null);
   const { key, groups } = current ?? harm;
-  const states = replicas.map(({ id, node }) => ({ node: id, value: node.machine.get(key)?.value ?? null }));
+  const states = replicas.map(({ id, node }) => {
+    const value = node.machine.get(key)?.value ?? null;
+    const chosenState = findChosenState(chosenLog, node.appliedIndex);
+    return { node: id, value, isCorrect: chosenState !== null && (chosenState.get(key)?.value ?? null) === value };
+  });
   const unchanged = groups.filter(({ nodes, value }) => states.some((state) => nodes.includes(state.node) && state.value === value));
   const past = [describeHarm(harm, t), 'The replicas had different states.'] as const;
   return {
     wordings: current === undefined ? past : [describeDivergence(current, t), 'The replicas have different states.'],
-    nodes: unchanged.length < 2 ? [] : states.map(({ node, value }) => ({ node, text: nameKeyState(key, value) })),
+    nodes: unchanged.length < 2 ? [] : states.map(({ node, value, isCorrect }) => ({ node, text: nameKeyState(key, value), isCorrect })),
   };
 }
 
@@ -43,13 +49,13 @@ function markRepeatedValue(world: AnyWorld, harm: Harm<'ran-twice'>): HarmViewMo
   });
 }
 
-function markHarm(world: AnyWorld, harm: Harm, t: Vocabulary): Marks {
+function markHarm(world: AnyWorld, harm: Harm, chosenLog: ChosenValueLookup, t: Vocabulary): Marks {
   const sentence = describeHarm(harm, t);
   switch (harm.kind) {
     case 'missed-write':
       return { wordings: [sentence, harm.isLost ? 'An acknowledged write is lost.' : 'A read missed an earlier write.'] };
     case 'diverged':
-      return markDivergence(world, harm, t);
+      return markDivergence(world, harm, chosenLog, t);
     case 'ran-twice':
       return {
         wordings: [sentence, `${nameEntry({ type: 'commands', commands: [harm.command] })} has run twice.`],
@@ -74,7 +80,9 @@ function markHarm(world: AnyWorld, harm: Harm, t: Vocabulary): Marks {
 }
 
 /** For a run with a log. The board of Paxos for one value shows a second chosen value through `Frame.chosenValues`. */
-export function projectHarms(world: AnyWorld, harms: readonly Harm[]): HarmViewModel[] {
+export function projectHarms(world: AnyWorld, harms: readonly Harm[], checks: ChosenValueLookup | null): HarmViewModel[] {
+  // With two decisions in a slot, no single chosen log exists.
+  const chosenLog = checks === null || harms.some(({ kind }) => kind === 'two-chosen') ? {} : checks;
   const t = termsOf(world.config);
   return harms.map((harm) => ({
     kind: harm.kind,
@@ -82,7 +90,7 @@ export function projectHarms(world: AnyWorld, harms: readonly Harm[]): HarmViewM
     slots: slotsOfHarm(harm),
     nodes: [],
     cells: [],
-    ...markHarm(world, harm, t),
+    ...markHarm(world, harm, chosenLog, t),
   }));
 }
 

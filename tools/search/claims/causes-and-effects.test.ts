@@ -266,7 +266,9 @@ const CASES: Readonly<Record<string, Case>> = {
   },
   'a Raft vote whose loss on a cut link decides the election': {
     script: 'cluster 3 exact protocol=raft; cut n2 -> n1; timeout n1; run 1ms; timeout n3',
-    tells: ['The Vote from n2 to n1 is lost on the cut link. For the election, n1 has or can expect only 1 of the 2 votes that it needs.'],
+    tells: [
+      'The Vote from n2 to n1 is lost on the cut link. For the election, n1 can get only 1 of the 2 votes that it needs, unless it tries again.',
+    ],
   },
   'a Raft vote whose loss changes nothing': {
     script: 'cluster 3 exact protocol=raft; cut n2 -> n1; timeout n1',

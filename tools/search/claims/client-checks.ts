@@ -186,6 +186,17 @@ export const CLIENT_CHECKS: Checks<keyof ClientClaims> = {
     ensure(chosen.length > 0, 'no chosen entry in the slot has the command');
     scene.ensureSupport(claim, (event) => chosen.some((p) => supportsChoice(event, p)));
   },
+  'early-read'(claim, scene) {
+    const { answer, operation } = scene.command(claim);
+    scene.ensureSupport(claim);
+    ensure(operation.op === 'get' && answer?.reply.from === claim.node, 'the node has answered no such read');
+    ensureEqual(scene.run.events[answer.reply.sentIn]!.after[claim.node - 1]!.appliedIndex, claim.slot - 1, 'applied index');
+    const chosen = scene.run.choices.chosen(claim.slot, scene.count);
+    ensure(
+      chosen.some(({ entry }) => entry.type === 'commands' && isSameCommand(entry.commands[0]!, claim)),
+      'the read is not first in that slot',
+    );
+  },
   'unapplied-write'(claim, scene) {
     const { slot, operation } = claim;
     const isWrite = (entry: Entry): boolean => entry.type === 'commands' && entry.commands.some((c) => isEqual(c.operation, operation));

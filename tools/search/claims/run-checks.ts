@@ -98,6 +98,8 @@ export const RUN_CHECKS: Checks<Exclude<keyof RunClaims, 'rule-skipped'>> = {
       highest === undefined || isFenced(highest, scene) ? null : { node: highest.id, ballot: highest.ballot },
       'leader',
     );
+    const harms = [...scene.siblings('diverged').map(({ kind }) => kind), ...scene.siblings('past-harm').map(({ harm }) => harm.kind)];
+    ensure(claim.harm === undefined || claim.harm === harms[0], 'the step describes no such harm');
     ensure(claim.awaitsDelivery !== true || scene.world.flights().some(({ waits }) => waits === true), 'no message waits for delivery');
     if (claim.chosen !== undefined) {
       ensure(
@@ -170,6 +172,11 @@ export const RUN_CHECKS: Checks<Exclude<keyof RunClaims, 'rule-skipped'>> = {
         entry.type === 'commands' && entry.commands.some((x) => scene.run.command(x) === command);
       ensure(scene.repliesTo(command) && scene.event.actor === claim.violation.nodes[0], 'the node does not answer that command');
       ensure(!scene.run.choices.all().some((proposal) => hasCommand(proposal) && scene.isChosen(proposal)), 'the command is chosen');
+      const { slot } = claim.unchosen;
+      ensure(
+        slot === undefined || scene.run.choices.all().some((p) => p.slot === slot && hasCommand(p)),
+        'the command is not proposed there',
+      );
     }
     if (claim.repeated === undefined) return;
     const command = scene.command(claim.repeated);

@@ -21,7 +21,7 @@ function check(name: string): RunResult {
 const PHRASES: Readonly<Record<string, readonly string[]>> = {
   'retried-fsync': [
     'counts as chosen. n1 has it on disk, but it never reached the disk of n2',
-    'last chance',
+    'would have prevented the violation',
     'no log or checkpoint has it now',
   ],
   'raft-retried-fsync': ['counts as committed. n1 has it on disk, but', 'no log or snapshot has it now'],

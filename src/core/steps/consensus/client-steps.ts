@@ -242,6 +242,14 @@ function claimLogged(c: StepContext, { command, entries }: CommandRecord): Claim
   return first === undefined ? [] : [claim(c, 'logged', { ...command, slot: first.slot }, [first.event])];
 }
 
+/** A read that is answered before its slot is applied looks like the cause of a wrong result. Says that it is not, if that is established. */
+function claimEarlyRead(c: StepContext, command: ClientCommand, node: NodeId, appliedIndex: Slot): Claims {
+  const slot = appliedIndex + 1;
+  const chosen = command.operation.op === 'get' ? c.checks.chosen(slot) : undefined;
+  const [first] = chosen === undefined ? [] : commandsOf([chosen]);
+  return first !== undefined && isSameCommand(first, command) ? [claim(c, 'early-read', { ...command, node, slot })] : [];
+}
+
 function explainAnswer(c: StepContext, id: CommandId, { violation, commandTimes, staleReads }: RunFindings): Claims {
   const { history, memory, world } = c;
   const { happening } = c.record;
@@ -264,7 +272,12 @@ function explainAnswer(c: StepContext, id: CommandId, { violation, commandTimes,
   });
   const { appliedIndex, mode } = happening.flight.message;
   if (write !== undefined)
-    return [answered, claimMissedWrite(c, command, write, appliedIndex), ...claimIdeaOnce(c, 'stale-mode', mode === 'stale')];
+    return [
+      answered,
+      claimMissedWrite(c, command, write, appliedIndex),
+      ...claimEarlyRead(c, command, happening.flight.from, appliedIndex),
+      ...claimIdeaOnce(c, 'stale-mode', mode === 'stale'),
+    ];
   // The violation may have lost a write that is older than the history.
   const isUncertain = violation !== null && history.start > 0 && command.operation.op === 'get';
   return [answered, ...(isUncertain ? [claimPastViolation(c, violation)] : claimLogged(c, record))];

@@ -5,7 +5,7 @@ import type { CoreClaim } from '../../claims/claim.ts';
 import { nodeStateReaderOf, type Violation } from '../../sim/index.ts';
 import { factsOf, findErasure, isSuccessfulWrite, type AcknowledgedCommand, type CommandRecord } from '../commands/facts.ts';
 import { SurvivingCopies } from '../commands/surviving-copies.ts';
-import { claim, type Claims, type StepContext } from '../step-context.ts';
+import { claim, toMessageRef, type Claims, type StepContext } from '../step-context.ts';
 import type { ClientCommand } from '../../claims/parts.ts';
 import { contentsOf } from '../commands/log-tracker.ts';
 import { lastAcknowledgedSequence } from '../../sim/cluster/clients.ts';
@@ -54,8 +54,10 @@ export function claimRisk(c: StepContext, { invariant, slot, nodes }: Violation)
   const writes = listAcknowledgedWrites(c);
   const lost = writes.filter((write) => copies.isLost(write));
   if (lost.length > 0) return claimLost(c, lost);
-  const replies = record.sent.flatMap(({ message }) => (message.type === 'Reply' ? (history.command(message) ?? []) : []));
-  if (replies.length > 0 && REPLY_INVARIANTS.has(invariant)) return claim(c, 'wrong-reply', replies[0]!.command);
+  for (const flight of REPLY_INVARIANTS.has(invariant) ? record.sent : []) {
+    const answered = flight.message.type === 'Reply' ? history.command(flight.message) : undefined;
+    if (answered !== undefined) return claim(c, 'wrong-reply', { ...answered.command, message: toMessageRef(flight) });
+  }
 
   const isInSlot = ({ entries }: CommandRecord): boolean => entries.some((entry) => entry.slot === slot);
   const isErased = ({ entries }: CommandRecord): boolean =>

@@ -1,5 +1,6 @@
 // What the clients' list says about each command.
 import { formatDuration, pluralize, USER_CLIENT_ID, type Micros } from '../../../base/index.ts';
+import { isBrokenOnPurpose } from '../../sim/config/unsafe-config.ts';
 import type { AnswerViewModel, ClientViewModel } from '../frame.ts';
 import type { AnswerHarm } from '../harm-view-model.ts';
 import type { BoardScene } from './board-scene.ts';
@@ -41,10 +42,11 @@ function listLabels(results: readonly string[], time: string, retries: number): 
   return retries === 0 ? short : [{ text: `${timed}, ${pluralize(retries, 'retry', 'retries')}` }, ...short];
 }
 
-function listResults({ kind, outcome, isStale }: AnswerViewModel): string[] {
+/** With a rule off, a reply can be false, so a write's row says what the client was told. */
+function listResults({ frame }: BoardScene, { kind, outcome, isStale }: AnswerViewModel): string[] {
   switch (kind) {
     case 'done':
-      return [];
+      return isBrokenOnPurpose(frame.config) ? [kind] : [];
     case 'failed':
       return [outcome];
     case 'read':
@@ -65,13 +67,13 @@ function wordHarm(harm: AnswerHarm, { outcome, isAbsent }: AnswerViewModel): str
   }
 }
 
-function toAnsweredRow(answer: AnswerViewModel): CommandRow {
+function toAnsweredRow(scene: BoardScene, answer: AnswerViewModel): CommandRow {
   const { client, operation, since, micros, kind, retries, segments, isStale, harm } = answer;
   if (harm !== undefined) {
     const labels = wordHarm(harm, answer).map((text) => ({ text }));
     return { client, operation, since, parts: [], labels, labelsWithoutBar: labels, tone: 'bad', sign: '!', isHarmed: true };
   }
-  const labels = listLabels(listResults(answer), formatLatency(micros), retries);
+  const labels = listLabels(listResults(scene, answer), formatLatency(micros), retries);
   return {
     client,
     operation,
@@ -109,6 +111,6 @@ function toPendingRow(scene: BoardScene, session: ClientViewModel): CommandRow {
 export function listCommands(scene: BoardScene): CommandRow[] {
   const { clients, answers, board } = scene.frame;
   const pending = clients.filter(({ state }) => state !== 'idle').map((session) => toPendingRow(scene, session));
-  const answered = answers.filter(({ since }) => since >= (board?.commandsSince ?? 0)).map(toAnsweredRow);
+  const answered = answers.filter(({ since }) => since >= (board?.commandsSince ?? 0)).map((answer) => toAnsweredRow(scene, answer));
   return [pending, answered].flatMap((rows) => rows.toReversed().sort((a, b) => b.since - a.since));
 }

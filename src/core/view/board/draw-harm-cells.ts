@@ -1,4 +1,4 @@
-// Draws the cells of the log that show a harm. Each starts at the origin. Their words show the harm without its color.
+// Draws the cells of the log that show a harm. Each starts at the origin. Their words or outlines show the harm without its color.
 import { makeGroupShape, rectShape, type ImageShape } from '../drawing/shapes.ts';
 import type { LogCellViewModel } from '../frame.ts';
 import { drawLabel, drawLabels, hasTwoLines, listCellWordings, type CellBox } from './draw-cell.ts';
@@ -24,11 +24,6 @@ export function drawExecution(box: CellBox, cell: LogCellViewModel, isFirst: boo
   return [drawFill(box), ...drawLabels(box, { wordings: listCellWordings(cell), color, isBold: true }, detail)];
 }
 
-/** Outlines a value on which the replicas disagree, or that a second execution wrote. */
-export function drawWrongState(box: CellBox, text: string): ImageShape[] {
-  const { w, h, fontSize, colors: c } = box;
-  return [
-    rectShape(0, 0, w, h, fontSize * 0.3, { fill: c.badSoft, stroke: c.bad, width: fontSize * 0.11 }),
-    ...drawLabel(box, h / 2, Math.min(fontSize, h * 0.72), { wordings: [text], color: c.bad, isBold: true }),
-  ];
-}
+/** Outlines a state in which a replica differs, or that a second execution wrote. The outline starts left of the state's text. */
+export const drawWrongStateOutline = ({ w, h, fontSize, colors: c }: CellBox): ImageShape =>
+  rectShape(-fontSize * 0.22, 0, w + fontSize * 0.1, h, fontSize * 0.3, { fill: c.badSoft, stroke: c.bad, width: fontSize * 0.11 });

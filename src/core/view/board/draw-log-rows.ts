@@ -27,7 +27,7 @@ import {
 } from './draw-cell.ts';
 import { findLanding, isMovingInto, listArrivals } from './arrivals.ts';
 import { drawFsync, drawStateMachineValues } from './draw-disk-status.ts';
-import { drawWrongState, drawExecution, drawTwoValues } from './draw-harm-cells.ts';
+import { drawWrongStateOutline, drawExecution, drawTwoValues } from './draw-harm-cells.ts';
 import { chosenCellAt, shownCellAt } from './log-content.ts';
 import { measureNodeName, slotColumn, type Column, type LogLayout } from './log-layout.ts';
 import { findLogSubject, isFadedSlot, isRingedCell } from './log-subject.ts';
@@ -134,7 +134,9 @@ export function drawNodeRow(scene: BoardScene, layout: LogLayout, row: number): 
     `up to ${index}`,
     `≤${index}`,
   ];
-  const wrongState = findNodeHarm(scene, 'diverged', node.id) ?? findNodeHarm(scene, 'ran-twice', node.id);
+  const isStateWrong = [findNodeHarm(scene, 'diverged', node.id), findNodeHarm(scene, 'ran-twice', node.id)].some(
+    (mark) => mark !== undefined && mark.isCorrect !== true,
+  );
   const hasNewPromise = subject.promises.includes(node.id) && disk.unsyncedPromise !== null;
   return [
     drawNodeName(scene, layout, node),
@@ -142,11 +144,10 @@ export function drawNodeRow(scene: BoardScene, layout: LogLayout, row: number): 
     ...(disk.checkpoint?.isUnsynced === true ? [drawCoveredSlots(scene, layout, index)] : []),
     drawEmptyCells(scene, layout, endsEarlier ? [] : slots.filter((slot, i) => slot > index && drawnCells[i]!.length === 0)),
     makeGroupShape(0, 0, entries),
-    ...place({ ...columns.memory, width: columns.memory.width && columns.memory.width + cellGap }, (box) =>
-      wrongState === undefined
-        ? drawStateMachineValues(box, scene, node, disk, log.first)
-        : drawWrongState({ ...box, w: box.w - cellGap }, wrongState),
-    ),
+    ...place({ ...columns.memory, width: columns.memory.width && columns.memory.width + cellGap }, (box) => [
+      ...(isStateWrong ? [drawWrongStateOutline({ ...box, w: box.w - cellGap })] : []),
+      ...drawStateMachineValues(box, scene, node, disk, log.first),
+    ]),
     ...place(columns.promise, (box) => drawPromise(box, disk.syncedPromise, disk.unsyncedPromise, hasNewPromise)),
     ...(index === 0
       ? []

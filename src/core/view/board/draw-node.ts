@@ -39,7 +39,11 @@ export function drawHighlights(scene: BoardScene, { nodes, radius }: ClusterLayo
     circleShape(nodes.get(id)!, radius * HIGHLIGHT_RADIUS, { stroke, width: radius * 0.1, opacity: opacity * HIGHLIGHT_OPACITY });
   return frame.nodes.flatMap((node) => {
     const { id } = node;
-    if (listShownHarms(scene).some((harm) => harm.kind !== 'ran-twice' && harm.nodes.some((mark) => mark.node === id))) {
+    if (
+      listShownHarms(scene).some(
+        (harm) => harm.kind !== 'ran-twice' && harm.nodes.some((mark) => mark.node === id && mark.isCorrect !== true),
+      )
+    ) {
       const dash = [radius * 0.3, radius * 0.14];
       return circleShape(nodes.get(id)!, radius * HIGHLIGHT_RADIUS, { stroke: colors.bad, width: radius * 0.1, dash });
     }

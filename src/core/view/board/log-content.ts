@@ -72,8 +72,14 @@ export function findSlotMarks(
   if (hides(scene, 'chosen')) return [];
   const t = termsOf(scene.frame.config);
   const { violation = isViolationAhead(scene.frame) ? null : scene.frame.violation } = scene;
+  // A violation's sentence describes only the state after its own event.
+  const isPast = scene.violation === undefined && violation !== null && scene.frame.event > violation.event + 1;
+  const claim = scene.step?.claims[0];
   const conflicts = slots.flatMap((slot): SlotMark[] => {
-    if (violation?.slot === slot) return [{ kind: 'conflict', slot, text: violation.says }];
+    if (violation?.slot === slot)
+      return [{ kind: 'conflict', slot, text: isPast ? `An invariant was violated ${formatInSlot(slot, t)}.` : violation.says }];
+    if (claim?.kind === 'violation' && claim.unchosen?.slot === slot)
+      return [{ kind: 'conflict', slot, text: `This entry is answered, but not ${t.choose.participle}.` }];
     const cells = [null, ...log.rows.map(({ node }) => node)].map((node) => cellAt(log, node, slot));
     const values = [...new Set(cells.filter(isKnownChosen).map(spellOutCell))];
     const text = `Conflict ${formatInSlot(slot, t)}: ${formatWordList(values)} are taken as ${t.choose.participle}.`;

@@ -71,8 +71,8 @@ function describeRole(scene: BoardScene, node: NodeViewModel): NodeNote[] {
 
 function describeHarm(scene: BoardScene, node: NodeViewModel): NodeNote[] {
   const state = findNodeHarm(scene, 'diverged', node.id);
-  if (state !== undefined) return noteIf('harm', scene.colors.bad, `has ${state}`, state);
-  return noteIf('harm', scene.colors.bad, findNodeHarm(scene, 'two-leaders', node.id));
+  if (state !== undefined) return noteIf('harm', state.isCorrect ? scene.colors.ink2 : scene.colors.bad, `has ${state.text}`, state.text);
+  return noteIf('harm', scene.colors.bad, findNodeHarm(scene, 'two-leaders', node.id)?.text);
 }
 
 function describeRow({ frame, colors: c, hidesBallots, traffic }: BoardScene, node: NodeViewModel): NodeNote[] {

@@ -47,6 +47,46 @@ describe.each(Object.entries(EXPECTED))('%s', (name, [headline, ...texts]) => {
   });
 });
 
+it('marks only the replica that differs from the chosen log, and shows every whole state', () => {
+  const scene = sceneAtEnd(HARM_RUNS['a stale checkpoint'].scenario);
+  expect(scene.frame.harms![0]!.nodes.map(({ isCorrect }) => isCorrect)).toEqual([false, true, true]);
+  expect(textsOn(scene, '1366×650')).toContain('x=1 y=3');
+});
+
+it('labels the early reply and marks its slot at the violation, and then says that the write is done', () => {
+  const run = openSteppedScenario('phantom-write');
+  const steps = [...run.index.between(0, run.start, 'stepped')];
+  const textsAt = (kind: string): string =>
+    textsOn(
+      sceneAtPosition(
+        run,
+        steps.find((step) => step.kind === kind)!,
+      ),
+      '1366×650',
+    );
+  expect(textsAt('violation')).toContain('Reply');
+  expect(textsAt('violation')).toContain('This entry is answered, but not chosen.');
+  expect(textsAt('answered')).toMatch(/done, \d+ ms/);
+  expect(steps.findLast(({ kind }) => kind === 'answered')!.claims).toContainEqual(expect.objectContaining({ kind: 'early-read' }));
+});
+
+it('keeps the mark of a violated slot, but not a sentence that may have become false', () => {
+  const run = openSteppedScenario(HARM_RUNS['a stale checkpoint'].scenario);
+  const reply = [...run.index.between(0, run.start, 'stepped')].findLast(({ kind }) => kind === 'answered')!;
+  const scene = sceneAtPosition(run, reply);
+  const { violation } = run.source.momentAt(reply.event);
+  expect(textsOn({ ...scene, frame: { ...scene.frame, violation } }, '1366×650')).toContain('An invariant was violated in slot 2.');
+});
+
+it('leads the summary with the harm', () => {
+  const run = openSteppedScenario(HARM_RUNS['a phantom write'].scenario);
+  const summary = [...run.index.between(0, run.start + 300)].find(({ kind }) => kind === 'summary')!;
+  expect([summary.headline, summary.claims[1]!.kind]).toEqual([
+    'The run ends in a failure: a read has missed an earlier write.',
+    'past-harm',
+  ]);
+});
+
 it('lets Next go on from a harm in the event of the violation', () => {
   const { scenario } = HARM_RUNS['a forgotten Raft vote'];
   const run = openSteppedScenario(scenario.replace('go on\n', '').replace('run 60ms', 'run until violation'));

@@ -1,7 +1,7 @@
 // Decides which of the frame's harms the board shows.
 import type { NodeId } from '../../../base/index.ts';
 import type { HarmKind } from '../../harm/harm.ts';
-import type { HarmViewModel } from '../harm-view-model.ts';
+import type { HarmViewModel, NodeHarmViewModel } from '../harm-view-model.ts';
 import type { BoardScene } from './board-scene.ts';
 
 type HarmScene = Pick<BoardScene, 'frame' | 'hidesAnswers'>;
@@ -15,8 +15,8 @@ export function listShownHarms({ frame: { harms = [], event, board }, hidesAnswe
   return harms.filter((harm) => harm.event < event - 1 || !newKinds.slice(-ahead).includes(harm.kind));
 }
 
-/** Returns what the latest harm of this kind writes at the node. */
-export const findNodeHarm = (scene: HarmScene, kind: HarmKind, id: NodeId): string | undefined =>
+/** Returns the node's part in the latest harm of this kind. */
+export const findNodeHarm = (scene: HarmScene, kind: HarmKind, id: NodeId): NodeHarmViewModel | undefined =>
   listShownHarms(scene)
     .flatMap((harm) => (harm.kind === kind ? harm.nodes : []))
-    .findLast(({ node }) => node === id)?.text;
+    .findLast(({ node }) => node === id);

@@ -121,7 +121,7 @@ function drawHeader(scene: BoardScene, layout: QueueLayout): ImageShape[] {
   return [
     ...row.label({ left: 0, width: columns.queue.left }, title, 'start'),
     ...drawQueueHeading(row, layout, c.ink3),
-    ...row.label(columns.note, { wordings: ['each fsync', 'fsync'], color: c.ink3 }),
+    ...row.label(columns.note, { wordings: ['recent fsyncs', 'fsync'], color: c.ink3 }),
   ];
 }
 

@@ -37,7 +37,7 @@ function expectHarmAtEnd({ trace }: BrokenRun): void {
 function expectStallAtEnd(run: BrokenRun): void {
   const steps = stepsOfTrace(run);
   const captions = steps.flatMap(({ headline, sentences }) => [headline, ...sentences]).join(' ');
-  expect(captions).toContain('skip the line “otherwise: propose a no-op”');
+  expect(captions).toContain('skip the rule “otherwise: propose a no-op”');
   expect(captions).not.toContain('skip-no-op');
   expect(steps.filter(({ kind }) => kind === 'gap-skipped' || kind === 'violation').map(({ label }) => label)).toEqual([
     'Gap left open',
