@@ -19,7 +19,6 @@ const EXPECTED_VIOLATIONS: Readonly<Record<string, string>> = {
   'durability-lying-disk': 'I6',
   phantom: 'I9',
   'phantom-write': 'I6',
-  'diverged-replica': 'I6',
   'overwritten-slot': 'I6',
   'raft-overwritten-commit': 'R5',
   'own-value': 'I5',

@@ -136,7 +136,7 @@ const CASES: Readonly<Record<string, Case>> = {
   },
   'a second vote in one term': {
     script: 'cluster 3 exact protocol=raft break=vote-twice; go on; cut n1 -> n3; cut n3 -> n1; timeout n1; timeout n3',
-    tells: ['n2 votes a second time in term 1, now for n3.'],
+    tells: ['n2 skips the rule when it votes a second time in term 1, now for n3.'],
     falsified: ['rule-skipped', { action: { type: 'support', isSecondVote: false } }],
   },
   'a reply before the entry is chosen': {
