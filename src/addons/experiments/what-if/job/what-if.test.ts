@@ -59,7 +59,9 @@ it('says that a crash is repeated on another node, because that node leads', { t
   expect(warnings).toEqual([
     'With the change, “Crash n1, the leader” becomes “Crash n2, the leader”: an action is repeated on the node that has the same role.',
   ]);
-  expect(sections.at(-1)!.table!.rows.at(-1)![2]).toMatch(/ ms, as “Crash n2, the leader”$/);
+  const [drop, crash] = sections.at(-1)!.table!.rows.slice(-2);
+  expect(drop![2]).toMatch(/ ms, as “Drop the Accept.* from n2 to n1”$/);
+  expect(crash![2]).toMatch(/ ms, as “Crash n2, the leader”$/);
   expect((await compare('sync=2ms')).warnings).toEqual([]);
 });
 

@@ -95,6 +95,7 @@ export function makeInterruptedStory(): FlattenedRun {
   timeline.act({ kind: 'command', operation: { op: 'put', key: 'x', value: '4' } }, timeline.live.at);
   while (findAccept() === undefined) timeline.forward();
   timeline.act({ kind: 'drop', flight: findAccept()! }, timeline.live.at);
+  timeline.forward();
   timeline.act({ kind: 'crash', node: 1 }, timeline.live.at);
   timeline.forward();
   return toFlattenedRun(timeline.run());
