@@ -79,7 +79,7 @@ export function findSlotMarks(
     if (violation?.slot === slot)
       return [{ kind: 'conflict', slot, text: isPast ? `An invariant was violated ${formatInSlot(slot, t)}.` : violation.says }];
     if (claim?.kind === 'violation' && claim.unchosen?.slot === slot)
-      return [{ kind: 'conflict', slot, text: `This entry is answered, but not ${t.choose.participle}.` }];
+      return [{ kind: 'conflict', slot, text: `The leader has replied, but this entry is not ${t.choose.participle}.` }];
     const cells = [null, ...log.rows.map(({ node }) => node)].map((node) => cellAt(log, node, slot));
     const values = [...new Set(cells.filter(isKnownChosen).map(spellOutCell))];
     const text = `Conflict ${formatInSlot(slot, t)}: ${formatWordList(values)} are taken as ${t.choose.participle}.`;

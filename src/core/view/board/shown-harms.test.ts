@@ -65,7 +65,7 @@ it('labels the early reply and marks its slot at the violation, and then says th
       '1366×650',
     );
   expect(textsAt('violation')).toContain('Reply');
-  expect(textsAt('violation')).toContain('This entry is answered, but not chosen.');
+  expect(textsAt('violation')).toContain('The leader has replied, but this entry is not chosen.');
   expect(textsAt('answered')).toMatch(/done, \d+ ms/);
   expect(steps.findLast(({ kind }) => kind === 'answered')!.claims).toContainEqual(expect.objectContaining({ kind: 'early-read' }));
 });
