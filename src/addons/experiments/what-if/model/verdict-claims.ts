@@ -25,7 +25,7 @@ import { describeSeedRepetitions, formatOneDecimal, type SeedRepetitions } from 
 import type { Rescue, WriteOutcome } from './write-outcomes.ts';
 
 /** Of the `seeds` measured, `agreeing` differ in the same direction as the runs shown. */
-export interface SeedAgreement {
+interface SeedAgreement {
   readonly agreeing: number;
   readonly seeds: number;
 }
