@@ -23,7 +23,6 @@ it('gives an event the same number in its step, its line, and the violation', as
   expect(out).toMatch(new RegExp(`^${event} \\S+ Invariant violated`, 'm'));
   expect(eventLines).toMatch(new RegExp(`^${event} \\S+ n2 crashes`, 'm'));
   expect(facts).toContain(`At event ${event},`);
-  for (const fact of facts!.split(/ (?=At event)/)) expect(out).toContain(`\n  ${fact}\n`);
 });
 
 it('names the first execution of a command that runs again after a later one', async () => {

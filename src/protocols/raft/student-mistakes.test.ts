@@ -47,7 +47,7 @@ describe.each(MISTAKES)('the scenario $id', ({ id, name, headlines, sentence, un
     const { source, index, start } = openSteppedScenario(id);
     const steps = [...index.between(0, start + 300)];
     expect(steps.map((s) => s.headline).filter((h) => headlines.some((expected) => expected === h))).toEqual(headlines);
-    expect(steps.at(-1)!.kind).toBe('violation');
+    expect(steps.findLast(({ kind }) => kind !== 'harm')!.kind).toBe('violation');
     const run = { header: source.momentAt(0).world.header, journal: source.journal, events: steps.at(-1)!.event };
     const events = Array.from(replayFlattenedRun(run), (e) => e.getDescription().text).join(' ');
     expect(events).toContain(sentence);

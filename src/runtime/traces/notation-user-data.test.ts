@@ -19,7 +19,8 @@ const fromNeutral = (text: string): string =>
   text
     .replace(/\bo(?=\d)|(?<==)o(?=…)/g, 'n')
     .replaceAll('vx', 'vo')
-    .replaceAll('bx', 'ba');
+    .replaceAll('bx', 'ba')
+    .replaceAll('…xllot', '…allot');
 
 function writeScenario(protocol: string, spell: (command: string) => string): string {
   const commands = [...ITEMS, 'n2?', 'ballot?', 'del n1', 'n1?'].map(

@@ -86,7 +86,7 @@ describe('moving by steps', () => {
     while (page.frame.frame.violation === null) await page.advance(1000);
     const { event, violation, board } = page.frame.frame;
     expect(violation!.facts[1]).toMatch(`At event ${event},`);
-    expect(board!.step!.sentences[1]).toMatch(`At event ${event},`);
+    expect(board!.step).toMatchObject({ kind: 'violation', event });
     expect(isViolationAhead(page.frame.frame)).toBe(false);
     await press(page, 'previous', 1);
     expect([page.frame.frame.event, isViolationAhead(page.frame.frame)]).toEqual([event, true]);

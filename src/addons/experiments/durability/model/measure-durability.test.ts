@@ -32,7 +32,8 @@ function countWritesMissingFromState({ header, journal, opening, startEvent }: L
 it('the runs differ only in their disks, and open just before the same power failure', () => {
   const [first, ...others] = DURABILITY_RUNS.map((run) => loadDurabilityRun(run));
   for (const { header, journal, opening } of others) {
-    expect(['syncPolicy', 'groupMicros', 'battery']).toEqual(
+    // With a battery, the cache decides the fsync latency.
+    expect(header.config.battery ? ['battery', 'syncMicros'] : ['syncPolicy', 'groupMicros']).toEqual(
       expect.arrayContaining([...changedConfigFields(first!.header.config, header.config)]),
     );
     expect(opening.at).toBe(first!.opening.at);
