@@ -48,7 +48,7 @@ test(
       await drawer.getByRole('button', { name: 'Find a violation', exact: true }).click();
       await expect(drawer.getByRole('status')).toContainText('Testing has finished.');
       await drawer.getByRole('button', { name: 'Play the run' }).click();
-      await expect(page.getByRole('region', { name: 'Run status' })).toContainText(/Violated at event .*\(I\d+\)/);
+      await expect(lab.headline()).toContainText('Invariant violated');
     });
   },
 );
