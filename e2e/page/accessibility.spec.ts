@@ -107,7 +107,7 @@ test('the branch tree and branch comparison', { tag: '@shared' }, async ({ lab, 
   await expect(page.getByRole('treeitem')).toHaveCount(2);
   await expectNoViolations(lab, '[role="dialog"]');
   await page.keyboard.press('c');
-  await expect(page.getByRole('table')).toBeVisible();
+  await expect(page.getByRole('region', { name: 'The difference' })).toBeVisible();
   await expectNoViolations(lab, '[role="dialog"]');
 });
 

@@ -20,10 +20,10 @@ test('on small laptops, the title, every header control and the whole Tools menu
   }
 });
 
-test('Compare leads to four comparisons, and focus returns to the menu', { tag: '@shared' }, async ({ lab, page }) => {
+test('Compare leads to five comparisons, and focus returns to the menu', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   await lab.choose('Tools', 'Compare');
-  await expect(page.getByRole('dialog').getByRole('listitem')).toHaveCount(4);
+  await expect(page.getByRole('dialog').getByRole('listitem')).toHaveCount(5);
   await lab.button(/^All branches/).click();
   await expect(page.getByRole('dialog', { name: /branches/i }).and(page.locator(':focus-within'))).toBeVisible();
   await page.keyboard.press('Escape');
