@@ -85,6 +85,8 @@ test('no panel or dialog shows the default notation, and the digest stays', asyn
   }
   for (const command of COMMANDS) {
     await lab.command(command);
+    // Both load on demand, and Escape would not close one that appears later.
+    await expect(page.getByRole('dialog').or(lab.drawer(command))).toBeVisible();
     await expectConverted(page, command);
     await page.keyboard.press('Escape');
     await expect(page.getByRole('dialog')).toHaveCount(0);
