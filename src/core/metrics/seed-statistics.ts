@@ -21,6 +21,11 @@ export const sampleMean = (sample: SeedSample): number => sample.reduce((sum, va
 export const isNegligibleDifference = (a: number, b: number): boolean =>
   a === b || 100 * Math.abs(a - b) < MIN_DIFFERENCE_PERCENT * Math.max(a, b);
 
+export const NOTABLE_RATIO = 1.15;
+
+/** Whether a reader would see that the values differ. If the test fails for such values, it is inconclusive. */
+export const isNotableDifference = (values: readonly number[]): boolean => Math.max(...values) > NOTABLE_RATIO * Math.min(...values);
+
 /**
  * Returns the order of `a` relative to `b`. `groups` is the number of samples from which the two were picked: the significance level is
  * divided by the number of pairs among them (Bonferroni correction).

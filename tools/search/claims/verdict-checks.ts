@@ -1,6 +1,7 @@
 // Verifies the claims of a what-if verdict against the checker's own record of both runs.
 import type { VerdictClaim, VerdictClaimKind } from '../../../src/addons/experiments/what-if/model/verdict-claims.ts';
-import { MIN_COMMANDS, NOTABLE_RATIO } from '../../../src/addons/experiments/what-if/model/compared-metrics.ts';
+import { NOTABLE_RATIO } from '../../../src/core/metrics/seed-statistics.ts';
+import { MIN_COMMANDS } from '../../../src/addons/experiments/what-if/model/compared-metrics.ts';
 import type { Rescue, WriteOutcome } from '../../../src/addons/experiments/what-if/model/write-outcomes.ts';
 import { USER_CLIENT_ID, type Micros } from '../../../src/base/units.ts';
 import { formatCommandId, type CommandId } from '../../../src/consensus/entry.ts';

@@ -201,8 +201,7 @@ export const DIALOG_SCREENSHOTS: ScreenshotSetups = {
   'dialog-measure-done': async (t) => {
     await t.world('calm');
     const dialog = await t.dialog('Shift+Q');
-    await dialog.getByRole('textbox', { name: 'Duration' }).fill('2000');
-    await dialog.getByRole('button', { name: 'Measure', exact: true }).click();
+    await dialog.getByRole('button', { name: /^fsync latency/ }).click();
     await expect(dialog.getByRole('status')).toHaveText(/^All \d+ values are measured\.$/, { timeout: 60_000 });
   },
   'dialog-what-if': async (t) => {

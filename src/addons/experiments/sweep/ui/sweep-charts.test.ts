@@ -224,10 +224,16 @@ describe('the summary', () => {
       `${sentence} There is no measurable difference in the median latency (always 40 ms).`,
     );
   });
-  test('claims no change that may be chance', () => {
-    const noisy = withSeeds({ ...POINT, value: 9_000 }, 20, 60, 25, 52);
+  test('does not deny a large change that the seeds fail to confirm', () => {
+    const noisy = withSeeds({ ...POINT, value: 9_000 }, 20, 90, 25, 72);
     expect(summarizeSweep(measured(noisy, withSeeds(POINT, 33, 33, 33, 33)))).toMatch(
-      /^There is no measurable difference in throughput \(33 to 38 /,
+      /^Throughput is 33 to 48 replies per second, but more seeds are needed to tell that from chance\./,
+    );
+  });
+  test('claims no change that may be chance', () => {
+    const noisy = withSeeds({ ...POINT, value: 9_000 }, 20, 55, 25, 47);
+    expect(summarizeSweep(measured(noisy, withSeeds(POINT, 33, 33, 33, 33)))).toMatch(
+      /^There is no measurable difference in throughput \(33 to 36 /,
     );
     expect(summarizeSweep(measured(CHURNED, POINT))).toBe(
       `Throughput is 1.5 to 33 replies per second. The number of new leaders is 0 to 210. ${TOO_FEW_SEEDS_TEXT}`,

@@ -1,6 +1,12 @@
 // States the result of a sweep, and the settings under which it holds. A sentence reports a change only if that is measurable.
 import { capitalize, formatDuration, formatWordList, nodeName, pluralize } from '../../../../base/index.ts';
-import { formatSampleRange, isNegligibleDifference, MIN_SEEDS, TOO_FEW_SEEDS_TEXT } from '../../../../core/metrics/seed-statistics.ts';
+import {
+  formatSampleRange,
+  isNegligibleDifference,
+  isNotableDifference,
+  MIN_SEEDS,
+  TOO_FEW_SEEDS_TEXT,
+} from '../../../../core/metrics/seed-statistics.ts';
 import { configFieldLabel } from '../../../../core/narration/describe-input.ts';
 import { DEFAULT_CONFIG } from '../../../../core/sim/config/config.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS, type ConfigFieldName } from '../../../../core/sim/config/fields.ts';
@@ -63,14 +69,13 @@ function describeMetric({ subject, unit, format }: MetricSpec, all: readonly Met
   const withUnit = (figure: string): string => (unit === undefined ? figure : `${figure} ${unit}`);
   const describePoint = ({ mean, value }: MetricSample, i: number): string =>
     `${i === 0 ? withUnit(format(mean)) : format(mean)} ${placeOf(field, value)}`;
-  const range = withUnit(
-    formatSampleRange(
-      all.map(({ mean }) => mean),
-      format,
-    ),
-  );
+  const means = all.map(({ mean }) => mean);
+  const range = withUnit(formatSampleRange(means, format));
   if (all[0]!.sample.length < MIN_SEEDS) return [`${capitalize(subject)} is ${range}.`];
-  if (!hasMeasurableDifference(all)) return [`There is no measurable difference in ${subject} (${range}).`];
+  if (!hasMeasurableDifference(all))
+    return isNotableDifference(means)
+      ? [`${capitalize(subject)} is ${range}, but more seeds are needed to tell that from chance.`]
+      : [`There is no measurable difference in ${subject} (${range}).`];
   if (CONFIG_FIELDS[field].type !== 'number') return [`${capitalize(subject)} is ${formatWordList(all.map(describePoint))}.`];
   const turns = findTurningPoints(all);
   const legs = turns.slice(1).map((to, i) => {

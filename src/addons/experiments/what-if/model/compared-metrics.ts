@@ -1,18 +1,17 @@
 // Chooses the metrics by which two runs are compared. The verdict and the repetitions with other seeds use the same ones.
+import { isNotableDifference } from '../../../../core/metrics/seed-statistics.ts';
 import type { CommandId, Operation } from '../../../../consensus/index.ts';
 import { mapPair, type Pair } from '../../../../core/compare/comparison.ts';
 import { RUN_METRIC_NAMES, runMetricsOf, type RunMetricName, type RunOutcomeTracker } from './run-outcome.ts';
 
 /** Among fewer commands, one retry or failover can decide a median or a mean. */
 export const MIN_COMMANDS = 10;
-/** Two values differ notably if their ratio exceeds this factor. */
-export const NOTABLE_RATIO = 1.15;
 /** Among many commands, at most this many of the user's are compared one by one. */
 const MAX_SINGLE_COMMANDS = 3;
 
 export const ratioOf = (values: Pair<number>): number => (values[0] === values[1] ? 1 : Math.max(...values) / Math.min(...values));
 
-export const isNotable = (values: Pair<number> | null): boolean => values !== null && ratioOf(values) > NOTABLE_RATIO;
+export const isNotable = (values: Pair<number> | null): boolean => values !== null && isNotableDifference(values);
 
 /** The latency of one of the user's commands. */
 interface CommandMetric {
