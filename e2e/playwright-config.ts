@@ -64,7 +64,8 @@ export default defineConfig({
   webServer: [
     { command: `node ../tools/tests/serve.mjs ${APP_BASE_PATH}`, wait: { stdout: /on port (?<synod_app_port>\d+) / } },
     {
-      command: 'node ../node_modules/vite/bin/vite.js --config vite-config.ts',
+      // Vite would refuse to start beside `npm run dev`, or before the server of the previous test run has exited.
+      command: 'node ../node_modules/vite/bin/vite.js --config vite-config.ts --bypass-lock',
       wait: { stdout: /http:\/\/127\.0\.0\.1:(?<synod_dev_port>\d+)\// },
     },
   ],
