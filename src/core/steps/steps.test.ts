@@ -166,7 +166,7 @@ function findFaultsInSteps({ header, journal, events }: FuzzSeedOutcome): string
     // A winner whose disk is full stops in the same event, so it never leads. Its step describes the crash.
     const kind = record.worldNotes.some((n) => n.kind === 'disk-full') ? 'crash' : 'elected';
     if (isElection && !steps.some((s) => s.kind === kind)) faults.push(`event ${moment.event}: the leader change has no step`);
-    if (moment.violation?.event === record.number && steps.at(-1)?.kind !== 'violation')
+    if (moment.violation?.event === record.number && steps.findLast(({ kind }) => kind !== 'harm')?.kind !== 'violation')
       faults.push(`event ${moment.event}: the violation has no step`);
     faults.push(...steps.flatMap((step) => findMalformedParts(step, moment, sentIds)));
   }

@@ -62,6 +62,7 @@ const INSTANT_KINDS: ReadonlySet<ClaimKind> = new Set([
   'just-resumed',
   'on-disk',
   'start',
+  'wrong-reply',
   'missed-write',
   'stale-read',
   'read-contradicts-log',
