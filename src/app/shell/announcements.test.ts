@@ -2,6 +2,7 @@
 import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { queueAnnouncement, useAnnouncements } from '../../ui/state/page/announcements.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
+import { DEFAULT_CONFIG } from '../../core/sim/config/config.ts';
 import type { Frame } from '../../core/view/frame.ts';
 import type { RunViewModel } from '../../runtime/host/protocol.ts';
 import { announceRunChange, announceSelection, type AnnouncedRunState } from './announcements.ts';
@@ -91,7 +92,8 @@ it('announces a message selected by keyboard, with its position among in-flight 
 
 it('announces a step once, although its caption stays while the run plays on and pauses', () => {
   const recentStep = { event: 11, index: 0, claims: [], headline: 'n2 leads.', sentences: ['It has a quorum.'] };
-  const frameAt = (event: number): Frame => ({ ...frame(event, 2, 3), config: {}, board: { recentStep, step: null } }) as unknown as Frame;
+  const frameAt = (event: number): Frame =>
+    ({ ...frame(event, 2, 3), config: DEFAULT_CONFIG, board: { recentStep, step: null } }) as unknown as Frame;
   for (const next of [{ playing: true }, { frame: frameAt(11) }, { frame: frameAt(12) }, { playing: false }]) {
     updateState(next);
     vi.advanceTimersByTime(10_000);
@@ -107,7 +109,7 @@ function playSteps(count: number, stepMillis: number): string[] {
     const step = { event: 11 + i, index: 0, claims: [], headline: `Headline ${i + 1}.`, sentences: [SENTENCE] };
     updateState({
       playing: true,
-      frame: { ...frame(step.event, 1, 2), config: {}, board: { recentStep: step, step } } as unknown as Frame,
+      frame: { ...frame(step.event, 1, 2), config: DEFAULT_CONFIG, board: { recentStep: step, step } } as unknown as Frame,
     });
     vi.advanceTimersByTime(stepMillis);
     return step.headline;
