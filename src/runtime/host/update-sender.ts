@@ -240,7 +240,8 @@ const clampToFrame = (frame: Frame, at: Micros): Micros => Math.max(frame.at, Ma
 
 function runFrame(run: LiveRun): RunViewModel {
   const { timeline: t, observer, recorder, isStory, lastDeletedBranches: deleted } = run;
-  const suggestions = wordIntroduction(run)?.suggestions ?? [];
+  // The suggestions describe the scenario's run, and do not apply to a branch that omits a part of it.
+  const suggestions = run.steps.hasAllScenarioInputs ? (wordIntroduction(run)?.suggestions ?? []) : [];
   return {
     id: recorder.id,
     token: recorder.store.token,

@@ -279,6 +279,11 @@ export class StepCursor {
     return parent === null ? (this.timeline.header.scripted ?? 0) : Math.min(inherited, this.countScenarioInputs(parent));
   }
 
+  /** False on a branch that has forked before the scenario's last input. */
+  get hasAllScenarioInputs(): boolean {
+    return this.countScenarioInputs(this.timeline.current) === (this.timeline.header.scripted ?? 0);
+  }
+
   private listBookmarks(branch: Branch): Bookmark[] {
     const branches: BranchLink[] = [];
     for (let link: Branch | null = branch; link !== null; link = link.parent)
