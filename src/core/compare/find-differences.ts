@@ -2,6 +2,7 @@
 import { formatDuration, groupBy, sameJson, USER_CLIENT_ID, type NodeId, type Slot } from '../../base/index.ts';
 import { formatEntry, ONE_VALUE_SLOT, sameEntry, spellOperation } from '../../consensus/index.ts';
 import { listHarms } from '../harm/harm-tracker.ts';
+import { isNotableDifference } from '../metrics/seed-statistics.ts';
 import type { Moment } from '../history/moment.ts';
 import { isSameLoss } from '../sim/cluster/standing-loss.ts';
 import { messageContentOf, type AnyInFlightMessage } from '../sim/index.ts';
@@ -25,8 +26,6 @@ import type { UserCommand } from './side-replay.ts';
 
 /** The number of slots whose cells are compared. */
 const COMPARED_SLOTS = 32;
-/** A command counts as delayed if it takes this many times as long as on the other side. */
-const DELAY_FACTOR = 1.25;
 
 export interface SideState {
   readonly moment: Moment;
@@ -125,7 +124,7 @@ function classifyCommandDifference([left, right]: Pair<CommandState | null>): Co
   const replies = [left.reply, right.reply] as const;
   if (differ(mapPair(replies, ({ result }) => [result.value, result.ok]))) return 'result';
   const latencies = mapPair(replies, ({ micros }) => micros);
-  if (left.retries !== right.retries || Math.max(...latencies) > DELAY_FACTOR * Math.min(...latencies)) return 'delay';
+  if (left.retries !== right.retries || isNotableDifference(latencies)) return 'delay';
   return differ(mapPair(latencies, (micros) => formatDuration(micros))) ? 'latency' : null;
 }
 
