@@ -16,7 +16,7 @@ import {
   type Difference,
   type DifferenceOf,
 } from './difference.ts';
-import type { Outcome } from './outcome.ts';
+import type { ComparisonOutcome } from './outcome.ts';
 import { isSameStep, type Stop } from './stops.ts';
 import { listTopics, wordCommand, wordSide, type Topic } from './word-difference.ts';
 
@@ -29,7 +29,7 @@ export interface StopFacts {
   /** Where the stop lies, relative to the one at which the runs part. Runs that never differ are always `before`. */
   readonly parting: 'before' | 'at' | 'after';
   /** Set at the last stop. It `isCut` if something still happens after it. */
-  readonly end: (Outcome & { readonly isCut: boolean }) | null;
+  readonly end: (ComparisonOutcome & { readonly isCut: boolean }) | null;
 }
 
 interface CaptionFacts extends StopFacts {
@@ -109,13 +109,13 @@ function wordSteps(steps: Stop['steps'], places: Pair<string>): string[] {
 }
 
 /** States the chosen values and then the user's commands, unless a command has another result, which matters more. */
-function wordOutcome(facts: CaptionFacts, outcome: Outcome, lead: Topic | null, places: Pair<string>): string[] {
+function wordOutcome(facts: CaptionFacts, outcome: ComparisonOutcome, lead: Topic | null, places: Pair<string>): string[] {
   if (facts.parting === 'before' && facts.end?.isCut === false) return ['The two runs never differ in anything that the board shows.'];
   const sentences = [wordChosen(facts, outcome, places), ...wordCommands(facts, outcome, places)];
   return lead?.[0]!.kind === 'result' ? sentences.toReversed() : sentences;
 }
 
-function wordChosen(facts: CaptionFacts, { chosen }: Outcome, places: Pair<string>): string {
+function wordChosen(facts: CaptionFacts, { chosen }: ComparisonOutcome, places: Pair<string>): string {
   const difference = facts.differences.find(({ kind }) => kind === 'chosen');
   if (difference !== undefined) return wordTopic([difference], facts, places);
   const participle = [...new Set(facts.terms.map(({ choose }) => choose.participle))].join(' or ');
@@ -123,7 +123,7 @@ function wordChosen(facts: CaptionFacts, { chosen }: Outcome, places: Pair<strin
   return chosen === 'none' ? `No value is ${participle} on either side.` : `The same values are ${participle} on both sides.`;
 }
 
-function wordCommands(facts: CaptionFacts, { hasCommands, unanswered }: Outcome, places: Pair<string>): string[] {
+function wordCommands(facts: CaptionFacts, { hasCommands, unanswered }: ComparisonOutcome, places: Pair<string>): string[] {
   const difference = facts.differences.find(isCommandDifference);
   if (unanswered !== null && (difference === undefined || weightOf(difference) === 'past'))
     return [label(BOTH_SIDES, sentenceCase(wordCommand(unanswered, { retries: 0, reply: null }, false)))];

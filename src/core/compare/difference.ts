@@ -139,7 +139,7 @@ export function slotOf(difference: Difference): Slot | null {
   return subject.kind === 'ran-twice' ? subject.second.slot : 'slot' in subject ? subject.slot : null;
 }
 
-/** A missed write is shown by the rows of `listHarmedCommands`, and a divergence by the differences of kind `value`. */
+/** Returns the parts to outline for a harm. A missed write and a divergence need none: their commands and states have outlines already. */
 function listHarmParts(harm: Harm): BoardPart[] {
   switch (harm.kind) {
     case 'missed-write':

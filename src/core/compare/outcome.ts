@@ -5,7 +5,8 @@ import type { Moment } from '../history/moment.ts';
 import { mapPair, type Pair } from './comparison.ts';
 import type { SideState } from './find-differences.ts';
 
-export interface Outcome {
+/** What the caption of the last stop says about the results of both runs. */
+export interface ComparisonOutcome {
   /** `unknown` unless both sides still have all their chosen entries, and these agree. The differences cover only a part of a long log. */
   readonly chosen: 'none' | 'same' | 'unknown';
   readonly hasCommands: boolean;
@@ -24,7 +25,7 @@ function listChosen({ checks }: Moment, keepsNoOps: boolean): string[] | null {
   return entries;
 }
 
-export function findOutcome([left, right]: Pair<SideState>): Outcome {
+export function findComparisonOutcome([left, right]: Pair<SideState>): ComparisonOutcome {
   // A Raft leader's first no-op moves all later entries.
   const keepsNoOps = left.moment.world.config.protocol === right.moment.world.config.protocol;
   const [chosen, other] = mapPair([left, right], ({ moment }) => listChosen(moment, keepsNoOps));

@@ -7,7 +7,7 @@ import { orderTopics, wordCaption, type StopFacts } from './caption.ts';
 import { mapPair, type ComparedRun, type ComparisonFrame, type Pair } from './comparison.ts';
 import type { Difference } from './difference.ts';
 import { findDifferences, type SideState } from './find-differences.ts';
-import { findOutcome } from './outcome.ts';
+import { findComparisonOutcome } from './outcome.ts';
 import { MAX_COMPARED_EVENTS, replayRuns, type ReplayedRuns } from './replay-runs.ts';
 import { buildSideFrames, listNamedMessages, listOutlines } from './side-frames.ts';
 import { plannedEventsOf } from './side-replay.ts';
@@ -80,7 +80,7 @@ export class RunComparison {
       differences: stop < 0 ? [] : findDifferences(states),
       previous: this.differencesAt(stop - 1),
       parting: !everDiffers || stop < 0 ? 'before' : stop === 0 ? 'at' : 'after',
-      end: stop < lastStop ? null : { ...findOutcome(states), isCut: !this.runs.isSettled },
+      end: stop < lastStop ? null : { ...findComparisonOutcome(states), isCut: !this.runs.isSettled },
     };
     this.latest = { stop, differences: facts.differences };
     const { lead, others } = orderTopics(facts);

@@ -47,7 +47,7 @@ export function listOutlines(differences: readonly Difference[]): Pair<BoardPart
   ]);
 }
 
-/** `captioned` are the differences that the caption can name. */
+/** Returns the IDs of the messages that each side must draw with a label, because an outline or the caption refers to them. */
 export function listNamedMessages(differences: readonly Difference[], captioned: readonly Difference[]): Pair<number[]> {
   const named = differences.filter((difference) => hasOutline(difference) || captioned.includes(difference));
   return mapPair([0, 1] as const, (side) =>

@@ -23,7 +23,7 @@ export const isNegligibleDifference = (a: number, b: number): boolean =>
 
 export const NOTABLE_RATIO = 1.15;
 
-/** Whether a reader would see that the values differ. If the test fails for such values, it is inconclusive. */
+/** Whether the values are so far apart that a chart or the board shows it. For such values, a failed t-test is called inconclusive. */
 export const isNotableDifference = (values: readonly number[]): boolean => Math.max(...values) > NOTABLE_RATIO * Math.min(...values);
 
 /**

@@ -41,10 +41,12 @@ export function warnOfImpossibleActions(repeated: RepeatedActions, name: string)
 }
 
 /** Names the first action that the side called `name` has performed on other nodes, and prefers one on a node to one on a message. */
-export function warnOfOtherNodes(repeated: RepeatedActions, name: string): readonly string[] {
+export function warnOfRemappedAction(repeated: RepeatedActions, name: string): readonly string[] {
   const moved = listUserActions(repeated).flatMap(([action, outcome]) => {
     const isCommand = action.directive.kind === 'input' && action.directive.input.kind === 'command';
-    return outcome.kind !== 'done' || outcome.onOtherNodes === undefined || isCommand ? [] : { action, performed: outcome.onOtherNodes };
+    return outcome.kind !== 'done' || outcome.remappedAction === undefined || isCommand
+      ? []
+      : { action, performed: outcome.remappedAction };
   });
   const first = moved.find(({ action }) => action.directive.kind === 'input') ?? moved[0];
   if (first === undefined) return [];
@@ -56,7 +58,7 @@ export function warnOfOtherNodes(repeated: RepeatedActions, name: string): reado
 function describeOutcome(outcome: ActionOutcome): string {
   switch (outcome.kind) {
     case 'done':
-      return `${formatTime(outcome.at)} ms${outcome.onOtherNodes === undefined ? '' : `, as “${describeWhatIfAction(outcome.onOtherNodes)}”`}`;
+      return `${formatTime(outcome.at)} ms${outcome.remappedAction === undefined ? '' : `, as “${describeWhatIfAction(outcome.remappedAction)}”`}`;
     case 'omitted':
       return 'Omitted, because it would undo the change.';
     case 'not-reached':

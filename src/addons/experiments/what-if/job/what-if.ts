@@ -23,7 +23,7 @@ import { runWhatIf, type WhatIfResult, type WhatIfProgress } from '../model/what
 import {
   buildActionSection,
   warnOfImpossibleActions,
-  warnOfOtherNodes,
+  warnOfRemappedAction,
   type ComparisonReport,
   type ReportSection,
 } from './comparison-report.ts';
@@ -106,7 +106,7 @@ export async function compareWhatIfRuns(
     title,
     runs: mapPair(result.sides, (side, i) => ({ name: names[i], run: side.run, until: result.until })),
     verdict: result.verdict.map((claim) => wordVerdictClaim(claim, result.vocabulary)),
-    warnings: [...warnOfDroppedBugs(result), ...warnOfImpossibleActions(result, COLUMNS[1]), ...warnOfOtherNodes(result, COLUMNS[1])],
+    warnings: [...warnOfDroppedBugs(result), ...warnOfImpossibleActions(result, COLUMNS[1]), ...warnOfRemappedAction(result, COLUMNS[1])],
     sections: [...buildSeedSection(result), ...buildCaveatSection(result), ...buildActionSection(result, COLUMNS)],
     otherRunFile: { name, text: writeTrace({ ...other.run, title: name, header: withoutStory(other.run.header) }, other.digests) },
   };

@@ -11,14 +11,17 @@ const MAX_SINGLE_COMMANDS = 3;
 
 export const ratioOf = (values: Pair<number>): number => (values[0] === values[1] ? 1 : Math.max(...values) / Math.min(...values));
 
+/** Null stands for a metric that one of the runs has no data for. */
 export const isNotable = (values: Pair<number> | null): boolean => values !== null && isNotableDifference(values);
 
 /** The latency of one of the user's commands. */
 interface CommandMetric {
   readonly name: 'command';
+  /** Identifies the command in runs with other seeds, as the nth one with its operation. */
   readonly key: string;
   readonly ids: Pair<CommandId>;
   readonly operation: Operation;
+  /** The latencies in the two displayed runs, in microseconds. */
   readonly shown: Pair<number>;
 }
 

@@ -24,7 +24,7 @@ import { INPUT_ADDRESS_FIELDS, traitsOf } from '../../../../core/sim/input-kinds
 /** What became of an action in the alternative run. An `omitted` action would undo the change. A replay that has
  * ended early has `not-reached` the later actions. */
 export type ActionOutcome =
-  | ({ readonly kind: 'done' } & Pick<PerformedAction, 'at' | 'onOtherNodes'>)
+  | ({ readonly kind: 'done' } & Pick<PerformedAction, 'at' | 'remappedAction'>)
   | { readonly kind: 'omitted' | 'not-reached' }
   | { readonly kind: 'impossible'; readonly why: string };
 
@@ -35,7 +35,7 @@ interface PerformedAction {
   readonly event: EventNumber;
   readonly at: Micros;
   /** The action as it was performed, if other nodes have the roles of those that the original action names. */
-  readonly onOtherNodes?: Pick<WhatIfAction, 'directive' | 'leader' | 'protocol'> | undefined;
+  readonly remappedAction?: Pick<WhatIfAction, 'directive' | 'leader' | 'protocol'> | undefined;
 }
 
 /** An action that could not be performed, with the reason. */
@@ -155,7 +155,7 @@ class ActionReplayer {
     this.reached = highestLogSlot(this.moment.world);
     if (sameJson(applyRoleMapping(step.directive, this.roleMapping), step.directive)) return { event, at: this.run.at };
     const leader = mappedNodeId(this.roleMapping, step.leader);
-    return { event, at: this.run.at, onOtherNodes: { directive, leader, protocol: this.moment.world.config.protocol } };
+    return { event, at: this.run.at, remappedAction: { directive, leader, protocol: this.moment.world.config.protocol } };
   }
 
   // Performs a `go-on` action (continue past a violation). Skips it if no invariant fails in this run.

@@ -53,7 +53,7 @@ export function judgeRuns(
   if (forClients.length > 0) return [...forClients, ...forCluster, ...rest, ...seeds, span];
   const [latency = null] = withTypicalFirst(metrics.flatMap((metric) => toMetricClaim(metric, results) ?? []).filter(isLatencyClaim));
   const similar: VerdictClaim = { kind: 'similar', sides: countReplies(results), latency };
-  const [confirmed, ...unconfirmed] = groupBySupport(forCluster);
+  const [confirmed, ...unconfirmed] = groupBySeedAgreement(forCluster);
   return [...confirmed!, similar, ...unconfirmed.flat(), ...rest, ...seeds, span];
 }
 
@@ -164,13 +164,16 @@ const byFactor = (a: MetricClaim, b: MetricClaim): number => ratioOf(b.sides) - 
 const isLatencyClaim = (claim: MetricClaim): claim is VerdictClaim<'command' | 'latency'> =>
   claim.kind === 'command' || claim.kind === 'latency';
 
-/** Returns the differences that other seeds confirm or have not tested, those that most seeds share, and the rest. */
-function groupBySupport(claims: readonly MetricClaim[]): readonly (readonly MetricClaim[])[] {
+/**
+ * Divides the differences into three groups: those that the t-test confirms or that were not tested, those that fail the test but have
+ * the same direction with most seeds, and the rest.
+ */
+function groupBySeedAgreement(claims: readonly MetricClaim[]): readonly (readonly MetricClaim[])[] {
   const groupOf = ({ unconfirmed: u }: MetricClaim): number => (u === undefined ? 0 : 2 * u.agreeing > u.seeds ? 1 : 2);
   return [0, 1, 2].map((group) => claims.filter((claim) => groupOf(claim) === group));
 }
 
-/** Moves the median to the front, or else the notable command with the median change. The largest change is often a retry in one run. */
+/** Puts the median latency first, or else the command whose change is the median one. The largest change is often caused by a retry. */
 function withTypicalFirst<C extends MetricClaim>(claims: readonly C[]): readonly C[] {
   const notable = claims.filter(({ sides }) => isNotable(sides));
   const candidates = (notable.length > 0 ? notable : claims).toSorted(byFactor);
@@ -189,7 +192,7 @@ function isMoreSerious({ kind, sides }: MetricClaim, latency: MetricClaim | unde
 
 /** Latency comes first, unless something more serious differs. What other seeds do not confirm comes last. */
 function orderClientClaims(claims: readonly MetricClaim[]): readonly MetricClaim[] {
-  return groupBySupport(claims).flatMap((group) => {
+  return groupBySeedAgreement(claims).flatMap((group) => {
     const latencies = withTypicalFirst(group.filter(isLatencyClaim));
     const others = group.filter(({ kind }) => kind === 'replies' || kind === 'silence').toSorted(byFactor);
     const serious = others.filter((claim) => isMoreSerious(claim, latencies[0]));

@@ -191,7 +191,7 @@ function* runToCommonEnd(sides: Pair<ComparedRun>, lastActionAt: Micros, settleM
 
 function findOutcome({ done, skipped, ends }: ActionReplayResult, index: number): ActionOutcome {
   const performed = done.find(({ step }) => step === index);
-  if (performed !== undefined) return { kind: 'done', at: performed.at, onOtherNodes: performed.onOtherNodes };
+  if (performed !== undefined) return { kind: 'done', at: performed.at, remappedAction: performed.remappedAction };
   const why = [...skipped, ends].find((action) => action?.step === index)?.why;
   return why === undefined ? { kind: 'not-reached' } : { kind: 'impossible', why };
 }
