@@ -103,18 +103,18 @@ it('words the prose of a built-in scenario in the current vocabulary', async () 
 });
 
 it('hides the suggestions on a branch that omits an action of the scenario', async () => {
-  const scenario =
-    'title Two writes\ntry Compare the writes.\ncluster 3 clients=0\ntimeout n1\nrun until leader\nopen here\nrun 9ms\ncommand x=1\nrun 50ms';
-  const page = await HostTestPage.open(undefined, { fallback: { title: 'Two writes', scenario } });
+  const page = await openFile(SCENARIO);
   const suggestionsAfterCrashAt = async (event: number): Promise<unknown> => {
     await page.request('seek', { event });
     await page.request('input', { input: { kind: 'crash', node: 3 } });
     await page.advance(300);
     return page.run.suggestions;
   };
-  expect(await suggestionsAfterCrashAt(page.run.tipEvent - 1)).toEqual(['Compare the writes.']);
-  expect(await suggestionsAfterCrashAt(page.run.introduction!.event)).toBeUndefined();
+  const opening = page.run.introduction!.event;
+  await page.request('run-until', { condition: 'election', speed: null });
+  expect(await suggestionsAfterCrashAt(page.run.tipEvent - 1)).toEqual(SUGGESTIONS);
+  expect(await suggestionsAfterCrashAt(opening)).toBeUndefined();
   await page.request('switch-branch', { branch: page.run.branches[0]!.id });
   await page.advance(300);
-  expect(page.run.suggestions).toEqual(['Compare the writes.']);
+  expect(page.run.suggestions).toEqual(SUGGESTIONS);
 });
