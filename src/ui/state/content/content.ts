@@ -6,6 +6,7 @@ import { standalonePageData } from '../sharing/standalone.ts';
 import { useUiState } from '../ui-state.ts';
 import { CONTENT_STATE_FIELDS, contentItemsOfKind, contentKindFromKey, type ContentItemMap } from './content-items.ts';
 import { ContentStore } from './content-store.ts';
+import { updateItemIndex, type ItemIndex } from './item-index.ts';
 import {
   PREFERENCES_KEY,
   preferenceAutosave,
@@ -21,8 +22,11 @@ import { useStoragePersistence } from '../persistence/storage-persistence.ts';
 
 export const contentStore = new ContentStore({ changed: showItems, edited: reportEdit, synced: reportSync }, standalonePageData === null);
 
-/** All items, for features that keep no copy in the UI state. */
-export const useContentItems = create<{ readonly items: ContentItemMap }>()(() => ({ items: new Map() }));
+/** The content store's items. item-access.ts reads and edits them by kind and ID. */
+export const useContentItems = create<{ readonly items: ContentItemMap; readonly index: ItemIndex }>()(() => ({
+  items: new Map(),
+  index: {},
+}));
 
 /** Set while stored items are copied into the UI state, so that the copy is not saved as an edit. */
 let showing = false;
@@ -73,7 +77,7 @@ function showItems(items: ContentItemMap): void {
       text: 'Both versions are kept. They are listed in Learn > Learning path, under “My lessons”.',
     });
   useUserLessons.setState({ lessons });
-  useContentItems.setState({ items });
+  useContentItems.setState((before) => ({ items, index: updateItemIndex(before.index, before.items, items) }));
   showing = true;
   for (const [kind, field] of CONTENT_STATE_FIELDS) {
     const values = Object.fromEntries(contentItemsOfKind(items, kind));
