@@ -36,6 +36,7 @@ const CORE_ORDER = [
   'trace',
   'compare',
   'scenario',
+  'documents',
   'print',
 ];
 

@@ -3,6 +3,7 @@ import { assert, sameJson, type EventNumber } from '../../base/index.ts';
 import { branchPathOf, findLecture, listStops, type LectureRun } from '../history/lecture.ts';
 import type { Bookmark, RunAnnotations } from '../history/run-annotations.ts';
 import type { RunBranch } from '../history/run.ts';
+import { toTraceLine } from '../trace/trace-line.ts';
 import { parseAssignment, printAssignment } from './assignment.ts';
 
 export type Audience = 'students' | 'teacher';
@@ -158,8 +159,8 @@ function withoutWork(lines: readonly TraceLine[]): TraceLine[] {
   return [...kept, { type: 'end', current: branch, lines: kept.length }];
 }
 
-/** The fields of the header that determine how the start of an assignment runs and is displayed. */
-const START_FIELDS: readonly string[] = ['format', 'version', 'engine', 'notation', 'student', 'seed', 'config'];
+/** The fields of the header that identify an assignment, and determine how its start runs and is displayed. */
+const START_FIELDS: readonly string[] = ['format', 'version', 'engine', 'notation', 'student', 'seed', 'config', 'document'];
 
 /** The digests go with the student ID, because the ID is part of each digest. */
 function withoutStudent(lines: readonly TraceLine[]): TraceLine[] {
@@ -215,9 +216,7 @@ function toStudentLines(line: TraceLine): TraceLine[] {
   return [header];
 }
 
-/** Escapes the same characters as `writeTrace`. */
-const printLines = (lines: readonly TraceLine[]): string =>
-  lines.map((line) => `${JSON.stringify(line).replaceAll('\ufffd', '\\ufffd')}\n`).join('');
+const printLines = (lines: readonly TraceLine[]): string => lines.map((line) => `${toTraceLine(line)}\n`).join('');
 
 /** Only a lecture has abandoned branches. A plain run and an assignment keep theirs. */
 function findAbandonedBranches(run: LectureRun, extent: CopyExtent): ReadonlyMap<number, number | null> {

@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { errorResult, ok, type Result } from '../../base/index.ts';
 import { ANNOTATION_LIMITS } from '../history/run-annotations.ts';
+import { documentStampSchema, type DocumentStamp } from './document-stamp.ts';
 import { parseJsonFile, type JsonLimits } from './parse-json-file.ts';
 import { MAX_JSON_DEPTH } from './read-lines.ts';
 import { validateWithSchema } from './schema.ts';
@@ -14,14 +15,16 @@ export const MAX_LECTURE_PARTS = 100;
 
 export interface LectureFile {
   readonly title: string;
+  readonly document?: DocumentStamp | undefined;
   /** The trace of each part, in the order of presentation. */
   readonly parts: readonly string[];
 }
 
-export const writeLectureFile = ({ title, parts }: LectureFile): string =>
-  `${JSON.stringify({ format: FORMAT, version: VERSION, title, parts }, null, 1)}\n`;
+export const writeLectureFile = ({ title, document, parts }: LectureFile): string =>
+  `${JSON.stringify({ format: FORMAT, version: VERSION, title, document, parts }, null, 1)}\n`;
 
 const HeaderSchema = v.object({ format: v.literal(FORMAT), version: v.pipe(v.number(), v.integer(), v.minValue(1)) });
+const StampSchema = v.object({ document: v.optional(documentStampSchema) });
 const BodySchema = v.object({ title: v.string(), parts: v.array(v.string()) });
 
 /** A valid file has little more than one value for each part. */
@@ -40,5 +43,6 @@ export function readLectureFile(text: string, name: string): Result<LectureFile>
     return errorResult(`The title in ${name} is longer than the limit of ${ANNOTATION_LIMITS.title} characters.`);
   if (parts.length === 0) return errorResult(`${name} has no parts.`);
   if (parts.length > MAX_LECTURE_PARTS) return errorResult(`${name} has more than the limit of ${MAX_LECTURE_PARTS} parts.`);
-  return ok({ title, parts });
+  const stamped = validateWithSchema(StampSchema, name, json.value);
+  return stamped.ok ? ok({ title, ...stamped.value, parts }) : stamped;
 }

@@ -16,6 +16,7 @@ import {
   type WorldConfig,
 } from '../sim/index.ts';
 import { PROTOCOL_DEFINITIONS, termsOf } from '../sim/protocol/protocol-catalog.ts';
+import { documentStampSchema } from './document-stamp.ts';
 import { quoteForError, isJsonObject, rejectTrace, type JsonObject } from './read-lines.ts';
 import { RUN_DATA_LIMITS, eventNumberSchema as count, nodeIdSchema } from './value-schemas.ts';
 import {
@@ -62,6 +63,7 @@ export const traceHeaderLineSchema = v.strictObject({
   student: v.exactOptional(studentIdSchema),
   storyId: v.exactOptional(storedStoryIdSchema),
   subject: v.exactOptional(runSubjectSchema),
+  document: v.exactOptional(documentStampSchema),
   seed: count,
   config: v.unknown(),
 });

@@ -4,6 +4,7 @@ import type { TraceDigest } from '../history/branch.ts';
 import { pickBookmarkFields, pickAnnotations } from '../history/run-annotations.ts';
 import type { Run } from '../history/run.ts';
 import { toStoredConfig } from '../sim/index.ts';
+import { toTraceLine } from './trace-line.ts';
 import type { JsonObject } from './read-lines.ts';
 import { TRACE_FILE_VERSION, TRACE_FORMAT } from './version.ts';
 import { toStoredStoryField } from './story-start.ts';
@@ -35,7 +36,7 @@ export function writeTrace(run: Run, digests: ReadonlyMap<number, readonly Trace
     for (const { event, digest } of digests.get(id) ?? []) lines.push({ type: 'digest', branch: id, event, digest: formatDigest(digest) });
   }
   lines.push({ type: 'end', current: run.current, lines: lines.length });
-  return lines.map((l) => `${escapeReservedChars(JSON.stringify(l))}\n`).join('');
+  return lines.map((line) => `${toTraceLine(line)}\n`).join('');
 }
 
 /** Returns the number of inputs that came from a scenario script, capped at the root branch's input count. */
@@ -43,6 +44,3 @@ function scriptedInputCount({ header, branches, journal }: Run): number {
   const first = branches.find((b) => b.parent === null);
   return Math.min(header.scripted ?? 0, first === undefined ? 0 : (journal.get(first.id)?.length ?? 0));
 }
-
-// Escapes U+FFFD, because the reader treats a raw one as evidence of invalid UTF-8.
-const escapeReservedChars = (json: string): string => json.replaceAll('\ufffd', '\\ufffd');

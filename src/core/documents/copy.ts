@@ -1,0 +1,76 @@
+// A document is a run, an assignment, a lecture or a lesson that somebody has shared. A copy is what one user has stored of it.
+import * as v from 'valibot';
+import { documentStampSchema } from '../trace/document-stamp.ts';
+import { WORK_KINDS } from './work.ts';
+
+const DocumentVersionSchema = v.object({
+  /** A submission is an assignment with somebody's work or student ID. A `lecture` has parts, each of which is a `run`. */
+  kind: v.picklist(['run', 'assignment', 'submission', 'lecture', 'lesson']),
+  /** A checksum of the content, which is the same for a file and its link. It is '' if the content that was received is unknown. */
+  checksum: v.string(),
+  /** Handwritten files, and those of releases up to 0.6.0, have none. */
+  stamp: v.optional(documentStampSchema),
+  title: v.string(),
+  /** What suggests that a file without a stamp is another version: usually the title. It is '' if nothing does. */
+  subject: v.string(),
+});
+
+export type DocumentVersion = v.InferOutput<typeof DocumentVersionSchema>;
+
+/** What a run was like before the user worked on it. */
+const RunStartSchema = v.object({
+  work: v.record(v.picklist(WORK_KINDS), v.string()),
+  /** The received trace, without digests, from which an update tells the user's work apart. It is '' if it is large or unknown. */
+  trace: v.string(),
+});
+
+export type RunStart = v.InferOutput<typeof RunStartSchema>;
+
+/** The record of a stored run, lecture or lesson, under the same ID. One that the user has made and never shared needs none. */
+export const CopySchema = v.object({
+  /** The site's URL path or its course's ID. */
+  site: v.string(),
+  /**
+   * - `own`: the user has made it.
+   * - `received`: a file, a link or a course continues it. Each attempt at an assignment is such a copy.
+   * - `earlier`: it has the work that an update could not carry over.
+   * - `graded`: a student's submission, which the teacher has opened while grading.
+   * - `scratch`: Synod has made it for a step of a lesson, a control or a tool.
+   */
+  purpose: v.picklist(['own', 'received', 'earlier', 'graded', 'scratch']),
+  /** The latest version that the copy has received. */
+  document: v.optional(DocumentVersionSchema),
+  /** The checksums of the versions that updates have replaced. */
+  replaced: v.array(v.string()),
+  /** The course's item that keeps the copy up to date, and a checksum of that item's text. */
+  item: v.optional(v.object({ id: v.string(), checksum: v.string() })),
+  start: RunStartSchema,
+  /** The index of the chosen answer, by `questionKeyOf`. */
+  answers: v.record(v.string(), v.number()),
+  /** The stamp under which the user last shared the copy, and a checksum of what was shared. */
+  shared: v.optional(v.object({ stamp: documentStampSchema, content: v.string() })),
+  /** The run from which this one was made. */
+  source: v.optional(v.string()),
+  /** The trace of `document`, until it has been merged into the run. */
+  update: v.optional(v.string()),
+  /** Set while an update rewrites the run. If the run no longer has this `session`, the rewrite has happened, and it has this `start`. */
+  rewrite: v.optional(v.object({ session: v.string(), start: RunStartSchema, archive: v.string() })),
+});
+
+export type Copy = v.InferOutput<typeof CopySchema>;
+
+export const makeCopy = (site: string, purpose: Copy['purpose'], fields: Partial<Copy> = {}): Copy => ({
+  replaced: [],
+  start: { work: {}, trace: '' },
+  answers: {},
+  ...fields,
+  site,
+  purpose,
+});
+
+/** Records a new version. The checksum of the previous one stays known, so that its file or link still finds the copy. */
+export function withVersion(copy: Copy, document: DocumentVersion): Copy {
+  const replaced = new Set([...copy.replaced, copy.document?.checksum ?? '']);
+  for (const checksum of ['', document.checksum]) replaced.delete(checksum);
+  return { ...copy, document, replaced: [...replaced] };
+}

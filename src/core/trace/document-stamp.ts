@@ -1,0 +1,31 @@
+// The stamp by which a file or a link says which document it is a version of. It belongs to the file, and not to the run in it.
+import * as v from 'valibot';
+import { toTraceLine } from './trace-line.ts';
+
+const tokenSchema = v.pipe(v.string(), v.regex(/^[0-9a-z]{1,32}$/, 'expected up to 32 lowercase letters and digits'));
+
+export const documentStampSchema = v.strictObject({
+  /** The same in all versions of the document, whatever their titles. */
+  id: tokenSchema,
+  /** Identifies the stored copy from which this version was shared. */
+  editor: tokenSchema,
+  /** Increases with each version that this editor shares. The revisions of two editors have no order. */
+  revision: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
+});
+
+export type DocumentStamp = Readonly<v.InferOutput<typeof documentStampSchema>>;
+
+/** Splits a valid trace after its header line. */
+function splitHeader(trace: string): readonly [header: Readonly<Record<string, unknown>>, rest: string] {
+  const [line] = /^\s*[^\r\n]*/.exec(trace)!;
+  return [JSON.parse(line) as Record<string, unknown>, trace.slice(line.length)];
+}
+
+/** Returns the stamp of a valid trace, without reading the rest of it. */
+export const findStamp = (trace: string): DocumentStamp | undefined => splitHeader(trace)[0]['document'] as DocumentStamp | undefined;
+
+/** Sets or removes the stamp of a valid trace of the current file version. */
+export function withStamp(trace: string, document: DocumentStamp | undefined): string {
+  const [header, rest] = splitHeader(trace);
+  return toTraceLine({ ...header, document }) + rest;
+}
