@@ -13,6 +13,7 @@ import { findRunOrigin, setRunOrigin } from '../addons/classroom/lessons/state/r
 import { drainGenerator } from '../core/history/searching.ts';
 import type { RunViewModel } from '../runtime/host/protocol.ts';
 import { initContentStore } from '../ui/state/content/content.ts';
+import { findItem } from '../ui/state/content/item-access.ts';
 import { useUserLessons } from '../ui/state/content/user-lessons.ts';
 import { crashNode } from '../ui/state/controls/actions.ts';
 import { executeCommand, isCommandOffered } from '../ui/state/controls/commands.ts';
@@ -21,7 +22,6 @@ import { useRunState } from '../ui/state/engine/run-state.ts';
 import { featureRegistry } from '../ui/state/feature-registry.ts';
 import { showStep } from '../ui/state/playback/step-playback.ts';
 import { openTraceFile } from '../ui/state/runs/open-file.ts';
-import { useUiState } from '../ui/state/ui-state.ts';
 import { closePage, openScenario, renderPage, settle } from './page-testing.tsx';
 import { requestSharedRun } from '../ui/state/sharing/shared-run.ts';
 
@@ -149,5 +149,5 @@ it('plays a lesson through ordinary and read-only stops, and lets the student do
   await act(() => crashNode(3));
   await screen.findByText('Done.');
   await act(() => showStep('next'));
-  expect(useUiState.getState().lessons[lesson.id]).toMatchObject({ done: true });
+  expect(findItem('progress', lesson.id)).toMatchObject({ done: true });
 });

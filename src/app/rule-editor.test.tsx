@@ -9,6 +9,8 @@ import { RULE_PROPERTIES } from '../core/rule-code/properties.ts';
 import { REFERENCE_FUNCTIONS, REFERENCE_SOURCE } from '../core/rule-code/reference.ts';
 import { withRuleCode } from '../core/scenario/rule-code.ts';
 import { initContentStore, contentStore } from '../ui/state/content/content.ts';
+import { findItem } from '../ui/state/content/item-access.ts';
+import { replaceItems } from '../ui/state/content/content-testing.ts';
 import { LEVELS, NAIVE_SOURCE, LADDER_ID } from '../addons/build-paxos/model/ladder/levels.ts';
 import * as jobs from '../runtime/jobs/run-job.ts';
 import { readDraft, saveDraftNow } from '../addons/build-paxos/state/drafts.ts';
@@ -67,8 +69,9 @@ beforeEach(async () => {
   await act(() => openScenarioPaused('The original', CLUSTER));
   expect(document.querySelector('.rule-editor'), 'another run closes the editor').toBeNull();
   act(() => {
-    for (const [key, value] of contentStore.items) if (key.startsWith('code/')) contentStore.edit(key, value, null);
-    useUiState.setState({ view: 'guided', lessons: {}, notation: '' });
+    replaceItems('code', {});
+    replaceItems('progress', {});
+    useUiState.setState({ view: 'guided', notation: '' });
   });
 });
 afterAll(closePage);
@@ -196,7 +199,7 @@ it('leads through a level with one primary action at a time, and on to the endin
   await click('Finish');
   await screen.findByRole('button', { name: 'Run in a cluster' });
   expect(primaryActions()).toEqual(['Try to break it']);
-  expect(useUiState.getState().lessons[LADDER_ID]?.done).toBe(true);
+  expect(findItem('progress', LADDER_ID)?.done).toBe(true);
   await click('Show your code');
   expect(await shownCode()).toBe(REFERENCE_SOURCE);
   await click('Why it is safe');

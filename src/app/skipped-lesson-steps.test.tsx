@@ -7,13 +7,13 @@ import { findFinishingStop } from '../addons/classroom/lessons/model/lesson.ts';
 import { findLessonById, moveInLesson, openLinkedLessonStop, resumeLesson, useLesson } from '../addons/classroom/lessons/state/player.ts';
 import { listLessonPassages } from './palette/lesson-passages.ts';
 import { initContentStore } from '../ui/state/content/content.ts';
+import { findItem } from '../ui/state/content/item-access.ts';
 import { useRunState } from '../ui/state/engine/run-state.ts';
-import { useUiState } from '../ui/state/ui-state.ts';
 import { closePage, renderPage } from './page-testing.tsx';
 
 const lesson = { ...findLessonById('one-log')!, skipsSteps: true };
 const lastStop = findFinishingStop(lesson);
-const progress = () => useUiState.getState().lessons[lesson.id];
+const progress = () => findItem('progress', lesson.id);
 
 async function openSearchResult(stop: number): Promise<void> {
   const passage = listLessonPassages(lesson).find(({ label }) => label.startsWith(`Step ${stop + 1}:`))!;

@@ -51,7 +51,7 @@ async function openTab(start: RunStartOptions = { fresh: true }) {
     ...(await import('../features/runs/state/backup.ts')),
     ...(await import('../features/bookmarks/state/bookmarks.ts')),
     ...(await import('../ui/state/ui-state.ts')),
-    ...(await import('../ui/state/edit-ui-state.ts')),
+    ...(await import('../ui/state/content/item-access.ts')),
     ...(await import('../ui/state/content/content.ts')),
     ...(await import('../ui/state/engine/engine-client.ts')),
     ...(await import('../addons/classroom/lessons/state/lesson-edits.ts')),
@@ -122,8 +122,8 @@ class ExpectedContent {
   async check(tab: Tab): Promise<void> {
     await tab.contentStore.sync();
     expect(tab.lessons().map((lesson) => lesson.text)).toEqual(expect.arrayContaining([...this.lessons]));
-    const { lessons, practised } = tab.useUiState.getState();
-    expect([lessons['gaps']?.answers ?? {}, practised['A1']?.right ?? 0]).toEqual([this.answers, this.attempts]);
+    const [progress, practice] = [tab.findItem('progress', 'gaps'), tab.findItem('practice', 'A1')];
+    expect([progress?.answers ?? {}, practice?.right ?? 0]).toEqual([this.answers, this.attempts]);
     expect((await tab.engine.request('runs')).map((run) => run.id)).toEqual(expect.arrayContaining([...this.runs.keys()]));
     for (const [id, fields] of this.runs) {
       const run = (await openBrowserRunLibrary('/').read(id))!;
@@ -174,10 +174,8 @@ const ACTIONS: Readonly<Record<string, (step: Step) => unknown>> = {
   answer({ tab, expected, text }) {
     expected.answers[text] = 1;
     expected.attempts++;
-    tab.editUiState((c) => {
-      (c.lessons['gaps'] ??= { stop: 0, answers: {}, done: false }).answers[text] = 1;
-      (c.practised['A1'] ??= { right: 0, wrong: 0 }).right++;
-    });
+    tab.editItem('progress', 'gaps', (progress) => ({ stop: 0, answers: { ...progress?.answers, [text]: 1 }, done: false }));
+    tab.editItem('practice', 'A1', (score) => ({ right: (score?.right ?? 0) + 1, wrong: 0 }));
   },
   hearOtherTab: ({ tab }) => tab.contentStore.sync(),
   async act({ tab, expected }) {
@@ -312,7 +310,7 @@ describe('user lessons', () => {
     const texts = [text.replaceAll('\n', '\r\n'), corrected, text.replace('# A', '# B'), 'No title'];
     expect(texts.map((each) => planLessonImport(each, parseLesson(each).lesson).action)).toEqual(['open', 'ask', 'add', 'add']);
     await tab.updateUserLesson(tab.findUserLesson(id)!, { name: 'a', text: corrected, imported: true });
-    const progressByText = Object.fromEntries(tab.lessons().map((own) => [own.text, tab.useUiState.getState().lessons[own.id]]));
+    const progressByText = Object.fromEntries(tab.lessons().map((own) => [own.text, tab.findItem('progress', own.id) ?? undefined]));
     expect(progressByText).toEqual({ [text]: progress, [corrected]: { stop: 0, answers: {}, done: false } });
   });
 
@@ -327,6 +325,6 @@ describe('user lessons', () => {
     const file = await backUp(await profileWith('home', 5));
     const tab = await profileWith('office', 2);
     await tab.restoreBackup(file, 'backup.json');
-    expect(tab.lessons().map(({ id, text }) => `${text} ${tab.useUiState.getState().lessons[id]?.stop}`)).toEqual(['office 2', 'home 5']);
+    expect(tab.lessons().map(({ id, text }) => `${text} ${tab.findItem('progress', id)?.stop}`)).toEqual(['office 2', 'home 5']);
   });
 });

@@ -6,7 +6,6 @@ import type { BoardView } from '../../core/history/run-annotations.ts';
 import type { BoardHighlight } from '../../core/view/board/board-scene.ts';
 import type { RecordAnchor } from '../../core/view/records/model.ts';
 import type { EventFilter, StoredRecord } from '../../runtime/host/protocol.ts';
-import type { ContentItem } from './content/content-items.ts';
 import type { DialogName, DrawerName } from './feature-registry.ts';
 import { defaultView, readPreferences, savePreferences, type StoredPreferences } from './persistence/preferences.ts';
 import { isProjectorPage, startsInAudienceView, startsInEmbedMode } from './sharing/standalone.ts';
@@ -42,11 +41,6 @@ export interface ActiveHighlight extends BoardHighlight {
 }
 
 export interface UiState extends StoredPreferences {
-  /** The next four fields are persisted as user content. content.ts loads them and saves their changes. */
-  lessons: Record<string, ContentItem<'progress'>>;
-  lessonRuns: Record<string, ContentItem<'position'>>;
-  recalled: Record<string, ContentItem<'recall'>>;
-  practised: Record<string, ContentItem<'practice'>>;
   selection: SelectedItem | null;
   /** The hovered command, such as `c1#7`, whose path is highlighted in all views. '' if none. */
   hoverCommand: string;
@@ -106,12 +100,8 @@ export const useUiState = create<UiState>(() => ({
   letterKeys: true,
   warned: false,
   playOnStart: true,
-  lessons: {},
-  lessonRuns: {},
-  recalled: {},
   knowsStart: false,
   courseAddress: '',
-  practised: {},
   phoneTab: 'lesson',
   diagramScale: null,
   embed: startsInEmbedMode,

@@ -4,6 +4,7 @@ import type { RuleFunctionName } from '../../../consensus/rule-code.ts';
 import { REFERENCE_FUNCTIONS } from '../../../core/rule-code/reference.ts';
 import { MAX_SOURCE_LENGTH } from '../../../runtime/sandbox/limits.ts';
 import { engine } from '../../../ui/state/engine/engine-client.ts';
+import { getItems } from '../../../ui/state/content/item-access.ts';
 import { showNotice } from '../../../ui/state/page/notices.ts';
 import { openTraceFile, showImportError } from '../../../ui/state/runs/open-file.ts';
 import { openStoredRun, type OpenRunResult } from '../../../ui/state/runs/open-run.ts';
@@ -65,7 +66,7 @@ export function openLevel(document: EditorDocument, levelId: string | null): Pro
 }
 
 export const findUnfinishedLevel = ({ draftKey, levelIds }: EditorDocument): string | null =>
-  levelIds.find((id) => !isLevelPassed(useUiState.getState().lessons, draftKey, id)) ?? null;
+  levelIds.find((id) => !isLevelPassed(getItems('progress'), draftKey, id)) ?? null;
 
 const LADDER: EditorDocument = {
   kind: 'ladder',

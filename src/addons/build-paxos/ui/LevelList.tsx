@@ -1,7 +1,7 @@
 import { ChevronDown } from 'lucide-react';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Menu, type MenuAction } from '../../../ui/kit/Menu.tsx';
-import { useUiState } from '../../../ui/state/ui-state.ts';
+import { useItems } from '../../../ui/state/content/item-access.ts';
 import { findLevel } from '../model/ladder/levels.ts';
 import type { EditorDocument } from '../state/editor-store.ts';
 import { isLevelPassed } from '../state/level-progress.ts';
@@ -10,8 +10,8 @@ import { openLevel } from '../state/open-editor.ts';
 /** Shows the progress, and lists the levels. A level builds on the repair of the one before it. */
 export function LevelList({ document }: { readonly document: EditorDocument }) {
   const { kind, draftKey, levelIds, levelId } = document;
-  const lessons = useUiState((c) => c.lessons);
-  const passed = levelIds.map((id) => isLevelPassed(lessons, draftKey, id));
+  const progress = useItems('progress');
+  const passed = levelIds.map((id) => isLevelPassed(progress, draftKey, id));
   const current = levelIds.indexOf(levelId ?? '');
   const lastAvailable = kind === 'assignment' ? levelIds.length : Math.max(current, passed.lastIndexOf(true) + 1);
   const items = levelIds.map((id, i): MenuAction => ({

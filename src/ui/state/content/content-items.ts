@@ -98,7 +98,7 @@ export type LessonProgress = ContentItem<'progress'>;
 export type RecallQuizResults = Record<string, ContentItem<'recall'>>;
 export type ContentItemMap = ReadonlyMap<string, unknown>;
 
-/** The UI state field that holds each kind of item. */
+/** The field of the preferences in which release 5eccacf kept each kind of item. */
 export const CONTENT_STATE_FIELDS = [
   ['progress', 'lessons'],
   ['position', 'lessonRuns'],

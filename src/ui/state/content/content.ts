@@ -1,12 +1,11 @@
-// Connects the content store to the page: shows its items in the zustand stores, saves changes to progress, and reports failures.
+// Connects the content store to the page: publishes its items, and reports failures.
 import { create } from 'zustand';
-import { sameJson } from '../../../base/index.ts';
 import { showNotice } from '../page/notices.ts';
 import { standalonePageData } from '../sharing/standalone.ts';
 import { useUiState } from '../ui-state.ts';
-import { CONTENT_STATE_FIELDS, contentItemsOfKind, contentKindFromKey, type ContentItemMap } from './content-items.ts';
+import { contentKindFromKey, type ContentItemMap } from './content-items.ts';
 import { ContentStore } from './content-store.ts';
-import { updateItemIndex, type ItemIndex } from './item-index.ts';
+import { selectItems, updateItemIndex, type ItemIndex, type ItemsById } from './item-index.ts';
 import {
   PREFERENCES_KEY,
   preferenceAutosave,
@@ -27,22 +26,11 @@ export const useContentItems = create<{ readonly items: ContentItemMap; readonly
   items: new Map(),
   index: {},
 }));
-
-/** Set while stored items are copied into the UI state, so that the copy is not saved as an edit. */
-let showing = false;
+// This is the first subscriber, so all others see the current list of lessons.
+useContentItems.subscribe(({ index }, before) => index.lesson !== before.index.lesson && showUserLessons(selectItems(index, 'lesson')));
 
 /** Resolves when the content is loaded, or has failed to load. */
 export async function initContentStore(): Promise<void> {
-  useUiState.subscribe((now, before) => {
-    if (showing) return;
-    for (const [kind, field] of CONTENT_STATE_FIELDS) {
-      if (now[field] === before[field]) continue;
-      for (const id of Object.keys({ ...before[field], ...now[field] })) {
-        const [from = null, to = null] = [before[field][id], now[field][id]];
-        if (!sameJson(from, to)) contentStore.edit(`${kind}/${id}`, from, to);
-      }
-    }
-  });
   window.addEventListener('storage', ({ key }) => {
     if (key === PREFERENCES_KEY) showPreferences();
     else if (key?.startsWith('synod.') === true) void contentStore.sync();
@@ -66,7 +54,11 @@ function showPreferences(): void {
 }
 
 function showItems(items: ContentItemMap): void {
-  const lessons = contentItemsOfKind(items, 'lesson')
+  useContentItems.setState((before) => ({ items, index: updateItemIndex(before.index, before.items, items) }));
+}
+
+function showUserLessons(byId: ItemsById<'lesson'>): void {
+  const lessons = Object.entries(byId)
     .map(([id, lesson]) => ({ ...lesson, id }))
     .sort((a, b) => (a.created ?? 0) - (b.created ?? 0) || a.id.length - b.id.length || (a.id < b.id ? -1 : 1));
   if (useUserLessons.getState().loaded && lessons.some(({ id, copy }) => copy === 'conflict' && findUserLesson(id) === undefined))
@@ -77,13 +69,6 @@ function showItems(items: ContentItemMap): void {
       text: 'Both versions are kept. They are listed in Learn > Learning path, under “My lessons”.',
     });
   useUserLessons.setState({ lessons });
-  useContentItems.setState((before) => ({ items, index: updateItemIndex(before.index, before.items, items) }));
-  showing = true;
-  for (const [kind, field] of CONTENT_STATE_FIELDS) {
-    const values = Object.fromEntries(contentItemsOfKind(items, kind));
-    if (!sameJson(values, useUiState.getState()[field])) useUiState.setState({ [field]: values });
-  }
-  showing = false;
 }
 
 function reportEdit(key: string, value: unknown): void {

@@ -2,6 +2,7 @@
 import { jsonChecksum } from '../../../../base/index.ts';
 import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import { contentItemsOfKind, type ContentItem } from '../../../../ui/state/content/content-items.ts';
+import { editItem, findItem, getItems } from '../../../../ui/state/content/item-access.ts';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
 import { currentSite } from '../../../../ui/state/runs/tab-state.ts';
 import { leaveLesson, useUiState } from '../../../../ui/state/ui-state.ts';
@@ -13,7 +14,6 @@ import { assignmentProgressId, listStoredLessons, originOf } from './course-orig
 import { compareLessonTexts, isProgressDone, type CourseWork, type FoundLesson, type FoundRun } from './find-work.ts';
 import { copyLectureAnswers } from './lecture-answers.ts';
 import { markPathItemDone } from './path-progress.ts';
-import { editUiState } from '../../../../ui/state/edit-ui-state.ts';
 
 /** Maps the ID that a run had on the work's site to its ID on this site. */
 type StoredRunIds = ReadonlyMap<string, string>;
@@ -73,7 +73,7 @@ async function copyLessonProgress(from: string, to: string): Promise<void> {
 }
 
 function hasAnswers({ id }: UserLesson): boolean {
-  return isProgressDone(id) || Object.keys(useUiState.getState().lessons[id]?.answers ?? {}).length > 0;
+  return isProgressDone(id) || Object.keys(findItem('progress', id)?.answers ?? {}).length > 0;
 }
 
 /** Keeps the newest copy with answers, or else the oldest. A copy whose answers are for another version moves to My lessons. */
@@ -93,12 +93,10 @@ async function mergeLessonCopies(item: CourseItem): Promise<void> {
 
 /** Lets each lesson resume in this site's copy of its run, unless the lesson belongs to another site. */
 function redirectLessonPositions(storedIds: StoredRunIds): void {
-  editUiState((state) => {
-    for (const [lesson, position] of Object.entries(state.lessonRuns)) {
-      const site = findUserLesson(lesson)?.origin?.site ?? currentSite();
-      if (site === currentSite()) position.run = storedIds.get(position.run) ?? position.run;
-    }
-  });
+  for (const [lesson, { run, at }] of Object.entries(getItems('position'))) {
+    const site = findUserLesson(lesson)?.origin?.site ?? currentSite();
+    if (site === currentSite()) editItem('position', lesson, () => ({ run: storedIds.get(run) ?? run, at }));
+  }
 }
 
 /** Moves the work that this site has stored under an alias of an item to the item's ID. */
@@ -116,6 +114,6 @@ export function moveWorkFromAliases(course: Course): void {
     setRunOrigin(run, { ...origin, item });
     copyLectureAnswers(origin, item);
     if (isProgressDone(assignmentProgressId(origin.item))) markPathItemDone({ id: assignmentProgressId(item) });
-    editUiState((state) => void delete state.lessons[assignmentProgressId(origin.item)]);
+    editItem('progress', assignmentProgressId(origin.item), () => null);
   }
 }

@@ -1,8 +1,9 @@
 // Opens and corrects a student's copy of a published lesson.
 import { sameJson } from '../../../../base/index.ts';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
+import { findItem } from '../../../../ui/state/content/item-access.ts';
 import { showNotice } from '../../../../ui/state/page/notices.ts';
-import { closeDrawer, useUiState } from '../../../../ui/state/ui-state.ts';
+import { closeDrawer } from '../../../../ui/state/ui-state.ts';
 import type { Lesson } from '../../lessons/model/lesson.ts';
 import { parseLesson } from '../../lessons/model/parse-lesson.ts';
 import { contentStore } from '../../../../ui/state/content/content.ts';
@@ -43,14 +44,14 @@ export async function openCourseLesson(item: CourseItem, stop?: number): Promise
 async function listLinkedCopies({ text }: CourseItem): Promise<readonly UserLesson[]> {
   const runs = await engine.request('runs').catch(() => []);
   const isFromThisSite = ({ id }: UserLesson): boolean =>
-    listOtherSites().length === 0 || runs.some((run) => run.id === useUiState.getState().lessonRuns[id]?.run);
+    listOtherSites().length === 0 || runs.some((run) => run.id === findItem('position', id)?.run);
   return listSameLessons(text).filter((own) => own.imported === true && own.origin === undefined && isFromThisSite(own));
 }
 
 /** Returns null if the student can see no difference. */
 async function correctLesson(stored: UserLesson, item: CourseItem, lesson: Lesson): Promise<PageNotice | null> {
   const { id, text, created } = stored;
-  const findRun = (): string => useUiState.getState().lessonRuns[id]?.run ?? '';
+  const findRun = (): string => findItem('position', id)?.run ?? '';
   const earlierRun = findRun();
   const update = await updateUserLesson(stored, { name: lesson.id, text: item.text, imported: true, created, origin: originOf(item) });
   if (sameJson({ ...parseShownLesson(text).lesson, engine: lesson.engine }, parseShownLesson(item.text).lesson)) return null;

@@ -3,6 +3,7 @@ import { errorMessageOf } from '../../../../base/index.ts';
 import type { RunViewModel } from '../../../../runtime/host/protocol.ts';
 import type { FileIdentity } from '../../../../runtime/host/runs/file-identity.ts';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
+import { editItem } from '../../../../ui/state/content/item-access.ts';
 import { frameSource } from '../../../../ui/state/engine/frame-source.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { showNotice } from '../../../../ui/state/page/notices.ts';
@@ -17,7 +18,6 @@ import type { CourseItem } from '../model/course.ts';
 import { correctOpenCopy, earlierWorkAction } from './correct-copy.ts';
 import { originOf, progressIdOf, useEmbeddedItems } from './course-origin.ts';
 import { findFileCopy, sourceOf, type FileCopy } from './find-file-copy.ts';
-import { editUiState } from '../../../../ui/state/edit-ui-state.ts';
 
 const currentRun = (): RunViewModel => useRunState.getState().run!;
 
@@ -83,7 +83,7 @@ export async function correctOpenRun(item: CourseItem): Promise<void> {
       isBaseKnown: origin.trace !== '',
       record: (run) => recordOrigin(run, item),
       // The assignment's panel marks it as done again if the new goals are reached.
-      onGoalsChanged: () => editUiState((state) => void delete state.lessons[progressIdOf(item)]),
+      onGoalsChanged: () => editItem('progress', progressIdOf(item), () => null),
     });
     if (outcome === 'abandoned') await correctOpenRun(item);
     else if (outcome !== 'unchanged') await offerOtherCopy(item);

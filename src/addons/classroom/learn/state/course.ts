@@ -3,6 +3,7 @@ import { create } from 'zustand';
 import { errorMessageOf, parseEventNumber, truncateText, type FragmentParams } from '../../../../base/index.ts';
 import { requestLessonFocus } from '../../../../ui/kit/focus.ts';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
+import { findItem } from '../../../../ui/state/content/item-access.ts';
 import { dismissNotice, showNotice } from '../../../../ui/state/page/notices.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { leaveLesson, useUiState, closeDrawer } from '../../../../ui/state/ui-state.ts';
@@ -176,10 +177,10 @@ async function correctOpenItem(): Promise<void> {
 
 /** The open lesson is a preference, which all sites of an origin share. */
 async function leaveLessonOfOtherSite(): Promise<void> {
-  const { lesson: id, lessonRuns } = useUiState.getState();
+  const { lesson: id } = useUiState.getState();
   const lesson = findUserLesson(id);
   if (lesson === undefined || lesson.origin?.site === currentSite() || listOtherSites().length === 0) return;
-  if ((await engine.request('runs').catch(() => [])).some((run) => run.id === lessonRuns[id]?.run)) return;
+  if ((await engine.request('runs').catch(() => [])).some((run) => run.id === findItem('position', id)?.run)) return;
   preferenceAutosave.on = false;
   leaveLesson();
   preferenceAutosave.on = true;

@@ -1,7 +1,7 @@
 // Whether the student has finished an entry of the course, in its published version.
 import { useMemo } from 'react';
 import { useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
-import { useUiState } from '../../../../ui/state/ui-state.ts';
+import { useItem } from '../../../../ui/state/content/item-access.ts';
 import { parseLesson } from '../../lessons/model/parse-lesson.ts';
 import { carryProgress } from '../../lessons/state/carry-progress.ts';
 import { isCourseItem, type CourseEntry } from '../model/course.ts';
@@ -12,7 +12,7 @@ export function useIsEntryDone(entry: CourseEntry): boolean {
   const item = isCourseItem(entry) ? entry : null;
   const progressId = useUserLessons(() => (item === null ? '' : progressIdOf(item)));
   const storedText = useUserLessons(() => (item?.kind === 'Lesson' ? findStoredLesson(item)?.text : undefined));
-  const progress = useUiState((state) => state.lessons[progressId]);
+  const progress = useItem('progress', progressId);
   return useMemo(() => {
     if (item === null || progress?.done !== true) return false;
     if (storedText === undefined || storedText === item.text) return true;

@@ -3,7 +3,7 @@ import { sameJson } from '../../../../base/index.ts';
 import type { StoredRunSummary } from '../../../../runtime/host/protocol.ts';
 import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import type { ContentItem } from '../../../../ui/state/content/content-items.ts';
-import { useUiState } from '../../../../ui/state/ui-state.ts';
+import { findItem } from '../../../../ui/state/content/item-access.ts';
 import { parseShownLesson } from '../../lessons/model/student-lesson.ts';
 import { findRunOrigin } from '../../lessons/state/run-origins.ts';
 import { useUserLessons, type UserLesson } from '../../../../ui/state/content/user-lessons.ts';
@@ -48,7 +48,7 @@ export interface CourseWork {
 
 export const listFoundWork = ({ lessons, runs }: CourseWork): readonly FoundWork[] => [...lessons, ...runs];
 
-export const isProgressDone = (progressId: string): boolean => useUiState.getState().lessons[progressId]?.done === true;
+export const isProgressDone = (progressId: string): boolean => findItem('progress', progressId)?.done === true;
 
 export async function findCourseWork(course: Course, source: WorkSource): Promise<CourseWork> {
   const lessons = findLessonsByOrigin(course, source);
@@ -89,11 +89,10 @@ function findRunsByOrigin(course: Course, { runs }: WorkSource): FoundRun[] {
 
 /** All sites shared their lessons, but each had its own runs. A lesson's run therefore identifies its site. */
 function recognizeLessons(course: Course, { runs, isOnlySite = false }: WorkSource): FoundLesson[] {
-  const { lessonRuns } = useUiState.getState();
   const candidates = useUserLessons
     .getState()
     .lessons.filter(({ imported, origin, copy }) => imported === true && origin === undefined && copy !== 'correction')
-    .filter(({ id }) => isOnlySite || runs.has(lessonRuns[id]?.run ?? ''));
+    .filter(({ id }) => isOnlySite || runs.has(findItem('position', id)?.run ?? ''));
   const found: FoundLesson[] = [];
   for (const matchedBy of ['content', 'title'] as const) {
     for (const item of course.items) {

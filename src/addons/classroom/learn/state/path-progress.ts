@@ -1,17 +1,17 @@
 // Opens the items of the learning path. The progress of exercises and assignments is stored like that of lessons.
 import { requestLessonFocus } from '../../../../ui/kit/focus.ts';
 import { openTraceFile } from '../../../../ui/state/runs/open-file.ts';
+import { editItem, getItems } from '../../../../ui/state/content/item-access.ts';
 import { closeDialog, closeDrawer, openDrawer, useUiState } from '../../../../ui/state/ui-state.ts';
 import { setAssignmentPanelOpen } from '../../homework/state/active-assignment.ts';
 import { resumeLesson } from '../../lessons/state/player.ts';
 import { EMPTY_LESSON_PROGRESS } from '../../lessons/state/progress.ts';
 import { resumeOrStartExercise } from '../../practice/state/practice-store.ts';
 import { findUnfinishedItem, type PathItem } from '../model/learning-path.ts';
-import { editUiState } from '../../../../ui/state/edit-ui-state.ts';
 
 /** Opens the first unfinished item, or the path itself if every item is finished. */
 export async function continuePath(): Promise<void> {
-  const item = findUnfinishedItem(useUiState.getState().lessons);
+  const item = findUnfinishedItem(getItems('progress'));
   if (item === undefined) openDrawer('lessons');
   else await openPathItem(item);
 }
@@ -34,8 +34,5 @@ export function showAssignment(): void {
 }
 
 export function markPathItemDone({ id }: Pick<PathItem, 'id'>): void {
-  editUiState((c) => {
-    c.lessons[id] ??= { ...EMPTY_LESSON_PROGRESS };
-    c.lessons[id].done = true;
-  });
+  editItem('progress', id, (progress) => ({ ...(progress ?? EMPTY_LESSON_PROGRESS), done: true }));
 }

@@ -2,6 +2,7 @@
 import { GraduationCap, X } from 'lucide-react';
 import { CommandButton } from '../../../../ui/kit/CommandButton.tsx';
 import { standalonePageData } from '../../../../ui/state/sharing/standalone.ts';
+import { useItemSelector } from '../../../../ui/state/content/item-access.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
 import { ToolButton } from '../../../../ui/kit/Button.tsx';
@@ -10,7 +11,8 @@ import { announcedCourse } from '../state/announced-course.ts';
 import './getting-started.css';
 
 export function GettingStartedHint() {
-  const isNewUser = useUiState((c) => !c.knowsStart && c.lesson === '' && Object.keys(c.lessons).length === 0);
+  const hasProgress = useItemSelector('progress', (progress) => Object.keys(progress).length > 0);
+  const isNewUser = useUiState((c) => !c.knowsStart && c.lesson === '') && !hasProgress;
   // A standalone page or an assignment provides its own instructions.
   const guided = useInstructionPanel() !== null || standalonePageData !== null;
   const loaded = useUserLessons((own) => own.loaded);

@@ -10,7 +10,9 @@ import { openFilePicker } from '../../../../ui/kit/HiddenFileInput.tsx';
 import { ListCard } from '../../../../ui/kit/Lists.tsx';
 import { Section } from '../../../../ui/kit/Panel.tsx';
 import { copyShareLink } from '../../../../ui/state/sharing/share.ts';
-import { useUiState, type UiState } from '../../../../ui/state/ui-state.ts';
+import { useItem, useItems, useItemSelector } from '../../../../ui/state/content/item-access.ts';
+import type { ItemsById } from '../../../../ui/state/content/item-index.ts';
+import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { useAssignmentBookmark, useIsAssignmentPanelOpen } from '../../homework/state/active-assignment.ts';
 import { COURSE_QUESTIONS, estimateLessonMinutes, findLessonsForQuestion, listBuiltInLessons } from '../../lessons/model/index.ts';
 import { withoutOptionalStops } from '../../lessons/model/lesson.ts';
@@ -62,13 +64,13 @@ function listUnitsByQuestion(): readonly PathUnit[] {
   ].map(({ title, lessons }) => ({ title, items: lessons.map(lessonToPathItem) }));
 }
 
-const countDone = (progress: UiState['lessons'], items: readonly PathItem[]): number =>
+const countDone = (progress: ItemsById<'progress'>, items: readonly PathItem[]): number =>
   items.filter(({ id }) => progress[id]?.done === true).length;
 
 export const loadPathDrawer = (): Promise<typeof PathDrawer> => loadBuiltInLessons().then(() => PathDrawer);
 
 export function PathDrawer() {
-  const progress = useUiState((c) => c.lessons);
+  const progress = useItems('progress');
   const next = findUnfinishedItem(progress);
   const done = countDone(progress, CORE_ITEMS);
   return (
@@ -97,7 +99,7 @@ export function PathDrawer() {
 }
 
 function PathCards({ items }: Pick<PathUnit, 'items'>) {
-  const next = useUiState((c) => findUnfinishedItem(c.lessons));
+  const next = useItemSelector('progress', findUnfinishedItem);
   return (
     <ol>
       {items.map((item) => (
@@ -110,7 +112,7 @@ function PathCards({ items }: Pick<PathUnit, 'items'>) {
 /** Starts collapsed, unless the student has finished the core path or has worked on one of these items. */
 function MoreItems() {
   const [order, setOrder] = useState<'path' | 'questions'>('path');
-  const progress = useUiState((c) => c.lessons);
+  const progress = useItems('progress');
   const startsOpen = countDone(progress, CORE_ITEMS) === CORE_ITEMS.length || MORE_ITEMS.some(({ id }) => id in progress);
   return (
     <details className="path-more" open={startsOpen}>
@@ -142,7 +144,7 @@ function ReopenAssignment() {
 
 /** Offers to retry missed review questions. */
 function MissedQuestions() {
-  const recalled = useUiState((c) => c.recalled);
+  const recalled = useItems('recall');
   const [cards, setCards] = useState<readonly ReviewQuestionCard[]>([]);
   const missed = findMissedReviewQuestions(listBuiltInLessons(), recalled);
   if (cards.length > 0) return <ReviewQuestions cards={cards} onDone={() => setCards([])} />;
@@ -166,12 +168,12 @@ interface PathCardProps {
 }
 
 function PathCard({ item, isNext = false, note, children }: PathCardProps) {
-  const progress = useUiState((c) => c.lessons[item.id]);
-  const position = useUiState((c) => c.lessonRuns[item.id]);
+  const progress = useItem('progress', item.id);
+  const position = useItem('position', item.id);
   const isOpen = useUiState((c) => c.lesson === item.id);
-  const passedLevels = useUiState((c) => (item.kind === 'Ladder' ? countPassedLevels(c.lessons) : 0));
+  const passedLevels = useItemSelector('progress', (all) => (item.kind === 'Ladder' ? countPassedLevels(all) : 0));
   const isDone = progress?.done === true;
-  const isBegun = item.kind === 'Lesson' && progress !== undefined && !isDone;
+  const isBegun = item.kind === 'Lesson' && progress !== null && !isDone;
   let status: string = item.kind === 'Assignment' && item.assignment.isWarmUp ? 'Warm-up' : item.kind;
   if (item.kind === 'Lesson')
     status = isBegun
@@ -238,7 +240,7 @@ const COPY_LABELS = {
 function UserLessonCard({ stored: { id, copy } }: { readonly stored: UserLesson }) {
   const lesson = parseUserLesson(id)?.lesson ?? null;
   const title = lesson?.title ?? 'Lesson with errors';
-  const progress = useUiState((c) => c.lessons);
+  const progress = useItems('progress');
   const prerequisites = listBuiltInLessons().filter((l) => lesson?.buildsOn?.includes(l.id) === true && progress[l.id]?.done !== true);
   const details = (
     <div className="kit-stack-tight path-details">

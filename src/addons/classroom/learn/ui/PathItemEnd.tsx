@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import { ArrowRight } from 'lucide-react';
 import { Button } from '../../../../ui/kit/Button.tsx';
 import type { FinishedWork } from '../../../../ui/state/feature-registry.ts';
-import { useUiState } from '../../../../ui/state/ui-state.ts';
+import { useItemSelector } from '../../../../ui/state/content/item-access.ts';
 import { findUnfinishedItem, PATH_ITEMS, type PathItem } from '../model/learning-path.ts';
 import { markPathItemDone, openPathItem } from '../state/path-progress.ts';
 import { useOpenCourseItem } from '../state/open-item.ts';
@@ -14,7 +14,7 @@ const nameOf = (item: PathItem): string => (item.kind === 'Assignment' ? item.ti
 
 export function PathItemEnd({ kind, name }: FinishedWork) {
   const item = PATH_ITEMS.find((each) => each.kind === kind && nameOf(each) === name);
-  const next = useUiState((c) => item && findUnfinishedItem(c.lessons, item));
+  const next = useItemSelector('progress', (progress) => item && findUnfinishedItem(progress, item));
   useEffect(() => item && markPathItemDone(item), [item]);
   const courseItem = useOpenCourseItem(({ id }) => (kind === 'Assignment' ? id : null));
   useEffect(() => void (courseItem !== null && markPathItemDone({ id: assignmentProgressId(courseItem) })), [courseItem]);

@@ -3,6 +3,8 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { registerFeatures } from '../../../../ui/state/feature-registry.ts';
+import { getItems } from '../../../../ui/state/content/item-access.ts';
+import { replaceItems } from '../../../../ui/state/content/content-testing.ts';
 import { openTraceFile } from '../../../../ui/state/runs/open-file.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { restartLesson, resumeLesson } from '../../lessons/state/player.ts';
@@ -19,7 +21,11 @@ import { useOpenCourseItem } from '../state/open-item.ts';
 vi.mock('../../../../ui/state/runs/open-file.ts', () => ({ openTraceFile: vi.fn() }));
 vi.mock('../../lessons/state/player.ts', () => ({ restartLesson: vi.fn(), resumeLesson: vi.fn() }));
 registerFeatures([learnManifest]);
-beforeEach(() => useUiState.setState({ drawer: 'lessons', lessons: {}, lessonRuns: {} }));
+beforeEach(() => {
+  useUiState.setState({ drawer: 'lessons' });
+  replaceItems('progress', {});
+  replaceItems('position', {});
+});
 afterEach(cleanup);
 
 it('counts the finished items, and continues with the first unfinished one without clearing its answers', async () => {
@@ -54,7 +60,7 @@ it('collapses the items outside the core path, unless the student has worked on 
 
 it('shows progress in the required and in the optional steps, and resumes a finished lesson that has optional steps left', async () => {
   const at = (stop: number, done = false) => ({ stop, answers: {}, done });
-  useUiState.setState({ lessons: { ballots: at(2), 'leader-dies': at(7), retries: at(4, true) } });
+  replaceItems('progress', { ballots: at(2), 'leader-dies': at(7), retries: at(4, true) });
   render(<PathDrawer />);
   expect(screen.getAllByText(/^step /).map((status) => status.textContent)).toEqual(['step 3 of 6', 'step 8 of 10']);
   fireEvent.click(screen.getByLabelText('Continue Why clients retry'));
@@ -63,7 +69,8 @@ it('shows progress in the required and in the optional steps, and resumes a fini
 
 it('opens a finished lesson without restarting it, and shows the step at which a lesson continues', async () => {
   const lessons = { 'one-log': { stop: 4, answers: { 0: 1, 4: 1 }, done: true }, ballots: { stop: 3, answers: {}, done: false } };
-  useUiState.setState({ lessons, lessonRuns: { ballots: { run: 'a', at: { stop: 1, place: null, left: null } } } });
+  replaceItems('progress', lessons);
+  replaceItems('position', { ballots: { run: 'a', at: { stop: 1, place: null, left: null } } });
   render(<PathDrawer />);
   expect(screen.getByText(/^step /).textContent).toBe('step 2 of 6');
   fireEvent.click(screen.getByLabelText('Open Why replicas need one log'));
@@ -86,7 +93,7 @@ it('records a solved assignment and offers the next item, but ignores work that 
       <PathItemEnd kind="Lesson" name="own-1" />
     </>,
   );
-  expect(useUiState.getState().lessons).toEqual({ 'assignment:first-leader': { stop: 0, answers: {}, done: true } });
+  expect(getItems('progress')).toEqual({ 'assignment:first-leader': { stop: 0, answers: {}, done: true } });
   expect(container.textContent).toBe('Next: Deliver every message yourself');
 });
 
@@ -99,7 +106,7 @@ it('marks a solved assignment of the site’s course as done', async () => {
   useOpenCourseItem.setState({ id: 'second' });
   render(<PathItemEnd kind="Assignment" name="A variant’s title" />);
   expect((await screen.findByLabelText('Done')).closest('li')!.textContent).toBe('Second');
-  expect(Object.keys(useUiState.getState().lessons)).toEqual(['course:/second']);
+  expect(Object.keys(getItems('progress'))).toEqual(['course:/second']);
 });
 
 it.each([
@@ -109,7 +116,7 @@ it.each([
   const text = '# Votes\n\n## One\n\n### Question: Chosen?\n\n- [x] Yes\n- [ ] No\n';
   const item = { id: 'votes', kind: 'Lesson', title: 'Votes', description: '', text } as const;
   useUserLessons.setState({ lessons: [{ id: 'own-1', name: 'votes', text, origin: originOf(item) }] });
-  useUiState.setState({ lessons: { 'own-1': { stop: 0, answers: { 0: 0 }, done: true } } });
+  replaceItems('progress', { 'own-1': { stop: 0, answers: { 0: 0 }, done: true } });
   useCourse.setState({ course: { title: 'Distributed systems', notation: '', items: [{ ...item, text: text.replace(from, to) }] } });
   render(<CourseSection />);
   expect(screen.queryAllByLabelText('Done')).toHaveLength(marks);

@@ -1,6 +1,7 @@
 // Presents the open lesson as a lecture: each run is executed in full, and lesson stops become bookmarks. Loaded on demand.
 import * as v from 'valibot';
 import { openStoredRun } from '../../../../ui/state/runs/open-run.ts';
+import { findItem } from '../../../../ui/state/content/item-access.ts';
 import { lessonToBookmarks, type PresentedStops } from '../../lessons/model/lesson-to-bookmarks.ts';
 import { findBuiltInLesson, listBuiltInLessons } from '../../lessons/model/index.ts';
 import type { Lesson } from '../../lessons/model/lesson.ts';
@@ -43,9 +44,11 @@ const readPresentedRuns = (): v.InferOutput<typeof presentedRunsSchema> =>
   v.parse(v.fallback(presentedRunsSchema, []), readLocalJson(PRESENTED_RUNS_KEY));
 
 export function getActiveLessonStop(): LessonPlace | null {
-  const { lesson: id, lessonAt, lessons } = useUiState.getState();
+  const { lesson: id, lessonAt } = useUiState.getState();
   const lesson = findLesson(id);
-  return lesson === null ? null : { lesson, stop: Math.min(lessonAt?.stop ?? lessons[id]?.stop ?? 0, lesson.stops.length - 1) };
+  return lesson === null
+    ? null
+    : { lesson, stop: Math.min(lessonAt?.stop ?? findItem('progress', id)?.stop ?? 0, lesson.stops.length - 1) };
 }
 
 /** Recognizes a run that was made from a lesson earlier, such as before a reload. */

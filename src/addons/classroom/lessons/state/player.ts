@@ -3,6 +3,7 @@
 import { create } from 'zustand';
 import type { EventNumber } from '../../../../base/index.ts';
 import { showNotice } from '../../../../ui/state/page/notices.ts';
+import { editItem, findItem, watchItems } from '../../../../ui/state/content/item-access.ts';
 import { openStoredRun, type OpenRunResult } from '../../../../ui/state/runs/open-run.ts';
 import type { StepTarget } from '../../../../ui/state/playback/sequence-guide.ts';
 import { moveInSequence } from '../../../../ui/state/playback/step-playback.ts';
@@ -40,7 +41,6 @@ import type { LessonState, Passage } from './lesson-state.ts';
 import { lessonProgressOf, saveProgress } from './stored-progress.ts';
 import { discardRun } from '../../../../ui/state/runs/discard-run.ts';
 import { isLecturePart } from '../../../../ui/state/lecture/stored-lectures.ts';
-import { editUiState } from '../../../../ui/state/edit-ui-state.ts';
 
 const AT_STOP = { passage: null, step: 0, hasNewAnswer: false, isJustFinished: false } as const;
 /** A stretch of this many events without a step plays at the lesson's speed. */
@@ -59,19 +59,19 @@ export const useLesson = create<LessonState>()(restoreLessonState);
 // Persist the lesson position across page reloads.
 useLesson.subscribe(({ stop, phase, place, left }) => {
   const { run } = useRunState.getState();
-  editUiState((c) => {
-    c.lessonAt = { stop, place, left };
-    // Also store the current stop and run per lesson, so that they are kept when the user opens other runs.
-    if (
-      c.lesson !== '' &&
-      !c.embed &&
-      transition.preview !== transition.number &&
-      !isLoading(phase) &&
-      place !== null &&
-      run?.session === place.session
-    )
-      c.lessonRuns[c.lesson] = { run: run.id, at: { stop, place, left } };
-  });
+  const { lesson, embed } = useUiState.getState();
+  const at = { stop, place, left };
+  useUiState.setState({ lessonAt: at });
+  // Also store the current stop and run per lesson, so that they are kept when the user opens other runs.
+  if (
+    lesson !== '' &&
+    !embed &&
+    transition.preview !== transition.number &&
+    !isLoading(phase) &&
+    place !== null &&
+    run?.session === place.session
+  )
+    editItem('position', lesson, () => ({ run: run.id, at }));
 });
 
 // This module may load before the user's lessons and progress, so restore the lesson state when they arrive.
@@ -104,11 +104,11 @@ useUiState.subscribe((now, before) => {
 
 useLesson.subscribe(updateViews);
 useUiState.subscribe((now, before) => {
-  if (now.lesson !== before.lesson || now.lessons !== before.lessons || now.lecture !== before.lecture || now.embed !== before.embed)
-    updateViews();
+  if (now.lesson !== before.lesson || now.lecture !== before.lecture || now.embed !== before.embed) updateViews();
 });
 useRunState.subscribe((now, before) => now.run !== before.run && updateViews());
 useUserLessons.subscribe(updateViews);
+watchItems('progress', updateViews);
 updateViews();
 
 // This does not wait for the lesson's panel, because the board would show the answer in the meantime.
@@ -145,7 +145,7 @@ export async function openLinkedLessonStop(lesson: Lesson, linkedStop: number | 
   // An embedded page looks the same for everyone.
   if (linkedStop === undefined && !useUiState.getState().embed) return resumeLesson(lesson);
   const stop = Math.min(linkedStop ?? 0, lesson.stops.length - 1);
-  const hasSkipped = hasSkippedTo(lessonProgressOf(lesson.id), useUiState.getState().lessonRuns[lesson.id]?.at.stop ?? 0);
+  const hasSkipped = hasSkippedTo(lessonProgressOf(lesson.id), findItem('position', lesson.id)?.at.stop ?? 0);
   const isOpen = await openLessonStop(lesson, stop);
   if (isOpen && !hasSkipped) saveProgress(lesson, withLessonStopReached(lesson, lessonProgressOf(lesson.id), stop));
 }
@@ -202,11 +202,8 @@ export function adoptContinuedRun(original: RunViewModel): void {
 function showLesson(lesson: Lesson, isPreview = false): void {
   transition.speed ??= selectedSpeed();
   requestLessonFocus();
-  editUiState((c) => {
-    c.lesson = lesson.id;
-    // Keep the editor drawer open next to its lesson, and any drawer that the user has opened while the preview was loading.
-    if (!isPreview && c.drawer !== 'writing') c.drawer = null;
-  });
+  // Keep the editor drawer open next to its lesson, and any drawer that the user has opened while the preview was loading.
+  useUiState.setState(({ drawer }) => ({ lesson: lesson.id, drawer: isPreview || drawer === 'writing' ? drawer : null }));
   selectPhoneLessonTab();
 }
 
@@ -214,7 +211,7 @@ function showLesson(lesson: Lesson, isPreview = false): void {
 export const resumeLesson = (lesson: Lesson): Promise<void> => runTransition(() => reopenLessonRun(lesson));
 
 async function reopenLessonRun(lesson: Lesson): Promise<void> {
-  const stored = useUiState.getState().lessonRuns[lesson.id];
+  const stored = findItem('position', lesson.id);
   const stop = findResumeStop(lesson, lessonProgressOf(lesson.id), stored);
   // The lesson would add its inputs to a part of a lecture.
   const canResume =

@@ -67,10 +67,10 @@ export const findReopenedStop = (lesson: Lesson, progress: LessonProgress): numb
   isUserLessonId(lesson.id) ? listPassedQuestions(lesson, progress)[0] : undefined;
 
 /** Returns the stop at which the lesson continues. `position` is where the student left it. */
-export function findResumeStop(lesson: Lesson, progress: LessonProgress, position: ContentItem<'position'> | undefined): number {
+export function findResumeStop(lesson: Lesson, progress: LessonProgress, position: ContentItem<'position'> | null): number {
   const reopened = findReopenedStop(lesson, progress);
   // Releases up to 0.5.0 let a student finish without answering a changed question.
-  const canReturn = position !== undefined && (progress.done ? reopened === undefined : !hasSkippedTo(progress, position.at.stop));
+  const canReturn = position !== null && (progress.done ? reopened === undefined : !hasSkippedTo(progress, position.at.stop));
   return Math.min(canReturn ? position.at.stop : (reopened ?? progress.stop), lesson.stops.length - 1);
 }
 

@@ -3,7 +3,7 @@ import { getBuiltInLesson } from '../model/built-in-lessons.ts';
 import { listBuiltInLessons } from '../model/index.ts';
 import type { Lesson } from '../model/lesson.ts';
 import type { LessonProgress, RecallQuizResults } from '../../../../ui/state/content/content-items.ts';
-import { selectReviewQuestions, findMissedReviewQuestions, withReviewAnswer, type ReviewQuestionCard } from './recall.ts';
+import { selectReviewQuestions, findMissedReviewQuestions, nextReviewResult, type ReviewQuestionCard } from './recall.ts';
 
 const MAX_CARDS = 2;
 
@@ -15,7 +15,7 @@ function completeLessons(lessons: readonly Lesson[], answer: (card: ReviewQuesti
     const answers = Object.fromEntries(lesson.stops.map(({ question }, i) => [i, question?.options.findIndex((o) => o.right) ?? 0]));
     done[lesson.id] = { stop: lesson.stops.length - 1, answers, done: true };
     const cards = selectReviewQuestions(listBuiltInLessons(), { lessons: done, recalled }, lesson, MAX_CARDS);
-    for (const card of cards) recalled = withReviewAnswer(recalled, card, answer(card));
+    for (const card of cards) recalled = { ...recalled, [card.key]: nextReviewResult(recalled, answer(card)) };
     return { lesson, cards, recalled };
   });
 }

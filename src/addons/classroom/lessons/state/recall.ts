@@ -68,7 +68,7 @@ export const findMissedReviewQuestions = (all: readonly Lesson[], recalled: Reca
 
 const nextNumber = (recalled: RecallQuizResults): number => 1 + Math.max(0, ...Object.values(recalled).map((r) => r.at));
 
-export const withReviewAnswer = (recalled: RecallQuizResults, { key }: ReviewQuestionCard, right: boolean): RecallQuizResults => ({
-  ...recalled,
-  [key]: { right, at: nextNumber(recalled) },
+export const nextReviewResult = (recalled: RecallQuizResults, right: boolean): RecallQuizResults[string] => ({
+  right,
+  at: nextNumber(recalled),
 });

@@ -1,9 +1,9 @@
-// A saved web page has no content store. It keeps a lesson's answers and step in localStorage, under the checksum of the lesson's text.
+// A saved web page's content store is only in memory. The page keeps a lesson's answers and step in localStorage, under the checksum of the lesson's text.
 import { jsonChecksum } from '../../../../base/index.ts';
 import { applyContentEdit, isValidContentItem } from '../../../../ui/state/content/content-items.ts';
+import { watchItems } from '../../../../ui/state/content/item-access.ts';
 import { contentStore } from '../../../../ui/state/content/content.ts';
 import { showNotice } from '../../../../ui/state/page/notices.ts';
-import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { positionWithoutRun } from './progress.ts';
 
 /** Restores the progress of a lesson that the page has just added, and stores its changes. */
@@ -13,13 +13,16 @@ export function keepProgressInSavedPage(id: string, text: string): void {
     const stored = read(keyOf(kind));
     if (isValidContentItem(`${kind}/${id}`, stored)) contentStore.edit(`${kind}/${id}`, null, stored);
   }
-  useUiState.subscribe((now, before) => {
-    const [progress, stop] = [now.lessons[id], now.lessonRuns[id]?.at.stop];
-    if (stop !== undefined && stop !== before.lessonRuns[id]?.at.stop) write(keyOf('position'), positionWithoutRun(stop));
-    if (progress === undefined || progress === before.lessons[id]) return;
+  watchItems('position', (now, before) => {
+    const stop = now[id]?.at.stop;
+    if (stop !== undefined && stop !== before[id]?.at.stop) write(keyOf('position'), positionWithoutRun(stop));
+  });
+  watchItems('progress', (now, before) => {
+    const progress = now[id];
+    if (progress === undefined || progress === before[id]) return;
     // Another tab with this page may have stored other answers.
     const items = new Map([[`progress/${id}`, read(keyOf('progress'))]]);
-    applyContentEdit(items, `progress/${id}`, before.lessons[id] ?? null, progress);
+    applyContentEdit(items, `progress/${id}`, before[id] ?? null, progress);
     write(keyOf('progress'), items.get(`progress/${id}`));
   });
 }

@@ -3,10 +3,10 @@ import { formatWordList, sameJson } from '../../../../base/index.ts';
 import { removeEngineDirective } from '../../../../core/scenario/engine-line.ts';
 import { listDirectiveLines } from '../../../../core/scenario/parse-scenario.ts';
 import type { ContentItem, LessonProgress } from '../../../../ui/state/content/content-items.ts';
+import { editItem, findItem } from '../../../../ui/state/content/item-access.ts';
 import { showNotice } from '../../../../ui/state/page/notices.ts';
 import { randomId } from '../../../../ui/state/content/content-store.ts';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
-import { useUiState } from '../../../../ui/state/ui-state.ts';
 import type { Lesson } from '../model/lesson.ts';
 import { parseLesson } from '../model/parse-lesson.ts';
 import { scenarioUpToLessonStop } from '../model/stop-scenario.ts';
@@ -27,16 +27,13 @@ type CarriedWork = LessonWork & CarriedProgress;
 
 /** Returns null if the text defines no lesson, or the student has not opened it. */
 function readWork({ id, text }: UserLesson): LessonWork | null {
-  const { lessons, lessonRuns } = useUiState.getState();
-  const [{ lesson }, progress] = [parseLesson(text), lessons[id]];
-  return lesson === null || progress === undefined ? null : { lesson, progress, position: lessonRuns[id] ?? null };
+  const [{ lesson }, progress] = [parseLesson(text), findItem('progress', id)];
+  return lesson === null || progress === null ? null : { lesson, progress, position: findItem('position', id) };
 }
 
 function storeWork(id: string, { progress, position }: LessonWork): void {
-  for (const [key, value] of Object.entries({ [`progress/${id}`]: progress, [`position/${id}`]: position })) {
-    const stored = contentStore.items.get(key) ?? null;
-    if (!sameJson(stored, value)) contentStore.edit(key, stored, value);
-  }
+  editItem('progress', id, () => progress);
+  editItem('position', id, () => position);
 }
 
 const scenarioTextsOf = (lesson: Lesson, stop: number): readonly string[] =>
@@ -71,23 +68,23 @@ const editSeries = new Map<string, { readonly start: LessonWork; readonly latest
 export function editUserLesson(edited: UserLesson, name: string, text: string): void {
   const { id, ...base } = edited;
   if (text === base.text) return;
-  const { lessons, lessonRuns } = useUiState.getState();
+  const progress = findItem('progress', id);
   const series = editSeries.get(id);
-  const isInSeries = series !== undefined && isSameResult(series.latest, lessons[id], lessonRuns[id]);
+  const isInSeries = series !== undefined && isSameResult(series.latest, progress, findItem('position', id));
   const start = isInSeries ? series.start : readWork(findUserLesson(id) ?? edited);
   contentStore.edit(`lesson/${id}`, base, { name, text, created: base.created, copy: name === base.name ? base.copy : undefined });
   if (start === null) return;
   const { lesson } = parseLesson(text);
   const latest = lesson === null ? start : carryWork(start, lesson);
-  const reached = lessons[id]?.stop ?? 0;
+  const reached = progress?.stop ?? 0;
   const previewed = isInSeries && reached > series.latest.progress.stop ? Math.min(reached, latest.lesson.stops.length - 1) : 0;
   storeWork(id, { ...latest, progress: { ...latest.progress, stop: Math.max(latest.progress.stop, previewed) } });
   editSeries.set(id, { start, latest });
 }
 
 /** Ignores the furthest stop, which the editor's preview advances. */
-const isSameResult = ({ progress, position }: LessonWork, stored?: LessonProgress, storedPosition?: LessonWork['position']): boolean =>
-  sameJson([progress.answers, progress.done, position], [stored?.answers, stored?.done, storedPosition ?? null]);
+const isSameResult = ({ progress, position }: LessonWork, stored: LessonProgress | null, storedPosition: LessonWork['position']): boolean =>
+  sameJson([progress.answers, progress.done, position], [stored?.answers, stored?.done, storedPosition]);
 
 /** Stores a new lesson and returns its ID. It starts with the answers and the step of `source`, which keeps its text and its run. */
 export function addWithWorkOf(source: UserLesson | undefined, added: Parameters<typeof addUserLesson>[0]): string {
@@ -123,7 +120,7 @@ export async function updateUserLesson(stored: UserLesson, updated: ContentItem<
     const now = findUserLesson(id);
     const newWork = now === undefined ? null : readWork(now);
     const newAnswers = newWork !== null && work !== null ? carryWork(newWork, work.lesson).progress.answers : {};
-    const earlier = contentStore.items.get(`lesson/${earlierId}`) as ContentItem<'lesson'> | undefined;
+    const earlier = earlierId === null ? null : findItem('lesson', earlierId);
     editSeries.delete(id);
     contentStore.edit(`lesson/${id}`, updated, before);
     if (work !== null) storeWork(id, { ...work, progress: { ...work.progress, answers: { ...newAnswers, ...work.progress.answers } } });

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { FittedText } from '../../../../ui/kit/FittedText.tsx';
 import { QuestionCaption } from '../../../../ui/panels/guided/QuestionCaption.tsx';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
+import { useItem } from '../../../../ui/state/content/item-access.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { answerLessonQuestion, findLessonById, isOnOwnRun, useLesson } from '../state/player.ts';
 import { answerAtLessonStop, EMPTY_LESSON_PROGRESS, findOpenTurn } from '../state/progress.ts';
@@ -22,7 +23,7 @@ export function LessonCaption({ children }: { readonly children: ReactNode }) {
   const id = useUiState((c) => c.lesson);
   // A user's lesson can be edited while it is shown.
   useUserLessons((own) => own.lessons.find((l) => l.id === id)?.text);
-  const progress = useUiState((c) => c.lessons[id]) ?? EMPTY_LESSON_PROGRESS;
+  const progress = useItem('progress', id) ?? EMPTY_LESSON_PROGRESS;
   const { stop, phase, place } = useLesson();
   const isAtStop = useRunState(({ frame }) => frame?.event === place?.event);
   const asksInCaption = useAsksInCaption();

@@ -9,6 +9,7 @@ import { fontSizeOf, observeSize } from '../../../../ui/kit/observe-size.ts';
 import { PanelDetourButton } from '../../../../ui/panels/DetourButton.tsx';
 import { Status } from '../../../../ui/kit/Status.tsx';
 import { useShownViolation } from '../../../../ui/state/engine/shown-violation.ts';
+import { useItem } from '../../../../ui/state/content/item-access.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { setSequenceGuide, type Detour, type SequenceGuide, type StepTarget } from '../../../../ui/state/playback/sequence-guide.ts';
 import { moveInSequence } from '../../../../ui/state/playback/step-playback.ts';
@@ -159,7 +160,7 @@ function Player({ lesson }: { readonly lesson: Lesson }) {
 }
 
 function StopContent({ lesson, stop, isTaskDone }: { readonly lesson: Lesson; readonly stop: number; readonly isTaskDone: boolean }) {
-  const progress = useUiState((c) => c.lessons[lesson.id]) ?? EMPTY_LESSON_PROGRESS;
+  const progress = useItem('progress', lesson.id) ?? EMPTY_LESSON_PROGRESS;
   const { title, until, prose, highlights, question } = lesson.stops[stop]!;
   const task = taskWithinStopOf(lesson.stops[stop]!);
   const roles = highlights.find(({ panel }) => panel === 'roles');
@@ -255,7 +256,7 @@ function CollapsibleFeedback({ children }: { readonly children: ReactNode }): Re
  */
 function useLessonGuide(lesson: Lesson, isTaskDone: boolean): boolean {
   const state = useLesson();
-  const progress = useUiState((c) => c.lessons[lesson.id]) ?? EMPTY_LESSON_PROGRESS;
+  const progress = useItem('progress', lesson.id) ?? EMPTY_LESSON_PROGRESS;
   const isOwnRun = useRunState(() => isOnOwnRun(state));
   const isLecture = useUiState((c) => c.lecture !== 'off');
   const hasBoardStep = useRunState(({ frame }) => lesson.stops[state.stop]?.boardStep !== undefined && frame?.board?.step !== null);

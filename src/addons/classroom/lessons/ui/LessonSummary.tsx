@@ -3,9 +3,10 @@ import { useEffect, useRef, useState } from 'react';
 import { Award, FileCheck, ArrowRight } from 'lucide-react';
 import { FeatureSlot } from '../../../../ui/kit/FeatureSlot.tsx';
 import { downloadText } from '../../../../ui/state/sharing/download.ts';
+import { editItem, getItems } from '../../../../ui/state/content/item-access.ts';
 import { listBuiltInLessons } from '../model/index.ts';
 import type { Lesson } from '../model/lesson.ts';
-import { leaveLesson, toggleDrawer, useUiState } from '../../../../ui/state/ui-state.ts';
+import { leaveLesson, toggleDrawer } from '../../../../ui/state/ui-state.ts';
 import type { LessonProgress } from '../../../../ui/state/content/content-items.ts';
 import { pluralize } from '../../../../base/index.ts';
 import { inlineToPlainText } from '../../../../core/markdown/markup.ts';
@@ -16,9 +17,8 @@ import { Status } from '../../../../ui/kit/Status.tsx';
 import { focusLessonIfAllowed } from '../../../../ui/kit/focus.ts';
 import { moveInLesson, restartLesson, useLesson } from '../state/player.ts';
 import { scoreLesson } from '../state/progress.ts';
-import { selectReviewQuestions, withReviewAnswer, type ReviewQuestionCard } from '../state/recall.ts';
+import { selectReviewQuestions, nextReviewResult, type ReviewQuestionCard } from '../state/recall.ts';
 import { PredictionQuestion } from './PredictionQuestion.tsx';
-import { editUiState } from '../../../../ui/state/edit-ui-state.ts';
 import './lesson.css';
 
 interface LessonSummaryProps {
@@ -67,7 +67,14 @@ const MAX_REVIEW_QUESTIONS = 2;
 export function LessonSummary({ lesson, progress, stop }: LessonSummaryProps & { readonly stop: number }) {
   const optionalStops = lesson.stops.length - 1 - stop;
   const { right, of } = scoreLesson(lesson, progress);
-  const [cards] = useState(() => selectReviewQuestions(listBuiltInLessons(), useUiState.getState(), lesson, MAX_REVIEW_QUESTIONS));
+  const [cards] = useState(() =>
+    selectReviewQuestions(
+      listBuiltInLessons(),
+      { lessons: getItems('progress'), recalled: getItems('recall') },
+      lesson,
+      MAX_REVIEW_QUESTIONS,
+    ),
+  );
   const [reviewing, setReviewing] = useState(() => cards.length > 0 && useLesson.getState().isJustFinished);
   const section = useRef<HTMLElement>(null);
   useEffect(() => focusLessonIfAllowed(section.current), []);
@@ -122,9 +129,7 @@ export function ReviewQuestions({ cards, onDone }: ReviewQuestionsProps) {
   }, [chosen]);
   const choose = (index: number): void => {
     setChosen(index);
-    editUiState((c) => {
-      c.recalled = withReviewAnswer(c.recalled, card, question.options[index]!.right);
-    });
+    editItem('recall', card.key, () => nextReviewResult(getItems('recall'), question.options[index]!.right));
   };
   const advance = (): void => {
     setChosen(null);

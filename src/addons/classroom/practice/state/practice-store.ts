@@ -2,6 +2,7 @@
 import { create } from 'zustand';
 import { formatFragment, nodeName, type FragmentParams } from '../../../../base/index.ts';
 import { showNotice } from '../../../../ui/state/page/notices.ts';
+import { editItem, getItems } from '../../../../ui/state/content/item-access.ts';
 import { openScenarioPaused } from '../../../../ui/state/runs/open-run.ts';
 import { useDialogFragments } from '../../../../ui/state/sharing/url-params.ts';
 import {
@@ -26,7 +27,7 @@ import {
 } from '../model/exercise.ts';
 import { explainAnswer } from '../model/explanations.ts';
 import { seekToEvent } from '../../../../ui/state/controls/actions.ts';
-import { openDialog, useUiState } from '../../../../ui/state/ui-state.ts';
+import { openDialog } from '../../../../ui/state/ui-state.ts';
 import { loadProtocols } from '../../../../runtime/engines/load-protocols.ts';
 import { onNotationChange } from '../../../../ui/state/page/notation.ts';
 import { useSavedExercise, type ExerciseProgress } from './saved-exercise.ts';
@@ -157,7 +158,8 @@ function recordFirstTry(step: ExerciseStep, mistake: PracticeMistake | null): vo
     scores: recordFirstAttempt(scores, step.questions, answers, mistake),
     mistakeExplanations: { ...mistakeExplanations, ...explanation },
   });
-  useUiState.setState({ practised: recordFirstAttempt(useUiState.getState().practised, step.questions, answers, mistake) });
+  for (const [rule, score] of Object.entries(recordFirstAttempt(getItems('practice'), step.questions, answers, mistake)))
+    editItem('practice', rule, () => score);
 }
 
 /** Reveals the correct answer. An exercise step that the student has not attempted counts as wrong. */

@@ -2,7 +2,8 @@
 import { useState } from 'react';
 import { ArrowRight, Eye, Network, Link, RotateCcw } from 'lucide-react';
 import { FeatureSlot } from '../../../../ui/kit/FeatureSlot.tsx';
-import { openDialog, useUiState } from '../../../../ui/state/ui-state.ts';
+import { openDialog } from '../../../../ui/state/ui-state.ts';
+import { useItems } from '../../../../ui/state/content/item-access.ts';
 import { copyShareLink } from '../../../../ui/state/sharing/share.ts';
 import { Dialog } from '../../../../ui/kit/Dialog.tsx';
 import { ListCard } from '../../../../ui/kit/Lists.tsx';
@@ -50,7 +51,7 @@ function ContinueCard() {
 export function PracticeDialog() {
   useOtherRunNotation();
   const [seed, setSeed] = useState(randomExerciseSeed);
-  const weakRules = rulesToPractice(useUiState((c) => c.practised)).slice(0, MAX_RULES_SHOWN);
+  const weakRules = rulesToPractice(useItems('practice')).slice(0, MAX_RULES_SHOWN);
   return (
     <Dialog title="Practice" width="wide">
       <ul className="kit-stack practice-choices">
