@@ -7,6 +7,7 @@ import { dismissNotice, showNotice } from '../ui/state/page/notices.ts';
 import { isPresentingToClass } from '../ui/state/runs/open-run.ts';
 import { formatShortcutKey, isCharacterKey } from '../ui/state/controls/shortcut.ts';
 import { closeDialog, closeDrawer, setEmbedMode, useUiState } from '../ui/state/ui-state.ts';
+import { getPermissions } from '../ui/state/page/permissions.ts';
 
 export type KeyPress = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey' | 'repeat'>;
 
@@ -84,13 +85,13 @@ export function installShortcuts(): () => void {
   const onKeyDown = (event: KeyboardEvent): void => {
     const clicked = focus.byPointer;
     if (event.key === 'Tab' || event.key === 'F6') focus.byPointer = false;
-    const { dialog, lecture, letterKeys } = useUiState.getState();
+    const { dialog, letterKeys } = useUiState.getState();
     const isComparing = useComparisonRequest.getState().request !== null;
     const isCovered = dialog !== null || isComparing;
     // A dialog that is still loading cannot handle Escape itself.
     if (event.key === 'Escape' && isCovered && !event.defaultPrevented && document.querySelector('[role=dialog]') === null)
       (isComparing ? closeComparison : closeDialog)();
-    if (event.defaultPrevented || event.isComposing || isCovered || lecture === 'projector') return;
+    if (event.defaultPrevented || event.isComposing || isCovered || !getPermissions().controlsRun) return;
     const target = event.target instanceof Element ? event.target : document.body;
     const match = matchShortcut(event);
     if (match === null) return;

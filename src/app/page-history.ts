@@ -13,6 +13,7 @@ import { useEditorNavigation } from '../addons/build-paxos/state/editor-navigati
 import { useOpenCourseItem } from '../addons/classroom/learn/state/open-item.ts';
 import { useOpenLecture } from '../ui/state/lecture/open-lecture.ts';
 import { hasPlayheadMoved } from '../core/view/board/sequence.ts';
+import { getPermissions } from '../ui/state/page/permissions.ts';
 
 /** Browsers reject more than 100 URL updates in 30 seconds. */
 const PLAYBACK_UPDATE_INTERVAL_MS = 700;
@@ -101,12 +102,10 @@ class PageHistory {
     const isOpening = useRunState.getState().pendingOpens > 0 || opensLink;
     const position = formatPageHash();
     if (this.#pendingNavigations > 0 || isOpening || position === null) return;
-    const { embed, lecture } = useUiState.getState();
     const place = currentPlace();
     const isReplaced = place.run !== this.#entry.place.run && this.#entry.place.run === useEditorNavigation.getState().replacedRun;
-    // An embedded page shares its history with the slides around it, and a lecture has its own navigation.
     const next =
-      this.#isArriving || isReplaced || embed || lecture !== 'off' ? { ...this.#entry, place } : nextHistoryEntry(this.#entry, place);
+      this.#isArriving || isReplaced || !getPermissions().addsHistory ? { ...this.#entry, place } : nextHistoryEntry(this.#entry, place);
     const entry = { ...next, position, pageLoad: performance.timeOrigin };
     const address = formatPageAddress() ?? position;
     if (entry.index > this.#entry.index) history.pushState(entry, '', address);

@@ -46,7 +46,7 @@ export function renderApp(root: Root): void {
 /** Replaces the page after a rendering error that no panel's boundary caught. The engine runs in its worker and is not affected. */
 function FatalErrorScreen({ error, retry }: { readonly error: Error; readonly retry: () => void }): ReactNode {
   return (
-    <main className="failure" role="alert">
+    <main className="failure" data-watchable role="alert">
       <h1>The page could not be shown</h1>
       <p>The error was “{error.message}”. Your run is not affected. Reload the page to continue, or save the run as a file.</p>
       <p className="kit-actions">

@@ -32,6 +32,7 @@ import { announcedCourse } from '../addons/classroom/learn/state/announced-cours
 import { latestSimFrame } from '../ui/state/engine/frame-source.ts';
 import { parseStepParams } from '../ui/state/sharing/step-address.ts';
 import { isSamePosition } from '../core/view/board/step.ts';
+import { getPermissions } from '../ui/state/page/permissions.ts';
 
 /** Navigates to the page's URL, then keeps the URL in sync. Returns true if the URL selected a different run or event. */
 export const startRouter = (): Promise<boolean> => keepDialogDuring(() => startPageHistory({ load, followLink, restore }));
@@ -56,8 +57,8 @@ async function load(hash: string, entry: HistoryEntry | null): Promise<boolean> 
 
 async function resumeAfterReload(address: FragmentParams, hash: string, entry: HistoryEntry | null): Promise<boolean> {
   // After a reload, a lesson resumes in its stored run. Opening the lesson's address again would discard the student's actions.
-  const isRunStored = useRunState.getState().run?.storage.kind === 'indexeddb';
-  if (address.has('lesson') && (!isRunStored || address.get('lesson') !== useUiState.getState().lesson)) return navigate(address);
+  const { mayReopenRun } = getPermissions();
+  if (address.has('lesson') && (!mayReopenRun || address.get('lesson') !== useUiState.getState().lesson)) return navigate(address);
   const position = entry?.position ?? (address.has('lesson') ? '' : hash);
   const navigated = await navigate(parseFragment(position), wasTabReloaded || standalonePageData !== null || hasStartedFreshRun());
   if (hash !== position && !address.has('lesson') && !address.get('course')) await openFeatureRoutes(address);
@@ -204,7 +205,7 @@ async function openPosition(params: FragmentParams, keepsOpenRun: boolean): Prom
 const tipEvent = (): number => useRunState.getState().run?.tipEvent ?? 0;
 
 const listStoredRuns = async (): Promise<readonly StoredRunSummary[]> =>
-  standalonePageData === null ? engine.request('runs').catch(() => []) : [];
+  getPermissions().storesRuns ? engine.request('runs').catch(() => []) : [];
 
 /**
  * Opens the stored run with the address's key. Only an address without a key opens the most recently used run with its title. If no run is

@@ -11,7 +11,7 @@ import { keepDialogDuring } from '../ui/state/runs/run-scope.ts';
 import { goToBookmark } from '../ui/state/playback/step-playback.ts';
 import { DEFAULT_SCENARIO } from '../core/scenario/built-in-scenarios.ts';
 import { standalonePageData, isProjectorPage } from '../ui/state/sharing/standalone.ts';
-import { openDrawer, useUiState } from '../ui/state/ui-state.ts';
+import { openDrawer } from '../ui/state/ui-state.ts';
 import { connectEngine } from '../ui/state/engine/connect.ts';
 import { JOB_WORKER_NAME } from '../runtime/jobs/job.ts';
 import { setJobWorkerFactory } from '../runtime/jobs/run-job.ts';
@@ -32,6 +32,7 @@ import { getOpenPart } from '../ui/state/lecture/open-lecture.ts';
 import { showPart } from '../ui/state/lecture/show-part.ts';
 import { findAddressedPart } from './url-sync.ts';
 import { goToLectureStart } from '../ui/state/playback/play-from-start.ts';
+import { getPermissions } from '../ui/state/page/permissions.ts';
 
 const embedded = standalonePageData?.trace ?? null;
 const lecture = readLectureFile(embedded ?? '', '');
@@ -65,7 +66,7 @@ async function startEngine(presented: string | null): Promise<void> {
   const hasOwnLink = isSelfContainedLink(parseFragment(location.hash));
   await startRouter();
   if (!hasOwnLink) await keepDialogDuring(() => navigate(parseFragment(fragment)));
-  if (!useUiState.getState().embed) showStandaloneNotice();
+  if (getPermissions().showsAdvice) showStandaloneNotice();
   if (assignment === undefined) showNotesIfPresent();
   confirmLeavingUnsavedRun();
   markStartupComplete();
@@ -97,7 +98,7 @@ const MAX_SHOWN_NOTES = 400;
 
 function showNotesIfPresent(): void {
   const { run } = useRunState.getState();
-  if (run === null || run.notes === '' || useUiState.getState().embed) return;
+  if (run === null || run.notes === '' || !getPermissions().showsAdvice) return;
   const action = { label: 'Read all', run: () => openDrawer('notes') };
   showNotice({
     id: 'notes',

@@ -20,6 +20,7 @@ import { useEditorNavigation } from '../addons/build-paxos/state/editor-navigati
 import { useOpenCourseItem } from '../addons/classroom/learn/state/open-item.ts';
 import { findDisplayedPosition } from '../core/view/board/sequence.ts';
 import { toStepParams } from '../ui/state/sharing/step-address.ts';
+import { getPermissions } from '../ui/state/page/permissions.ts';
 
 /** Page title in the audience view, where the run's title could reveal the outcome. */
 export const AUDIENCE_PAGE_TITLE = 'Synod, for the class';
@@ -58,7 +59,7 @@ export function formatPageHash(partIndex = getOpenPart()?.index): string | null 
   // A built-in assignment may have the title of a built-in scenario.
   const assignment = assignedBookmark(run) !== undefined;
   const position = { event: frame.event, ...toStepParams(findDisplayedPosition(frame)), now: live };
-  const key = run.storage.kind === 'indexeddb' ? runAddressKeyOf(run.id) : null;
+  const key = getPermissions().mayReopenRun ? runAddressKeyOf(run.id) : null;
   // A run that is not stored has no key, but its lecture can open it again.
   const part = key === null && partIndex !== undefined ? partIndex + 1 : null;
   return `#${formatFragment({ world, run: key, part, assignment, ...position, ...getViewModeParams(), ...useUrlParams.getState() })}`;

@@ -72,7 +72,12 @@ export const PAGE_COMMANDS = {
     shortcut: { key: 'O', group: 'Page' },
     run: openFilePicker,
   },
-  theme: { label: 'Switch theme: system, light or dark', shortcut: { key: 'T', group: 'Page', inAudienceView: true }, run: cycleTheme },
+  theme: {
+    label: 'Switch theme: system, light or dark',
+    shortcut: { key: 'T', group: 'Page', inAudienceView: true },
+    watchable: true,
+    run: cycleTheme,
+  },
   panels: { label: 'Focus the next panel', shortcut: { key: 'F6', group: 'Page' }, run: focusNextRegion },
   legend: { label: 'Legend', icon: Shapes, tooltip: 'What the colors and symbols mean.', run: () => openDialogAfterTransitions('legend') },
   keys: {

@@ -44,8 +44,8 @@ function CommandPalette(): ReactNode {
   return (
     <Radix.Root open onOpenChange={closeDialog}>
       <Radix.Portal>
-        <Radix.Overlay className="kit-scrim" />
-        <Radix.Content className="kit-dialog palette" aria-describedby={undefined} onCloseAutoFocus={finish}>
+        <Radix.Overlay className="kit-scrim" data-watchable />
+        <Radix.Content className="kit-dialog palette" data-watchable="demonstration" aria-describedby={undefined} onCloseAutoFocus={finish}>
           <Radix.Title className="unseen">Command palette</Radix.Title>
           <PaletteSearch onChoose={choose} />
         </Radix.Content>

@@ -26,7 +26,7 @@ export function Banner({ tone, icon: Icon, title, shortTitle = title, broken = f
   const [expanded, setExpanded] = useState(false);
   useLightDismiss(ref, expanded, () => setExpanded(false));
   return (
-    <div ref={ref} className={`band${broken ? ' band-broken' : ''}`} data-tone={tone}>
+    <div ref={ref} className={`band${broken ? ' band-broken' : ''}`} data-tone={tone} data-watchable>
       <Icon className="kit-icon" aria-hidden />
       <p className="band-text" data-whole={expanded || undefined} data-short={shortTitle !== title || undefined}>
         <b>{title}</b>

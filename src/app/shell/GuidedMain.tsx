@@ -43,6 +43,7 @@ export function GuidedMain({ mode }: { readonly mode: LayoutMode }) {
       {guide !== null && isPhone && !hasSheet && (
         <Button
           className="guided-fold"
+          data-watchable
           size="sm"
           variant="quiet"
           icon={isReading ? ChevronDown : ChevronUp}

@@ -21,6 +21,7 @@ export function NewTabDialog() {
     <Dialog
       title="Work in a new tab"
       text="Your browser would not keep your work in this embedded page. Here you can only play and step."
+      watchable
       onClose={closeNewTabPrompt}
       actions={
         <>
@@ -34,7 +35,7 @@ export function NewTabDialog() {
         </>
       }
     >
-      <div className="kit-stack-tight new-tab">
+      <div className="kit-stack-tight">
         {fragment?.ok === false && <p role="alert">The address for a new tab could not be created. {fragment.error}</p>}
         {url !== undefined && (
           <>

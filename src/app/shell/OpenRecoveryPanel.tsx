@@ -1,11 +1,11 @@
 // Shown when opening a run is slow or fails: displays progress and recovery actions.
 import { Download, Globe, RotateCcw, X } from 'lucide-react';
-import { standalonePageData } from '../../ui/state/sharing/standalone.ts';
 import { downloadStoredRun, startFreshRun, cancelOpeningRun, retryEngineStart } from '../../features/runs/state/recovery.ts';
 import { useRunState } from '../../ui/state/engine/run-state.ts';
 import { Button } from '../../ui/kit/Button.tsx';
 import { Status } from '../../ui/kit/Status.tsx';
 import { describeOpeningProgress } from '../../ui/panels/start/describe-status.ts';
+import { getPermissions, usePermission } from '../../ui/state/page/permissions.ts';
 import './ways-out.css';
 
 export function OpenRecoveryPanel() {
@@ -14,7 +14,7 @@ export function OpenRecoveryPanel() {
   const reason = useRunState((s) => s.engineError);
   const title = engine === 'stopped' ? 'The run could not be opened' : 'Opening the run';
   return (
-    <section className="ways-out" aria-labelledby="ways-out" data-part="opening">
+    <section className="ways-out" data-watchable aria-labelledby="ways-out" data-part="opening">
       <h2 id="ways-out">{title}</h2>
       <Status progress={opening !== null}>
         {opening !== null ? describeOpeningProgress(opening) : engine === 'stopped' ? describeFailure(reason) : SLOW_OPEN_MESSAGE}
@@ -36,13 +36,14 @@ export function OpenRecoveryPanel() {
 const SLOW_OPEN_MESSAGE = 'This is taking longer than usual. You can wait, or choose an action below.';
 
 const describeFailure = (reason: string): string =>
-  `${reason === '' ? '' : `Reason: ${reason.replace(/\.$/, '')}. `}${standalonePageData === null ? 'The stored run is unchanged.' : ''}`;
+  `${reason === '' ? '' : `Reason: ${reason.replace(/\.$/, '')}. `}${getPermissions().storesRuns ? 'The stored run is unchanged.' : ''}`;
 
 function RecoveryActions() {
+  const storesRuns = usePermission('storesRuns');
   return (
     <>
       <div className="kit-actions">
-        {standalonePageData === null && (
+        {storesRuns && (
           <Button icon={Download} onClick={() => void downloadStoredRun()}>
             Save the stored run
           </Button>
@@ -54,9 +55,7 @@ function RecoveryActions() {
           Try again
         </Button>
       </div>
-      {standalonePageData === null && (
-        <p className="kit-fine-print">A new run does not replace this one. Both are listed in Scenarios &gt; My runs.</p>
-      )}
+      {storesRuns && <p className="kit-fine-print">A new run does not replace this one. Both are listed in Scenarios &gt; My runs.</p>}
     </>
   );
 }

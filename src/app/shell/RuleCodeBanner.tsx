@@ -2,14 +2,14 @@
 import { Code, OctagonAlert } from 'lucide-react';
 import { useEditorNavigation } from '../../addons/build-paxos/state/editor-navigation.ts';
 import { useRunState } from '../../ui/state/engine/run-state.ts';
-import { useUiState } from '../../ui/state/ui-state.ts';
 import { Banner } from './Banner.tsx';
+import { usePermission } from '../../ui/state/page/permissions.ts';
 
 export function RuleCodeBanner() {
   const failure = useRunState((s) => s.run?.ruleFailure);
   const isEditing = useEditorNavigation((s) => s.isOpen);
-  const isReadOnly = useUiState((s) => s.embed || s.lecture === 'hall' || s.lecture === 'projector');
-  const action = !isEditing && !isReadOnly && 'editRules';
+  const offersEditors = usePermission('offersEditors');
+  const action = !isEditing && offersEditors && 'editRules';
   if (failure === undefined)
     return isEditing ? null : <Banner tone="info" icon={Code} title="This run uses custom code." action={action} />;
   return (

@@ -23,6 +23,7 @@ import { StatusRow } from './StatusBanners.tsx';
 import { PageNotices } from './PageNotices.tsx';
 import { WaitingStatus } from './WaitingStatus.tsx';
 import { ActionBar } from '../../ui/panels/guided/ActionBar.tsx';
+import { usePermission } from '../../ui/state/page/permissions.ts';
 
 const LazyAudienceView = lazyComponent(async () => (await import('../../addons/classroom/lecture/ui/AudienceView.tsx')).AudienceView);
 const LazyRecoveryPanel = lazyComponent(async () => (await import('./OpenRecoveryPanel.tsx')).OpenRecoveryPanel);
@@ -37,8 +38,8 @@ export function Shell() {
   const mode = useLayoutMode(embed);
   const shape = usePhoneLayout();
   // The projector window has no live region, because the presenter's window makes the announcements.
-  const ownWindow = useUiState((c) => c.lecture !== 'projector');
-  const isAudienceView = useUiState((c) => c.lecture === 'hall' || c.lecture === 'projector');
+  const controlsRun = usePermission('controlsRun');
+  const showsPrivateNotes = usePermission('showsPrivateNotes');
   const prefersGuided = useUiState((c) => c.view === 'guided');
   const isOpening = useOpeningLink((s) => s.isOpening);
   const title = useRunState((s) => (isOpening ? '' : (s.run?.title ?? '')));
@@ -46,14 +47,15 @@ export function Shell() {
   const cover = isOpening && <p className="shell-opening">Opening…</p>;
   // A new notation renders everything again. The views that memoize text or shapes are also keyed by it.
   const notation = useNotation((s) => s.displayed);
-  if (isAudienceView)
+  // Only the audience view omits the private notes.
+  if (!showsPrivateNotes)
     return (
       <>
         <PanelBoundary>
           <LazyAudienceView key={notation} />
         </PanelBoundary>
         {cover}
-        <NoticeBoundary>{ownWindow && <LiveRegion />}</NoticeBoundary>
+        <NoticeBoundary>{controlsRun && <LiveRegion />}</NoticeBoundary>
         <ReplaceRunPrompt />
         <Popups />
       </>
@@ -162,7 +164,7 @@ function ReplaceRunPrompt() {
 
 function SkipLinks() {
   return (
-    <div className="shell-skips">
+    <div className="shell-skips" data-watchable>
       <a href="#time" onClick={(e) => focusInstead(e, '.step-next:enabled', '.step-buttons button:enabled', '#time')}>
         Skip to the playback controls
       </a>

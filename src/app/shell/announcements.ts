@@ -16,6 +16,7 @@ import { capitalize, nodeName, notateProse, pluralize } from '../../base/index.t
 import { formatSpeedChoice } from '../../ui/state/playback/speed.ts';
 import { selectStoryHint } from '../../ui/state/playback/story-hint.ts';
 import { captionOf, hasPlayheadMoved } from '../../core/view/board/sequence.ts';
+import { getPermissions } from '../../ui/state/page/permissions.ts';
 
 export type AnnouncedRunState = Pick<RunState, 'frame' | 'run' | 'playing' | 'speed' | 'tempo'>;
 
@@ -149,8 +150,7 @@ function positionAnnouncement(): string {
   if (current === null) return `${sentence} ${selectStoryHint(useRunState.getState()) ?? ''}`;
   const { bookmark, isOpen } = current;
   if (isOpen) return `Question: ${bookmark.question!.ask}`;
-  // The class may hear the presenter's screen reader, also with two screens.
-  const note = useUiState.getState().lecture === 'off' ? bookmark.text : '';
+  const note = getPermissions().announcesPrivateNotes ? bookmark.text : '';
   const shownText = bookmark.assignment === undefined ? note : notateProse(bookmark.assignment.question);
   if (bookmark.explanation !== undefined)
     return `Lecture step: ${captionOf(latest.state!.frame?.board?.step ?? null, bookmark)} ${shownText.trim()} ${bookmark.explanation}`;

@@ -1,6 +1,6 @@
-// Lets the user only watch, in a frame that would lose any work. The gate stops input events before any component sees them, and lists
-// what is allowed, so that a new editor needs no check of its own.
-import { findShortcut } from '../../ui/state/controls/commands.ts';
+// Lets the user only watch, in a frame that would lose any work. The gate stops input events before any component sees them. A control
+// or command that is allowed declares it (`Watchable`), so that a new editor needs no check of its own.
+import { getCommand, type Watchable } from '../../ui/state/controls/commands.ts';
 import { useRunState } from '../../ui/state/engine/run-state.ts';
 import type { CommandId } from '../../ui/state/feature-registry.ts';
 import { assignedBookmark } from '../../ui/state/lecture/bookmark-queries.ts';
@@ -8,31 +8,21 @@ import { useUiState } from '../../ui/state/ui-state.ts';
 import { isKeyHandledByElement, matchShortcut } from '../keyboard.ts';
 import { openNewTabPrompt } from './new-tab-prompt.ts';
 
-const PLAYBACK_CONTROLS = '.step-bar, .step-buttons, .step-event, .transport-steps, .story-controls';
-const DISK_CARD_CONTROLS = '.disk-view-switch, .log-disk-target, .record-targets, .record-details';
-const READING_CONTROLS = '.glossary-term, .caption-links, .board-view-menu, .guided-fold, .course-page, .shell-skips, a[href], summary';
-/** Only an allowed control can open a popup. */
-const PAGE_CONTROLS = '.band, .kit-notices, .kit-scrim, .kit-dialog-head, .kit-dialog:has(.new-tab), [data-radix-popper-content-wrapper]';
-const RECOVERY_CONTROLS = '.ways-out, .failure, .kit-panel-error';
-const WATCHING_CONTROLS = [PLAYBACK_CONTROLS, DISK_CARD_CONTROLS, READING_CONTROLS, PAGE_CONTROLS, RECOVERY_CONTROLS].join(', ');
+/** Links and disclosures change nothing, and only an allowed control can open a popup. */
+const ALWAYS_ALLOWED = 'a[href], summary, [data-radix-popper-content-wrapper]';
 
 const FORM_FIELDS = 'input, textarea, select, label, [contenteditable]';
 const CONTROLS = `${FORM_FIELDS}, button, [role=button], [role=slider]`;
 
-/** The other shortcuts of the group `Time` move the playhead. */
-const EDITING_TIME_COMMANDS: readonly CommandId[] = ['undo', 'bookmark', 'branches', 'until'];
-
 /** With `&embed`, a run opens as a new copy in every frame, so its actions and answers are experiments that nobody expects to keep. */
 const isDemonstration = (): boolean => useUiState.getState().embed && assignedBookmark(useRunState.getState().run) === undefined;
 
-const isAllowed = (target: Element): boolean =>
-  target.closest(WATCHING_CONTROLS) !== null || (isDemonstration() && target.closest('.guided, .kit-dialog') !== null);
+const listAllowedValues = (): readonly Watchable[] => (isDemonstration() ? [true, 'demonstration'] : [true]);
 
-function isWatchingCommand(command: CommandId): boolean {
-  const { group } = findShortcut(command)!;
-  if (group === 'Actions') return isDemonstration();
-  return (group === 'Time' && !EDITING_TIME_COMMANDS.includes(command)) || command === 'theme';
-}
+const isAllowed = (target: Element): boolean =>
+  target.closest(ALWAYS_ALLOWED) !== null || listAllowedValues().some((value) => target.closest(`[data-watchable=${value}]`) !== null);
+
+const isWatchingCommand = (command: CommandId): boolean => listAllowedValues().some((value) => getCommand(command).watchable === value);
 
 function refuse(event: Event): void {
   event.stopPropagation();

@@ -2,9 +2,10 @@
 import { BookmarkPlus } from 'lucide-react';
 import type { Feature } from '../../ui/state/feature-registry.ts';
 import { BookmarkSlot } from '../../ui/panels/guided/Explanation.tsx';
-import { isRunEditable, opensDrawer } from '../../ui/state/controls/commands.ts';
+import { opensDrawer } from '../../ui/state/controls/commands.ts';
 import { lazyComponent } from '../../ui/state/page/lazy-component.ts';
 import { findFormatTag } from '../../core/syntax/detect-format.ts';
+import { getPermissions } from '../../ui/state/page/permissions.ts';
 
 export const bookmarksManifest: Feature<{
   drawers: 'notes';
@@ -34,18 +35,20 @@ export const bookmarksManifest: Feature<{
       icon: BookmarkPlus,
       shortcut: { key: 'B', group: 'Time', description: 'Add this step to the lecture, or edit it', inAudienceView: false },
       before: 'undo',
-      isEnabled: isRunEditable,
+      isEnabled: () => getPermissions().mayEditRun,
       run: async () => (await import('./state/bookmarks.ts')).editDisplayedStep(),
     },
     bookmarkNext: {
       label: 'Next lecture step',
       shortcut: { key: 'J', group: 'Time', repeats: true },
+      watchable: true,
       before: 'undo',
       run: async () => (await import('./state/bookmarks.ts')).goToAdjacentBookmark(1),
     },
     bookmarkBack: {
       label: 'Previous lecture step',
       shortcut: { key: 'Shift+J', group: 'Time', repeats: true },
+      watchable: true,
       before: 'undo',
       run: async () => (await import('./state/bookmarks.ts')).goToAdjacentBookmark(-1),
     },

@@ -47,7 +47,7 @@ interface PanelErrorProps {
 
 function PanelError({ error, retry, close }: PanelErrorProps): ReactNode {
   return (
-    <div className="kit-panel-error" role="alert">
+    <div className="kit-panel-error" data-watchable role="alert">
       <p className="kit-panel-error-title">This panel could not be shown</p>
       <p>Your run is not affected, and the rest of the page still works.</p>
       <div>

@@ -1,5 +1,5 @@
 // Buttons that take their label, icon, tooltip, shortcut, availability and action from a command. Props override these values.
-import { getCommand, resolveAppCommandText, runCommand, isCommandOffered } from '../state/controls/commands.ts';
+import { getCommand, resolveAppCommandText, runCommand, isCommandOffered, type Watchable } from '../state/controls/commands.ts';
 import type { CommandId } from '../state/feature-registry.ts';
 import { useRunState } from '../state/engine/run-state.ts';
 import { Button, IconButton, type ButtonProps } from './Button.tsx';
@@ -11,8 +11,13 @@ interface CommandButtonProps extends Omit<ButtonProps, 'keys' | 'onClick'> {
   readonly label?: string;
 }
 
-function useButtonProps({ command, disabled = false, ...overrides }: CommandButtonProps): ButtonProps & { readonly label: string } {
-  const { label, icon, tooltip, needs, isEnabled } = getCommand(command);
+interface ResolvedProps extends ButtonProps {
+  readonly label: string;
+  readonly 'data-watchable': Watchable | undefined;
+}
+
+function useButtonProps({ command, disabled = false, ...overrides }: CommandButtonProps): ResolvedProps {
+  const { label, icon, tooltip, needs, watchable, isEnabled } = getCommand(command);
   const texts = useTerms();
   const enabled = useRunState((state) => isEnabled?.(state) ?? true);
   return {
@@ -21,6 +26,7 @@ function useButtonProps({ command, disabled = false, ...overrides }: CommandButt
     tooltip: tooltip && resolveAppCommandText(tooltip, texts),
     keys: command,
     needs,
+    'data-watchable': watchable,
     disabled: disabled || !enabled,
     onClick: () => runCommand(command),
     ...overrides,

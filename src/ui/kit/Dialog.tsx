@@ -2,6 +2,7 @@
 import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { X } from 'lucide-react';
 import { Dialog as Radix } from 'radix-ui';
+import type { Watchable } from '../state/controls/commands.ts';
 import { dismissNotice, keepOutOfDialogs } from '../state/page/notices.ts';
 import { useCloseOnBack } from '../state/page/open-dialogs.ts';
 import { useRunState } from '../state/engine/run-state.ts';
@@ -20,6 +21,8 @@ export interface DialogProps {
   readonly text?: string | undefined;
   /** 'full' fills the viewport except for a margin, and 'page' takes the place of the page. */
   readonly width?: 'narrow' | 'wide' | 'full' | 'page';
+  /** Where the content works in a frame that is only for watching. The header always works. */
+  readonly watchable?: Watchable;
   /** Header buttons, before Close. */
   readonly tools?: ReactNode;
   readonly children?: ReactNode;
@@ -27,7 +30,16 @@ export interface DialogProps {
   readonly actions?: ReactNode;
 }
 
-export function Dialog({ onClose = closeDialog, title, text, width = 'narrow', tools, children, actions }: DialogProps) {
+export function Dialog({
+  onClose = closeDialog,
+  title,
+  text,
+  width = 'narrow',
+  watchable = 'demonstration',
+  tools,
+  children,
+  actions,
+}: DialogProps) {
   const returnFocus = useRef<FocusChain>([]);
   const allNotices = useRunState((s) => s.notices);
   const [earlierNotices] = useState(allNotices);
@@ -39,9 +51,10 @@ export function Dialog({ onClose = closeDialog, title, text, width = 'narrow', t
   return (
     <Radix.Root open onOpenChange={(next) => !next && onClose()}>
       <Radix.Portal>
-        <Radix.Overlay className="kit-scrim" />
+        <Radix.Overlay className="kit-scrim" data-watchable />
         <Radix.Content
           className="kit-dialog"
+          data-watchable={watchable}
           data-width={width}
           onOpenAutoFocus={(event) => {
             returnFocus.current = captureFocusChain(event.currentTarget as Element);
@@ -54,7 +67,7 @@ export function Dialog({ onClose = closeDialog, title, text, width = 'narrow', t
           }}
           {...(text === undefined ? { 'aria-describedby': undefined } : {})}
         >
-          <header className="kit-dialog-head">
+          <header className="kit-dialog-head" data-watchable>
             <Radix.Title asChild>
               <h2>{title}</h2>
             </Radix.Title>

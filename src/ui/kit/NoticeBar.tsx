@@ -48,7 +48,7 @@ function FilledNoticeBar({ notices }: { readonly notices: readonly PageNotice[] 
   );
   return (
     <section ref={ref} className="notice-bar" aria-label="Notices" data-open={isOpen || undefined}>
-      <div className="kit-notices" role="presentation" onClick={openFromText}>
+      <div className="kit-notices" data-watchable role="presentation" onClick={openFromText}>
         {notices.map((notice) => (
           <NoticeCard key={notice.id} notice={notice} onDismiss={() => dismissNotice(notice.id)}>
             {notice === latest && toggle}

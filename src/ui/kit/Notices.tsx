@@ -19,7 +19,7 @@ export const listNoticeActions = ({ action, otherActions = [] }: PageNotice): re
 /** Shows each notice in full, for a dialog or a panel. */
 export function NoticeList({ notices, onDismiss }: NoticeListProps) {
   return (
-    <section className="kit-notices" aria-label="Notices">
+    <section className="kit-notices" data-watchable aria-label="Notices">
       {notices.map((notice) => (
         <NoticeCard key={notice.id} notice={notice} onDismiss={() => onDismiss(notice.id)} />
       ))}

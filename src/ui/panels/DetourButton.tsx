@@ -16,7 +16,7 @@ export function DetourButton({ variant = 'plain' }: { readonly variant?: 'plain'
     void afterTransitions(goBack);
   };
   return (
-    <div className="story-controls">
+    <div className="story-controls" data-watchable>
       <Button variant={variant} {...(from === 'story' && { needs: 'commands' })} {...(tooltip && { tooltip })} onClick={leaveDetour}>
         {`Back to the ${from}`}
       </Button>

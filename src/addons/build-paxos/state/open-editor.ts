@@ -32,6 +32,7 @@ import { isLevelPassed } from './level-progress.ts';
 import { runCheck } from './run-check.ts';
 import { afterTransitions } from '../../../ui/state/playback/transitions.ts';
 import { currentMode } from '../../../ui/state/engine/run-mode.ts';
+import { getPermissions } from '../../../ui/state/page/permissions.ts';
 
 const MAX_BYTES_PER_CHARACTER = 4;
 const FREE_DRAFT_KEY = 'free';
@@ -95,7 +96,7 @@ export async function openAssignmentEditor({ draftKey, title, levelIds }: Assign
 async function captureOrigin(): Promise<EditorDocument['origin']> {
   const { run } = useRunState.getState();
   if (run === null) return null;
-  return { id: run.id, title: run.title, trace: run.storage.kind === 'indexeddb' ? null : (await engine.request('save')).text };
+  return { id: run.id, title: run.title, trace: getPermissions().mayReopenRun ? null : (await engine.request('save')).text };
 }
 
 async function openWithoutLevels(fields: Pick<EditorDocument, 'kind' | 'title' | 'draftKey' | 'initialSource'>): Promise<void> {

@@ -15,12 +15,14 @@ export const lectureManifest: Feature<{
     lectureNext: {
       label: 'Next in the lecture',
       shortcut: { key: 'PageDown', group: 'Time', description: 'In a lecture: reveal the answer, or go forward' },
+      watchable: true,
       before: 'undo',
       run: () => pressRemoteKey(1),
     },
     lectureBack: {
       label: 'Back in the lecture',
       shortcut: { key: 'PageUp', group: 'Time', description: 'In a lecture: go back' },
+      watchable: true,
       before: 'undo',
       run: () => pressRemoteKey(-1),
     },

@@ -17,7 +17,7 @@ import { renamePart, usePartTitles } from '../../../ui/state/lecture/follow-stor
 import { useOpenLecture, useOpenPart, type OpenLecture } from '../../../ui/state/lecture/open-lecture.ts';
 import { showPart } from '../../../ui/state/lecture/show-part.ts';
 import { formatLectureTitle, listStoredLectures, type StoredLecture } from '../../../ui/state/lecture/stored-lectures.ts';
-import { useStorageStatus } from '../../../ui/state/persistence/storage-status.ts';
+import { usePermission } from '../../../ui/state/page/permissions.ts';
 import './lecture-parts.css';
 
 const ADD_LABEL = 'Add this run to a lecture';
@@ -27,7 +27,7 @@ export function LectureParts(): ReactNode {
   const isPart = useOpenPart() !== null;
   const lectures = listStoredLectures(useContentItems().items);
   const stored = lectures.find(({ id }) => id === lecture?.storedId);
-  const canStore = useStorageStatus() !== 'standalone';
+  const storesRuns = usePermission('storesRuns');
   return (
     <>
       {lecture !== null && (
@@ -52,7 +52,7 @@ export function LectureParts(): ReactNode {
           </div>
         </details>
       )}
-      {canStore && !isPart && <AddRunButton lectures={lectures} />}
+      {storesRuns && !isPart && <AddRunButton lectures={lectures} />}
     </>
   );
 }

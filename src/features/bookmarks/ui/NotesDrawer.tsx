@@ -8,6 +8,7 @@ import { useOpenPart } from '../../../ui/state/lecture/open-lecture.ts';
 import { LectureParts } from './LectureParts.tsx';
 import { StepSelection } from './StepSelection.tsx';
 import { useRunMetadataForm, type RunMetadataFields } from './use-run-metadata-form.ts';
+import { usePermission } from '../../../ui/state/page/permissions.ts';
 import './notes.css';
 
 const STORAGE_NOTES: Readonly<Record<StorageStatus, string | undefined>> = {
@@ -35,7 +36,7 @@ function LectureForm({ run }: { readonly run: RunViewModel }) {
   const { values, change, commit } = useRunMetadataForm(run);
   const storageStatus = useStorageStatus();
   const isPart = useOpenPart() !== null;
-  const { readOnly } = run;
+  const readOnly = !usePermission('mayEditRun');
   const field = (name: keyof RunMetadataFields) => ({
     value: values[name],
     readOnly,

@@ -39,6 +39,7 @@ import { ConcealmentNote } from '../../../ui/panels/ConcealmentNote.tsx';
 import { DetourButton } from '../../../ui/panels/DetourButton.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { compareStepPositions, isSamePosition, positionKeyOf } from '../../../core/view/board/step.ts';
+import { usePermission } from '../../../ui/state/page/permissions.ts';
 
 /** Beyond either limit, the list has the steps of the playhead's block of events and of its two neighbors. */
 const WHOLE_LIST = { events: 30_000, steps: 400 } as const;
@@ -103,6 +104,7 @@ export function StepSelection({ run }: { readonly run: RunViewModel }): ReactNod
     items[0] !== undefined &&
     items[0].event <= openingEvent &&
     items.find(({ event, stop }) => event > openingEvent || (stop !== null && !stop.skipped));
+  const mayEditRun = usePermission('mayEditRun');
   const introducedEvent = useRunState(({ frame }) => (frame?.openingCaption === undefined ? null : frame.event));
   const firstAfterIntroduction = introducedEvent !== null && items.find(({ event }) => event > introducedEvent);
   return (
@@ -112,13 +114,7 @@ export function StepSelection({ run }: { readonly run: RunViewModel }): ReactNod
           ? 'The part starts where its scenario opens. Select steps to change that.'
           : describeSelection(subject, count, listsSteps && (count === 0 || run.lecture !== 'bookmarks'))}
       </p>
-      {isDetour ? (
-        <DetourNote run={run} subject={subject} />
-      ) : isPastEnd ? (
-        <PastEndNote run={run} subject={subject} />
-      ) : (
-        <OtherBranchWarning />
-      )}
+      {isDetour ? <DetourNote run={run} subject={subject} /> : isPastEnd ? <PastEndNote subject={subject} /> : <OtherBranchWarning />}
       {items.length > 0 && (
         // Adding the run to a lecture makes this list shorter. `key` then changes, and the new list scrolls the displayed step into view.
         <ol key={subject} className="notes-steps" aria-label="Steps of the lecture">
@@ -135,7 +131,6 @@ export function StepSelection({ run }: { readonly run: RunViewModel }): ReactNod
                 item={item}
                 followsIntroduction={item === firstAfterIntroduction}
                 isConcealed={isConcealedQuestion(concealment, item)}
-                readOnly={run.readOnly}
               />
             </li>
           ))}
@@ -151,7 +146,7 @@ export function StepSelection({ run }: { readonly run: RunViewModel }): ReactNod
         <ToggleSwitch
           label="Skip the other steps"
           checked={run.lecture === 'bookmarks'}
-          disabled={run.readOnly || count === 0}
+          disabled={!mayEditRun || count === 0}
           sentence="Applies to the projector, slides, video and shared copies."
           onChange={(skips) => void setLectureContent(skips ? 'bookmarks' : 'steps')}
         />
@@ -195,21 +190,23 @@ interface NoteProps {
 }
 
 function DetourNote({ run, subject }: NoteProps): ReactNode {
+  const mayEditRun = usePermission('mayEditRun');
   const canMove = !lectureOf(run).isSelection || listUnreachedSteps(run).some((step) => isOnCurrentBranchPath(run, step));
   return (
     <div className="kit-actions" role="note">
       <p className="kit-sentence">{`This branch is not in the ${subject}. Selecting one of its own steps moves the ${subject} here.`}</p>
       <DetourButton />
-      {canMove && !run.readOnly && <Button onClick={() => void moveLectureWithUndo(subject)}>{`Move the ${subject} here`}</Button>}
+      {canMove && mayEditRun && <Button onClick={() => void moveLectureWithUndo(subject)}>{`Move the ${subject} here`}</Button>}
     </div>
   );
 }
 
-function PastEndNote({ run, subject }: NoteProps): ReactNode {
+function PastEndNote({ subject }: Pick<NoteProps, 'subject'>): ReactNode {
+  const mayEditRun = usePermission('mayEditRun');
   return (
     <div className="kit-actions" role="note">
       <p className="kit-sentence">{`This step comes after the end of the ${subject}.`}</p>
-      {!run.readOnly && <Button onClick={() => void moveLectureWithUndo(subject)}>{`Extend the ${subject}`}</Button>}
+      {mayEditRun && <Button onClick={() => void moveLectureWithUndo(subject)}>{`Extend the ${subject}`}</Button>}
     </div>
   );
 }
@@ -226,10 +223,10 @@ interface StepRowProps {
   /** A scenario's introduction has no row, so while it is displayed, the list scrolls to the next step. */
   readonly followsIntroduction: boolean;
   readonly isConcealed: boolean;
-  readonly readOnly: boolean;
 }
 
-function StepRow({ item, followsIntroduction, isConcealed, readOnly }: StepRowProps): ReactNode {
+function StepRow({ item, followsIntroduction, isConcealed }: StepRowProps): ReactNode {
+  const mayEditRun = usePermission('mayEditRun');
   const { step, stop } = item;
   const isCurrent = useRunState(({ frame }) => frame !== null && isSamePosition(displayedPositionOf(frame), item));
   const ref = useRef<HTMLDivElement>(null);
@@ -259,7 +256,7 @@ function StepRow({ item, followsIntroduction, isConcealed, readOnly }: StepRowPr
         <input
           type="checkbox"
           aria-label={caption}
-          disabled={readOnly}
+          disabled={!mayEditRun}
           checked={requested ?? (stop !== null && !stop.skipped)}
           onChange={(e) => void setSelected(e.target.checked)}
         />

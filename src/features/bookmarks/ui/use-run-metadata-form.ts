@@ -5,6 +5,7 @@ import { saveRunMetadata } from '../state/bookmarks.ts';
 import { useRunState } from '../../../ui/state/engine/run-state.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { useAutosave } from '../../../ui/kit/use-autosave.ts';
+import { getPermissions } from '../../../ui/state/page/permissions.ts';
 
 export type RunMetadataFields = Pick<RunViewModel, 'title' | 'author' | 'notes' | 'privateNotes'>;
 
@@ -27,7 +28,7 @@ export function useRunMetadataForm(run: RunViewModel): RunMetadataForm {
   const [typed, setTyped] = useState<Partial<RunMetadataFields>>({});
   const save = async ({ title, author, notes, privateNotes }: Partial<RunMetadataFields>): Promise<boolean> => {
     const now = useRunState.getState().run;
-    if (now === null || now.session !== run.session || now.readOnly) return false;
+    if (now === null || now.session !== run.session || !getPermissions().mayEditRun) return false;
     return saveRunMetadata(now, title ?? now.title, author ?? now.author, notes ?? now.notes, privateNotes);
   };
   const isClean = Object.keys(typed).length === 0;

@@ -20,6 +20,7 @@ import {
 } from './tree-layout.ts';
 import { formatTime, pluralize } from '../../../base/index.ts';
 import { RenameField } from '../../../ui/panels/timeline/RenameField.tsx';
+import { usePermission } from '../../../ui/state/page/permissions.ts';
 import './branches.css';
 
 /** An action on the selected branch. `key` is its shortcut in the tree. `disabledReason` is null if the action is available. */
@@ -97,7 +98,7 @@ export function BranchesDialog() {
 /** One row per branch, with a line from its fork time to its tip and a summary of its actions. */
 function BranchTreeView() {
   const branches = useRunState((s) => s.run?.branches) ?? [];
-  const readOnly = useRunState((s) => s.run?.readOnly ?? true);
+  const readOnly = !usePermission('mayEditRun');
   const canRestore = useRunState((s) => s.run?.deletedBranch !== undefined);
   const [selectedId, setSelectedId] = useState<number | null>(null);
   const [renaming, setRenaming] = useState(false);

@@ -14,10 +14,10 @@ import type { ExportJob, ExportProgress, ExportResult, ImageFileFormat, SlidesFo
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
-import { standalonePageData } from '../../../ui/state/sharing/standalone.ts';
 import { listPageFonts } from './page-fonts.ts';
 import { useRunState } from '../../../ui/state/engine/run-state.ts';
 import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
+import { getPermissions } from '../../../ui/state/page/permissions.ts';
 
 export type ExportFormatId = 'picture' | 'figure' | 'slides' | 'messages' | 'video' | 'lesson' | ExportId;
 
@@ -27,8 +27,7 @@ export type ExportJobStatus =
   | { readonly stage: 'done'; readonly name: string; readonly bytes: number; readonly note: string }
   | { readonly stage: 'failed'; readonly error: string };
 
-/** A standalone page cannot create PDF files. */
-const VECTOR_FORMAT = standalonePageData === null ? 'pdf' : 'svg';
+const VECTOR_FORMAT = getPermissions().exportsDocuments ? 'pdf' : 'svg';
 
 /** Options chosen in the export dialog, retained while the page is open. */
 export interface ExportDialogOptions {

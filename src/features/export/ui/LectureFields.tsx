@@ -18,7 +18,6 @@ import { updateExportOptions, useExportState } from '../state/export-state.ts';
 import { MAX_SLIDE_SLOTS, setSlideSlots } from '../state/slide-draft.ts';
 import type { SlidesFormat } from '../job/export-types.ts';
 import { AudienceField } from '../../../ui/panels/AudienceField.tsx';
-import { standalonePageData } from '../../../ui/state/sharing/standalone.ts';
 import { answerAudienceOf, planOf, toSharedCopy, type ExportSettings } from './export-job.ts';
 import { ExportThemeField, FileFormatField } from './ImageFields.tsx';
 import { HiddenPreview, ImagePreview } from './ImagePreview.tsx';
@@ -28,6 +27,7 @@ import { closeDialog, openDrawer } from '../../../ui/state/ui-state.ts';
 import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import { useTerms } from '../../../ui/state/engine/run-mode.ts';
 import { positionOf, showsPlainState } from '../../../core/history/step-position.ts';
+import { getPermissions } from '../../../ui/state/page/permissions.ts';
 
 const DEFAULT_SLOTS = 6;
 
@@ -106,8 +106,7 @@ const SLIDE_FORMAT_HINTS: Readonly<Record<SlidesFormat, string>> = {
   svg: 'Numbered images in a ZIP file.',
 };
 
-/** A standalone page can write neither PDF nor PowerPoint. */
-const SLIDE_FORMATS: readonly SlidesFormat[] = standalonePageData === null ? ['pdf', 'pptx', 'png', 'svg'] : ['png', 'svg'];
+const SLIDE_FORMATS: readonly SlidesFormat[] = getPermissions().exportsDocuments ? ['pdf', 'pptx', 'png', 'svg'] : ['png', 'svg'];
 
 export function SlideFormatField() {
   const format = useExportState((s) => s.options.slidesFormat);

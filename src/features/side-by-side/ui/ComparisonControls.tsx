@@ -43,7 +43,7 @@ export function ComparisonControls({ frame, children }: { readonly frame: Compar
   const isLast = stop === lastStop;
   return (
     <>
-      <div className="step-buttons" role="group" aria-label="Playback">
+      <div className="step-buttons" data-watchable role="group" aria-label="Playback">
         {children}
         <Button accessKey="z" keys="back" aria-disabled={isFirst || undefined} onClick={() => void goToStop('previous')}>
           Back

@@ -84,12 +84,7 @@ function AssignmentActions({ extraItems }: ActionsProps) {
   return (
     <>
       {canSend && <CommandButton command="command" label="Send a command…" />}
-      <CommandButton
-        className="step-event"
-        command="singleEvent"
-        label="Next event"
-        tooltip="Stops between two steps, and names every message in flight"
-      />
+      <CommandButton command="singleEvent" label="Next event" tooltip="Stops between two steps, and names every message in flight" />
       <MoreMenu items={extraItems} />
     </>
   );

@@ -8,16 +8,16 @@ import { CommandIconButton } from '../../kit/CommandButton.tsx';
 import { Status } from '../../kit/Status.tsx';
 import { respondToBookmark, type CurrentBookmark } from '../../state/lecture/open-question.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
-import { useUiState } from '../../state/ui-state.ts';
 import './bookmark-text.css';
 import { QuestionCaption } from './QuestionCaption.tsx';
 import { ColoredText } from './ColoredText.tsx';
 import { explainFrame } from './explain-frame.ts';
+import { usePermission } from '../../state/page/permissions.ts';
 
 export function BookmarkText({ bookmark, response, isOpen }: CurrentBookmark) {
   const frame = useRunState((s) => s.frame)!;
-  const isReadOnly = useRunState((s) => s.run?.readOnly);
-  const embed = useUiState((c) => c.embed);
+  const mayEditRun = usePermission('mayEditRun');
+  const offersEditors = usePermission('offersEditors');
   const { headline, reason } = slideTexts(composeSlide(frame.board?.step ?? null, bookmark, !isOpen), frame);
   // An assignment's goals are stored in the bookmark's text as scenario syntax, which is not for display.
   const { question, assignment } = bookmark;
@@ -50,7 +50,7 @@ export function BookmarkText({ bookmark, response, isOpen }: CurrentBookmark) {
         <h2>
           <ColoredText text={headline} colors={colors} />
         </h2>
-        {!isReadOnly && !embed && !isOpen && (
+        {mayEditRun && offersEditors && !isOpen && (
           <CommandIconButton command="bookmark" icon={Pencil} label="Edit this lecture step" variant="quiet" size="sm" />
         )}
       </header>

@@ -3,7 +3,7 @@ import { memo } from 'react';
 import { nodeName } from '../../../base/index.ts';
 import type { BoardDrawing } from '../../../core/view/board/draw-board.ts';
 import { showRecordsOnClick } from '../records/show-records.ts';
-import { useUiState } from '../../state/ui-state.ts';
+import { usePermission } from '../../state/page/permissions.ts';
 
 interface DiskTargetsProps {
   readonly disks: NonNullable<BoardDrawing['disks']>;
@@ -28,6 +28,5 @@ const MemoizedTargets = memo(
 );
 
 export function DiskTargets({ disks }: DiskTargetsProps) {
-  // The projector's window takes no input.
-  return useUiState((c) => c.lecture === 'projector') ? null : <MemoizedTargets disks={disks} />;
+  return usePermission('controlsRun') && <MemoizedTargets disks={disks} />;
 }

@@ -70,7 +70,7 @@ export function CaptionLinks({ children }: { readonly children: ReactNode }) {
   // The answer and the editor need the room.
   if (why?.isVisitingCause === false || (isEditing && why === null)) return null;
   return (
-    <div className="caption-links">
+    <div className="caption-links" data-watchable>
       {why !== null && (
         <Button variant="link" autoFocus onClick={() => void returnToQuestion(why)}>
           Back to the question

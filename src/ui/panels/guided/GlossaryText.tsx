@@ -53,7 +53,15 @@ export function GlossaryText(props: {
     <span key={text} role="presentation" onClick={open} onKeyDown={open} onBlur={hideDefinition}>
       {uses.flatMap(({ term, start, end }, i) => [
         <ColoredSlice key={start} text={text} ranges={ranges} from={uses[i - 1]?.end ?? 0} to={start} />,
-        <span key={term} className="glossary-term" role="button" tabIndex={0} aria-roledescription="glossary term" data-term={term}>
+        <span
+          key={term}
+          className="glossary-term"
+          data-watchable
+          role="button"
+          tabIndex={0}
+          aria-roledescription="glossary term"
+          data-term={term}
+        >
           <ColoredSlice text={text} ranges={ranges} from={start} to={end} />
         </span>,
       ])}

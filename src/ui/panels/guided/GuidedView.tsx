@@ -66,6 +66,7 @@ export function GuidedView({ isPhone, isReading }: GuidedViewProps) {
   return (
     <div
       className="guided"
+      data-watchable="demonstration"
       data-short={isPhone || undefined}
       data-suggestions={showsSuggestions || undefined}
       data-question-room={isEditing ? 'long' : isInLesson ? 'short' : questionRoom}
@@ -110,7 +111,7 @@ function BoardViewMenu() {
     });
   return (
     <Menu items={[LEGEND_ITEM, 'line', ...views]} align="end">
-      <Button className="board-view-menu" variant="quiet" size="sm" aria-label="View">
+      <Button className="board-view-menu" data-watchable variant="quiet" size="sm" aria-label="View">
         View
         <ChevronDown className="kit-icon" aria-hidden />
       </Button>

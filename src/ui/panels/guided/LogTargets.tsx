@@ -5,7 +5,6 @@ import { describeGridCell } from '../../../core/view/board/describe-disks.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { PlacedLog } from '../../../core/view/board/draw-log.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
-import { useUiState } from '../../state/ui-state.ts';
 import { askWhy, useWhyQuestion } from '../../state/controls/why-question.ts';
 import { logWindowOf } from '../log/log-navigation.ts';
 import { scrollLogTo } from '../log/log-scrolling.ts';
@@ -13,6 +12,7 @@ import { RowTargets } from '../log/RowTargets.tsx';
 import { cellBounds, useCellFocus } from '../log/use-cell-focus.ts';
 import { useTerms } from '../../state/engine/run-mode.ts';
 import { captionKeyOf } from './explain-frame.ts';
+import { usePermission } from '../../state/page/permissions.ts';
 
 interface LogTargetsProps {
   readonly layout: PlacedLog;
@@ -65,7 +65,7 @@ export function LogTargets({ layout, frame, canAsk }: LogTargetsProps) {
     return () => scrollLogTo(null);
   }, [stepKey]);
   // The projector's window has no engine that could supply other slots.
-  return useUiState((c) => c.lecture === 'projector') ? null : <MemoizedTargets layout={layout} rows={rows} />;
+  return usePermission('controlsRun') && <MemoizedTargets layout={layout} rows={rows} />;
 }
 
 function CellGrid({ layout, rows }: GridProps) {

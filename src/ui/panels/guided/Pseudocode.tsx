@@ -5,7 +5,7 @@ import { isAtViolation } from '../../../core/view/board/board-frame.ts';
 import { Button } from '../../kit/Button.tsx';
 import { FeatureSlot } from '../../kit/FeatureSlot.tsx';
 import { TranslatableText } from '../../kit/TranslatableText.tsx';
-import { openRulesDialog, useUiState } from '../../state/ui-state.ts';
+import { openRulesDialog } from '../../state/ui-state.ts';
 import './pseudocode.css';
 import type { AnyRuleSwitch } from '../../../core/sim/protocol/protocol-registry.ts';
 import { ruleCatalogOf } from '../../../protocols/rules.ts';
@@ -16,13 +16,14 @@ import { observeSize } from '../../kit/observe-size.ts';
 import { lazyComponent } from '../../state/page/lazy-component.ts';
 import { offerToContinueOldRun } from '../../state/runs/old-run.ts';
 import { ViolatedInvariant } from './ViolatedInvariant.tsx';
+import { usePermission } from '../../state/page/permissions.ts';
 
 const CodeRule = lazyComponent(async () => (await import('./CodeRule.tsx')).CodeRule);
 
 /** Shows the rule of the step that the caption describes. A substep without a rule of its own shows that of its whole step. */
 export function Pseudocode() {
   const frame = useRunState((s) => s.frame);
-  const isReadOnly = useUiState((c) => c.embed || c.lecture === 'hall' || c.lecture === 'projector');
+  const isReadOnly = !usePermission('offersEditors');
   if (frame === null) return null;
   const { config, board } = frame;
   if (config.rules !== undefined)

@@ -42,7 +42,7 @@ export function StepBar(): ReactNode {
     ? findAdjacentBookmark(run!, frame!, -1) !== undefined
     : !frame?.board?.recentStep || sequence.earlier.length > 0;
   return (
-    <div className="step-bar">
+    <div className="step-bar" data-watchable>
       <PlaybackControls
         hasPrevious={guide?.hasPrevious ?? (hasPrevious || leadsToOtherPart(-1, part))}
         hasNext={guide?.hasNext ?? (sequence.later.length > 0 || mayHaveNextStep(frame?.board) || leadsToOtherPart(1, part))}

@@ -27,7 +27,7 @@ export function StoryControls() {
   if (!modeOf(frame.config).hasScriptedStory)
     return (
       story?.status === 'finished' && (
-        <div className="story-controls" role="group" aria-label="Story">
+        <div className="story-controls" data-watchable role="group" aria-label="Story">
           <CommandButton command="startOver" label="Try it yourself" />
           <CommandButton command="usePaxos" label="Go on to Multi-Paxos" variant="primary" />
         </div>

@@ -75,7 +75,7 @@ export function ThingsToTry({ frame }: { readonly frame: Frame }) {
   const suggestions = isBrokenOnPurpose(frame.config) ? [] : listSuggestions(frame).slice(0, MAX_SUGGESTIONS);
   if (suggestions.length === 0 && frame.board?.story === undefined) return null;
   return (
-    <div className="story-controls" role="group" aria-label="What to try next">
+    <div className="story-controls" data-watchable role="group" aria-label="What to try next">
       {suggestions.map(({ label, needs, run }) => (
         <Button key={label} needs={needs} onClick={() => void run()}>
           {label}

@@ -83,6 +83,7 @@ export function RowTargets({ layout, followsEnd, children }: RowTargetsProps) {
             key={node}
             type="button"
             className="log-disk-target"
+            data-watchable
             title={`Show the records of ${nodeName(node)}`}
             aria-label={`Records of ${nodeName(node)}`}
             data-row={node}

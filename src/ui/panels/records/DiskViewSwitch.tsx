@@ -9,7 +9,7 @@ export function DiskViewSwitch({ style }: { readonly style: CSSProperties }) {
   const showsRecords = useShowsRecords();
   const { hasLog, terms } = useMode();
   return (
-    <div className="disk-view-switch" role="group" aria-label="View of the disks" style={style}>
+    <div className="disk-view-switch" data-watchable role="group" aria-label="View of the disks" style={style}>
       <button type="button" aria-pressed={!showsRecords} onClick={() => showsRecords && selectBoardView('both')}>
         {hasLog ? capitalize(terms.entry.plural) : 'Messages'}
       </button>

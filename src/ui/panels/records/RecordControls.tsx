@@ -8,6 +8,7 @@ import { useUiState } from '../../state/ui-state.ts';
 import { describeRecordStorage } from './describe-storage.ts';
 import { RecordDetails } from './RecordDetails.tsx';
 import { RecordTargets, type RecordTargetsProps } from './RecordTargets.tsx';
+import { usePermission } from '../../state/page/permissions.ts';
 import './records.css';
 
 interface RecordControlsProps extends RecordTargetsProps {
@@ -15,7 +16,7 @@ interface RecordControlsProps extends RecordTargetsProps {
 }
 
 export const RecordControls = memo(function RecordControls({ layout, frame, area }: RecordControlsProps) {
-  const takesInput = useUiState((c) => c.lecture !== 'projector');
+  const takesInput = usePermission('controlsRun');
   const offersFaults = useUiState((c) => !c.hidesBallots) && takesInput;
   const storage = useRunState((state) => {
     // A substep of a recovery shows the disk as it was before the event.

@@ -12,6 +12,7 @@ import { useRunState } from '../../state/engine/run-state.ts';
 import { useIsHiddenByQuestion } from '../../state/lecture/open-question.ts';
 import { useStorageStatus } from '../../state/persistence/storage-status.ts';
 import { useUiState, type SelectedRecord } from '../../state/ui-state.ts';
+import { getPermissions, usePermission } from '../../state/page/permissions.ts';
 
 const FLAW_NOTE =
   'The node cannot read this record, because its checksum is wrong. The simulation keeps the row readable for you, and names the flaw at its end.';
@@ -33,13 +34,19 @@ export function RecordDetails({ layout, bottom }: RecordDetailsProps) {
   const selected = useUiState((c) => c.selectedRecord);
   const placed = layout.rows.find(({ node }) => node === selected?.node)?.records.find(({ record }) => record.lsn === selected?.lsn);
   // The projector can get the selection before the frame that has its record.
-  const hasLeftView = useUiState((c) => c.lecture !== 'projector') && selected !== null && placed === undefined;
+  const hasLeftView = usePermission('controlsRun') && selected !== null && placed === undefined;
   useEffect(() => {
     if (hasLeftView) deselect();
   }, [hasLeftView]);
   if (selected === null || placed === undefined) return null;
   return (
-    <section className="record-details" aria-label="Selected record" tabIndex={0} style={placeBeside(placed, layout, bottom)}>
+    <section
+      className="record-details"
+      data-watchable
+      aria-label="Selected record"
+      tabIndex={0}
+      style={placeBeside(placed, layout, bottom)}
+    >
       <ToolButton icon={X} label="Close the record" onClick={deselect} />
       <Contents selected={selected} record={placed.record} />
     </section>
@@ -83,7 +90,7 @@ function Contents({ selected, record }: { readonly selected: SelectedRecord; rea
 function useStoredRow({ node, lsn }: SelectedRecord, state: RecordState): void {
   const position = useRunState(({ frame, playing, live }) => `${live} ${playing || frame?.event}`);
   useEffect(() => {
-    if (useUiState.getState().lecture === 'projector') return undefined;
+    if (!getPermissions().controlsRun) return undefined;
     let isCurrent = true;
     void requestOrShowError('Could not read the record', async () => {
       const { row } = await engine.request('stored-record', { node, lsn });

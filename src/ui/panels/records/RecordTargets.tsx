@@ -60,6 +60,7 @@ export function RecordTargets({ layout, frame }: RecordTargetsProps) {
     <>
       <div
         className="record-targets"
+        data-watchable
         role="grid"
         aria-label="Records on each disk. Enter shows a record’s stored row."
         aria-readonly

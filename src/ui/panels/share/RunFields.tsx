@@ -7,10 +7,11 @@ import { currentBranchOf, lectureOf } from '../../state/lecture/bookmark-queries
 import { useShareChoices } from '../../state/sharing/share.ts';
 import { hasBranchChoice } from '../../state/sharing/shared-run.ts';
 import { ShareFact, TitleField } from './ShareFields.tsx';
+import { usePermission } from '../../state/page/permissions.ts';
 
 export function RunTitleField() {
-  const { id, title, readOnly } = useRunState((s) => s.run)!;
-  if (readOnly) return <ShareFact label="Title">{title}</ShareFact>;
+  const { id, title } = useRunState((s) => s.run)!;
+  if (!usePermission('mayEditRun')) return <ShareFact label="Title">{title}</ShareFact>;
   const rename = (next: string): void =>
     void requestOrShowError('The run was not renamed', () => engine.request('rename-run', { run: id, title: next }));
   return <TitleField title={title} onRename={rename} />;

@@ -37,6 +37,7 @@ import { Menu, type MenuItem } from '../../kit/Menu.tsx';
 import { RenameField } from './RenameField.tsx';
 import { runCommand } from '../../state/controls/commands.ts';
 import { currentMode, useTerms, currentTerms } from '../../state/engine/run-mode.ts';
+import { usePermission } from '../../state/page/permissions.ts';
 
 /** An icon above the timeline that marks notable events. Hovering describes them, and clicking seeks to the most important one. */
 function MarkButton({ group }: { readonly group: TimelineMarkerGroup }) {
@@ -178,7 +179,7 @@ function TimelineContent({ run, width, rem, zoom, x }: TimelineView & { readonly
       {flags.map((flag) => (
         <BookmarkFlag key={flag.bookmarks[0]!.event} {...flag} />
       ))}
-      <BranchBars boxes={branches} readOnly={run.readOnly} />
+      <BranchBars boxes={branches} />
     </>
   );
 }
@@ -232,14 +233,14 @@ export function describeLeaderSpans({ leaderSpans }: Pick<RunViewModel, 'leaderS
  * Draws each other branch as a bar below the track, from its fork point to its tip. Clicking switches to it. Branches without a lane appear
  * only in the branch tree.
  */
-function BranchBars({ boxes, readOnly }: { readonly boxes: readonly BranchBarLayout[]; readonly readOnly: boolean }) {
+function BranchBars({ boxes }: { readonly boxes: readonly BranchBarLayout[] }) {
   const drawn = boxes.filter((b) => b.lane < MAX_BRANCH_LANES);
   if (boxes.length === 0) return null;
   return (
     <div className="branches">
       <ul aria-label="Branches">
         {drawn.map((box) => (
-          <BranchBar key={box.branch.id} box={box} readOnly={readOnly} />
+          <BranchBar key={box.branch.id} box={box} />
         ))}
       </ul>
       <Tooltip text="Browse, rename and compare branches" keys="branches">
@@ -255,7 +256,8 @@ function BranchBars({ boxes, readOnly }: { readonly boxes: readonly BranchBarLay
 const describeBranch = ({ branch, divergesAtMicros }: BranchBarLayout): string =>
   `“${branch.name}” forks at ${formatTime(divergesAtMicros)} ms and ends after ${pluralize(branch.tipEvent, 'event')}.`;
 
-function BranchBar({ box, readOnly }: { readonly box: BranchBarLayout; readonly readOnly: boolean }) {
+function BranchBar({ box }: { readonly box: BranchBarLayout }) {
+  const mayEditRun = usePermission('mayEditRun');
   const { branch, x, width, lane } = box;
   const [renaming, setRenaming] = useState(false);
   const rename = (name: string | null): void => {
@@ -279,7 +281,7 @@ function BranchBar({ box, readOnly }: { readonly box: BranchBarLayout; readonly 
               <span className="branch-name">{branch.name}</span>
             </button>
           </Tooltip>
-          {!readOnly && <BranchMenu branch={branch} onRename={() => setRenaming(true)} />}
+          {mayEditRun && <BranchMenu branch={branch} onRename={() => setRenaming(true)} />}
         </>
       )}
     </li>

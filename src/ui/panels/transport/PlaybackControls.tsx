@@ -25,7 +25,7 @@ export function PlaybackControls({ hasPrevious, hasNext, children }: PlaybackCon
   const hasArrowKeys = useStepPlayback((s) => s.hasControls);
   const isAsking = useCurrentBookmark()?.isOpen === true;
   return (
-    <div className="step-buttons" role="group" aria-label="Playback" onKeyDown={ignoreHeldEnter}>
+    <div className="step-buttons" data-watchable role="group" aria-label="Playback" onKeyDown={ignoreHeldEnter}>
       <SpeedControl />
       <Button
         // A screen reader takes the arrow keys for itself, but passes on access keys. Orca also takes Alt+Shift with B and P.

@@ -83,7 +83,7 @@ export function TransportBar({ mode }: { readonly mode: LayoutMode }) {
   return (
     <div className="transport" role="group" aria-label="Time">
       <PlaybackControls hasPrevious={hasPrevious} hasNext={hasNext} />
-      <div className="transport-steps" role="group" aria-label="Step">
+      <div className="transport-steps" data-watchable role="group" aria-label="Step">
         {!phone && <CommandIconButton command="back" />}
         <SplitStepButton isCompact={phone} />
       </div>

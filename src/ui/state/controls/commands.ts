@@ -32,6 +32,12 @@ interface MenuPlacement {
   readonly order: number;
 }
 
+/**
+ * Declares that a command, or an element with this value in `data-watchable`, works in a frame that is only for watching (watch-only.ts).
+ * With `demonstration`, it works there only in embed mode, and not in an assignment.
+ */
+export type Watchable = true | 'demonstration';
+
 export interface AppCommand {
   readonly label: string;
   readonly icon?: LucideIcon;
@@ -53,6 +59,8 @@ export interface AppCommand {
   readonly requires?: Capability;
   /** Like `isEnabled`, for a read-only run or an assignment. */
   readonly needs?: Permissions;
+  /** Applies to the command's shortcut and buttons. */
+  readonly watchable?: Watchable;
   /** `target` is the ID of the node, message or branch to act on, or the digit of a `1-9` key. */
   readonly run: (target?: number) => void | Promise<unknown>;
 }
@@ -126,7 +134,5 @@ export const listShortcuts = (): readonly ListedShortcut[] =>
   [...featureRegistry.commands].flatMap(([id, { label, shortcut }]) =>
     shortcut === undefined ? [] : [{ id, description: label, ...shortcut }],
   );
-
-export const isRunEditable = ({ run }: RunState): boolean => run?.readOnly === false;
 
 export const isRunReady = ({ engine, frame }: RunState): boolean => engine === 'ready' && frame !== null;

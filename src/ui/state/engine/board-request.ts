@@ -4,6 +4,7 @@ import { chooseBoardView, findBookmarkedView } from '../page/board-view.ts';
 import { engine } from './engine-client.ts';
 import { useRunState, type RunState } from './run-state.ts';
 import { showsCaptions, useUiState, type UiState } from '../ui-state.ts';
+import { getPermissions } from '../page/permissions.ts';
 
 type BoardRequest = Omit<Extract<EngineRequest, { type: 'board' }>, 'type'>;
 
@@ -21,7 +22,7 @@ export function startBoardRequests(): void {
   let sent = '';
   const update = (): void => {
     const [ui, run] = [useUiState.getState(), useRunState.getState()];
-    if (run.engine !== 'ready' || ui.lecture === 'projector') return void (sent = '');
+    if (run.engine !== 'ready' || !getPermissions().controlsRun) return void (sent = '');
     if (ui.dismissedView !== null && ui.dismissedView !== findBookmarkedView(run)?.key) return useUiState.setState({ dismissedView: null });
     const request = buildBoardRequest(ui, run);
     const key = JSON.stringify([request, run.run?.session]);

@@ -17,6 +17,7 @@ import { markRunSaved } from '../runs/unsaved-changes.ts';
 import { useUiState } from '../ui-state.ts';
 import { assignedBookmark, currentBranchOf, isOnCurrentBranchPath, lectureOf, startOf } from './bookmark-queries.ts';
 import { revealAnswer } from './open-question.ts';
+import { getPermissions } from '../page/permissions.ts';
 
 /** The run that comes before or after the open one. */
 export interface Continuation {
@@ -45,7 +46,7 @@ export const continueIn = ({ open }: Pick<Continuation, 'open'>, entry: RunEntry
   runTransition(async () => {
     await pausePlayback();
     // A page without storage would ask the class whether to keep what the teacher has improvised.
-    if (useUiState.getState().lecture !== 'off') markRunSaved();
+    if (!getPermissions().mayAsk) markRunSaved();
     useRunState.setState(({ run, frame }) => ({ held: { run, frame } }));
     try {
       return await frameSource.holdDuring(async () => {

@@ -9,6 +9,7 @@ import { leaveLesson, useUiState } from '../ui-state.ts';
 import { assignedBookmark } from './bookmark-queries.ts';
 import { selectStoredLecture } from './follow-stored-lecture.ts';
 import { findStoredLecture, formatLectureTitle, listStoredLectures, storeLecture, type StoredLecture } from './stored-lectures.ts';
+import { getPermissions } from '../page/permissions.ts';
 
 /** Does nothing if another tab has deleted the lecture. */
 function changeLecture(id: string, change: (lecture: StoredLecture) => Partial<StoredLecture>): void {
@@ -25,7 +26,7 @@ function makeUnusedTitle(number = 1): string {
 
 /** Returns why the open run cannot become a part, or null. */
 export function findAddRefusal({ run } = useRunState.getState()): string | null {
-  if (run?.storage.kind !== 'indexeddb') return 'Only a run that is stored in this browser can be a part of a lecture.';
+  if (!getPermissions(undefined, { run }).mayReopenRun) return 'Only a run that is stored in this browser can be a part of a lecture.';
   return assignedBookmark(run) === undefined ? null : 'An assignment cannot be a part of a lecture.';
 }
 

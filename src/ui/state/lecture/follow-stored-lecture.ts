@@ -7,12 +7,12 @@ import { engine } from '../engine/engine-client.ts';
 import { useRunState } from '../engine/run-state.ts';
 import { readLocalJson, STORAGE_AREAS, writeLocalJson } from '../persistence/local-storage.ts';
 import { openStoredRun } from '../runs/open-run.ts';
-import { useUiState } from '../ui-state.ts';
 import { getOpenPart, useOpenLecture, type OpenLecture } from './open-lecture.ts';
 import { watchOpenPart } from './store-lecture-end.ts';
 import { findStoredLecture, formatLectureTitle, listLecturesWithRun, listStoredLectures, type StoredLecture } from './stored-lectures.ts';
 import { requestOrShowError } from '../controls/actions.ts';
 import type { StoredRunSummary } from '../../../runtime/host/protocol.ts';
+import { getPermissions } from '../page/permissions.ts';
 
 /** Each tab resumes its own lecture, and a new tab the latest. */
 const SELECTED_KEY = 'synod.lecture';
@@ -87,7 +87,7 @@ function updateOpenLecture(): void {
 
 /** A run that is no part leaves the selection as it is, because the teacher may be about to add it. */
 function selectLectureOfOpenRun(): void {
-  if (getOpenPart() !== null || useUiState.getState().embed) return;
+  if (getOpenPart() !== null || !getPermissions().keepsCopies) return;
   const selected = STORAGE_AREAS.map((area) => readLocalJson(SELECTED_KEY, area)).find((id) => id !== null);
   const withRun = listLecturesWithRun(useRunState.getState().run?.id);
   const candidates = withRun.length > 0 || useOpenLecture.getState().lecture !== null ? withRun : listStoredLectures();

@@ -6,6 +6,7 @@ import { scopeToRun } from '../runs/run-scope.ts';
 import { useRunState, type RunState } from '../engine/run-state.ts';
 import { getOpenPart, type OpenPart } from './open-lecture.ts';
 import { useUiState } from '../ui-state.ts';
+import { usePermission } from '../page/permissions.ts';
 
 interface CaptionEditorState {
   /** True from the command that opens the editor until Done. The lecture's drawer also shows the editor. */
@@ -40,7 +41,7 @@ export function useIsEditingCaption(): boolean {
   const { isOpen } = useCaptionEditor();
   const hasDrawer = useUiState((ui) => ui.drawer === 'notes' && ui.view === 'guided' && !ui.embed);
   const hasPanel = useInstructionPanel() !== null;
-  return useRunState(({ run }) => run?.readOnly === false) && (isOpen || (hasDrawer && !hasPanel));
+  return usePermission('mayEditRun') && (isOpen || (hasDrawer && !hasPanel));
 }
 
 type RunAndFrame = Pick<RunState, 'run' | 'frame'>;

@@ -5,11 +5,13 @@ import { engine } from '../engine/engine-client.ts';
 import { useRunState } from '../engine/run-state.ts';
 import { assignedBookmark } from './bookmark-queries.ts';
 import { getOpenPart, useOpenLecture } from './open-lecture.ts';
+import { getPermissions } from '../page/permissions.ts';
 
 /** Does nothing if the open run already stores its end. */
 export function storeLectureEnd(): void {
   const { run } = useRunState.getState();
-  if (run === null || run.readOnly || assignedBookmark(run) !== undefined || findStoredEnd(run)?.event !== undefined) return;
+  if (run === null || !getPermissions().mayEditRun || assignedBookmark(run) !== undefined || findStoredEnd(run)?.event !== undefined)
+    return;
   void requestOrShowError('Could not save the lecture', () => engine.request('store-lecture-end', { session: run.session }));
 }
 

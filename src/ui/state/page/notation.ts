@@ -12,6 +12,7 @@ import {
 import { engine } from '../engine/engine-client.ts';
 import { useRunState } from '../engine/run-state.ts';
 import { useUiState } from '../ui-state.ts';
+import { getPermissions } from './permissions.ts';
 
 interface NotationState {
   /** The default of a published course. */
@@ -56,13 +57,12 @@ export function chooseNotation(line: string): void {
 
 /** A run that cannot be edited keeps its own notation. */
 function storeInRun(notation: string): void {
-  const canEdit = useRunState.getState().run?.readOnly === false && useUiState.getState().lecture !== 'projector';
-  if (canEdit) engine.request('notation', { notation }).catch(() => undefined);
+  if (getPermissions().mayEditRun) engine.request('notation', { notation }).catch(() => undefined);
 }
 
 /** The engine worker chooses the words of steps and events, so it needs the current notation from its start. */
 export function sendNotationToWorker(): void {
-  if (useUiState.getState().lecture === 'projector') return;
+  if (!getPermissions().controlsRun) return;
   const notation = printNotation({ ...DEFAULT_NOTATION, ...currentNotation() });
   engine.request('display-notation', { notation }).catch(() => undefined);
 }

@@ -21,12 +21,24 @@ export interface PagePermissions {
   readonly keepsCopies: boolean;
   /** Answers to a lecture's questions are stored and restored. In front of a class, every question starts unanswered. */
   readonly keepsAnswers: boolean;
-  /** Synod may open a dialog that the user has not requested. None may appear while presenting. */
+  /** Synod may interrupt the user with a question. No dialog may appear while presenting. */
   readonly mayAsk: boolean;
+  /** Notices may introduce the run or suggest what to do next. In an embedded page, they would cover the board. */
+  readonly showsAdvice: boolean;
   /** The window may show private notes. The class sees the audience view. */
   readonly showsPrivateNotes: boolean;
+  /** A screen reader may read private notes. The class may hear the presenter's screen reader, also with two screens. */
+  readonly announcesPrivateNotes: boolean;
   /** Navigation adds history entries. An embedded page shares its history with the slides around it, and a lecture has its own navigation. */
   readonly addsHistory: boolean;
+  /** Buttons may lead to the editors for code and captions. An embedded page and the audience view have no editors. */
+  readonly offersEditors: boolean;
+  /** The window takes input and sends requests to an engine. The projector only mirrors the presenter's window. */
+  readonly controlsRun: boolean;
+  /** The page has a list of stored runs and lectures. */
+  readonly storesRuns: boolean;
+  /** Exports may be PDF or PowerPoint files. A saved web page omits the libraries that write them. */
+  readonly exportsDocuments: boolean;
   /** The open run can be opened again by its ID after another run has replaced it. */
   readonly mayReopenRun: boolean;
   /** The open run's title, notes, bookmarks and branches may be changed. */
@@ -36,15 +48,22 @@ export interface PagePermissions {
 export function permissionsOf({ lecture, embed, isStandalone, isRunStored, isRunReadOnly }: PageMode): PagePermissions {
   const isPresenting = lecture !== 'off';
   const isAudienceView = lecture === 'hall' || lecture === 'projector';
+  const controlsRun = lecture !== 'projector';
   const keepsCopies = !embed && !isStandalone;
   return {
     keepsCopies,
     keepsAnswers: keepsCopies && !isPresenting,
     mayAsk: !isPresenting,
+    showsAdvice: !embed,
     showsPrivateNotes: !isAudienceView,
+    announcesPrivateNotes: !isPresenting,
     addsHistory: !embed && !isPresenting,
+    offersEditors: !embed && !isAudienceView,
+    controlsRun,
+    storesRuns: !isStandalone,
+    exportsDocuments: !isStandalone,
     mayReopenRun: isRunStored,
-    mayEditRun: !isRunReadOnly && lecture !== 'projector',
+    mayEditRun: controlsRun && !isRunReadOnly,
   };
 }
 

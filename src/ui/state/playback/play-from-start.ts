@@ -6,11 +6,11 @@ import { runCommand } from '../controls/commands.ts';
 import { rememberRecordedEnd } from '../runs/detour.ts';
 import { dismissNotice, showNotice } from '../page/notices.ts';
 import { useRunState, isOldRun, type PageNotice } from '../engine/run-state.ts';
-import { useUiState } from '../ui-state.ts';
 import { findLectureStart, assignedBookmark, lectureOf } from '../lecture/bookmark-queries.ts';
 import { goToBookmark } from './step-playback.ts';
 import { engine } from '../engine/engine-client.ts';
 import { frameSource } from '../engine/frame-source.ts';
+import { getPermissions } from '../page/permissions.ts';
 
 /** Opens a trace. A lecture's last step, which can answer its questions, never appears. Resolves to the reason for a partial replay. */
 export const openTraceAtLectureStart = (name: string, text: string): Promise<EngineReplies['open-trace']> =>
@@ -40,8 +40,8 @@ export async function goToLectureStart(event: EventNumber | null = null): Promis
 
 function offerPlayFromStart(): void {
   const { run, frame } = useRunState.getState();
-  const { embed, lecture } = useUiState.getState();
-  if (run === null || frame === null || frame.event === 0 || embed || lecture !== 'off') return;
+  const { showsAdvice, mayAsk } = getPermissions();
+  if (run === null || frame === null || frame.event === 0 || !showsAdvice || !mayAsk) return;
   // An assignment opens where the student's task begins, and a scenario where its subject begins.
   if (assignedBookmark(run) !== undefined || frame.event === run.introduction?.event) return;
   showNoticeUntilMove({

@@ -5,6 +5,7 @@ import { DEFAULT_PLAYBACK_SPEED, useRunState, type RunState } from '../engine/ru
 import { coalesceCalls } from '../page/throttle.ts';
 import { showsCaptions, useUiState } from '../ui-state.ts';
 import { formatSpeed } from '../../kit/format.ts';
+import { getPermissions } from '../page/permissions.ts';
 
 export type SpeedChoice = Pick<RunState, 'speed' | 'tempo'>;
 
@@ -68,7 +69,7 @@ export function watchDefaultSpeed(): void {
   if (showsCaptions(useUiState.getState())) useRunState.setState(AUTOMATIC_SPEED);
   useUiState.subscribe((now, before) => {
     const { speed, tempo, playing } = useRunState.getState();
-    if (showsCaptions(now) === showsCaptions(before) || now.lecture === 'projector') return;
+    if (showsCaptions(now) === showsCaptions(before) || !getPermissions().controlsRun) return;
     if (speed !== DEFAULT_PLAYBACK_SPEED || (tempo ?? 1) !== 1) return;
     const choice = showsCaptions(now) ? AUTOMATIC_SPEED : { speed, tempo: null };
     if (playing) void chooseSpeed(choice);

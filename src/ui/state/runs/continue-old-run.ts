@@ -9,6 +9,7 @@ import { showNotice } from '../page/notices.ts';
 import { afterTransitions, runTransition } from '../playback/transitions.ts';
 import { useUiState } from '../ui-state.ts';
 import { replaceRun } from './open-run.ts';
+import { getPermissions } from '../page/permissions.ts';
 
 /** The second press of a double click waits for the first, and then finds an ordinary run. */
 export const continueOldRun = (): Promise<void> => afterTransitions(() => runTransition(moveOpenRun));
@@ -22,12 +23,12 @@ async function moveOpenRun(): Promise<void> {
   if (!isOldRun(state)) return;
   const original = state.run!;
   const forLesson = useUiState.getState().lesson !== '';
+  const isKept = getPermissions().mayReopenRun && !forLesson;
   const move = async (): Promise<void> => {
     const { says } = await engine.request('move-run');
     // A lesson recognizes its run by the title.
     if (!forLesson) await engine.request('rename-run', { run: useRunState.getState().run!.id, title: titleOfContinuation(original.title) });
     for (const onOldRunContinued of listFeatureHooks('onOldRunContinued')) await onOldRunContinued(original);
-    const isKept = original.storage.kind === 'indexeddb' && !forLesson;
     const copy = forLesson ? [] : [`It is named “${titleOfContinuation(original.title)}”.`];
     const text = [...copy, says, ...(isKept ? ['The read-only original stays in My runs.'] : [])].join(' ');
     showNotice({ id: 'continued', tone: 'warning', title: 'You are now in an editable copy', text });

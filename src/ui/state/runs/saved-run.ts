@@ -6,6 +6,7 @@ import { dismissNotice, showNotice } from '../page/notices.ts';
 import { useRunState } from '../engine/run-state.ts';
 import { useUiState } from '../ui-state.ts';
 import { offerAtEndOfOldRun } from './old-run.ts';
+import { getPermissions } from '../page/permissions.ts';
 
 const STORAGE_KEY = 'synod.viewed-run';
 
@@ -49,7 +50,7 @@ export function watchSavedRun(keepPlaying: () => void): void {
       !now.playing &&
       now.live &&
       now.frame?.violation === null &&
-      !useUiState.getState().embed
+      getPermissions().showsAdvice
     ) {
       dismissNotice('alone');
       if (offerAtEndOfOldRun()) return;

@@ -5,7 +5,6 @@ import { LatestJobController } from '../../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import { downloadFile } from '../../../../ui/state/sharing/download.ts';
 import { persistDraft } from '../../../../ui/state/persistence/form-drafts.ts';
-import { standalonePageData } from '../../../../ui/state/sharing/standalone.ts';
 import type { ExamProgress } from '../job/exam-jobs.ts';
 import { DEFAULT_EXAM, type ExamContent, type ExamRequest, type QuestionSettings } from '../model/exam-request.ts';
 import type { PreviewVariant } from '../model/exam.ts';
@@ -14,6 +13,7 @@ import { completeQuestions, ExamDraftSchema, toStoredDraft, type ExamDraft } fro
 import { randomSeed } from './random-seed.ts';
 import { showNotice } from '../../../../ui/state/page/notices.ts';
 import { onNotationChange } from '../../../../ui/state/page/notation.ts';
+import { getPermissions } from '../../../../ui/state/page/permissions.ts';
 
 interface ExamState extends ExamDraft {
   /** The first variants. While `isPreviewStale` is true, they are those of earlier settings, so that the form does not jump. */
@@ -34,8 +34,7 @@ export const useExamStore = create<ExamState>()(() => ({
   request: completeQuestions({
     ...DEFAULT_EXAM,
     questions: DEFAULT_EXAM.questions.map((question) => ({ ...question, points: 1 })),
-    // A standalone page cannot create PDF files.
-    format: standalonePageData === null ? 'pdf' : 'latex',
+    format: getPermissions().exportsDocuments ? 'pdf' : 'latex',
     seed: randomSeed(),
   }),
   preview: [],

@@ -11,9 +11,10 @@ import { Status } from '../../../../ui/kit/Status.tsx';
 import { listBuiltInLessons } from '../../lessons/model/index.ts';
 import { HANDOUT_FORMATS } from '../model/handouts.ts';
 import { findWorksheetWarning } from '../model/worksheet.ts';
-import { useLessonHandout, ALL_LESSONS, CAN_CREATE_PDF, type LessonHandoutState } from './use-lesson-handout.ts';
+import { useLessonHandout, ALL_LESSONS, type LessonHandoutState } from './use-lesson-handout.ts';
 import { useOtherRunNotation } from '../../../../ui/state/page/other-run-notation.ts';
 import { loadBuiltInLessons } from '../../lessons/state/load-built-in-lessons.ts';
+import { getPermissions } from '../../../../ui/state/page/permissions.ts';
 
 const MATERIALS = { exam: 'Generated exam', lessons: 'Lesson handouts' };
 
@@ -78,7 +79,7 @@ function WorksheetFields({ state: { settings, selectedLessons, update } }: Props
         label="File"
         value={settings.format}
         options={[
-          { value: 'pdf', label: 'PDF', disabled: !CAN_CREATE_PDF },
+          { value: 'pdf', label: 'PDF', disabled: !getPermissions().exportsDocuments },
           { value: 'html', label: 'HTML' },
           { value: 'latex', label: 'LaTeX' },
         ]}

@@ -5,18 +5,15 @@ import { useEffect, useState } from 'react';
 import { titleToFileName } from '../../../../base/index.ts';
 import { LatestJobController } from '../../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../../runtime/jobs/run-job.ts';
-import { standalonePageData } from '../../../../ui/state/sharing/standalone.ts';
 import { listBuiltInLessons, type Lesson } from '../../lessons/model/index.ts';
 import { describeVisibleNote } from '../../lessons/model/student-lesson.ts';
 import { parseUserLesson } from '../../lessons/state/parse-user-lesson.ts';
 import { findUserLesson, useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
 import { HANDOUT_FORMATS, type HandoutFormat } from '../model/handouts.ts';
 import type { HandoutFile, HandoutOptions, HandoutProgress } from '../job/create-handout.ts';
+import { getPermissions } from '../../../../ui/state/page/permissions.ts';
 
 export const ALL_LESSONS = 'all';
-
-/** A standalone page has no PDF library. */
-export const CAN_CREATE_PDF = standalonePageData === null;
 
 interface HandoutSettings extends HandoutOptions {
   /** A lesson's ID, or `ALL_LESSONS`. */
@@ -44,7 +41,7 @@ export function useLessonHandout(): LessonHandoutState {
   const [settings, setSettings] = useState<HandoutSettings>({
     handoutId: 'worksheet',
     lessonId: findLesson(openLessonId)?.id ?? ALL_LESSONS,
-    format: CAN_CREATE_PDF ? 'pdf' : 'html',
+    format: getPermissions().exportsDocuments ? 'pdf' : 'html',
     paper: 'a4',
     onePerPage: false,
   });

@@ -50,6 +50,7 @@ export function CoursePage() {
         <Radix.Content
           ref={page}
           className="course-page"
+          data-watchable
           aria-describedby={undefined}
           onOpenAutoFocus={(event) => {
             event.preventDefault();

@@ -17,6 +17,7 @@ import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { readLocalJson, writeLocalJson } from '../../../../ui/state/persistence/local-storage.ts';
 import { sleep } from '../../../../runtime/host/sleep.ts';
 import { loadCodeForText } from '../../../../runtime/engines/load-old-runs.ts';
+import { getPermissions } from '../../../../ui/state/page/permissions.ts';
 
 /** A lesson's stop, by its index. */
 export interface LessonPlace {
@@ -108,7 +109,7 @@ export async function openPresentedStop(
 ): Promise<PresentedRun | null> {
   const { lesson, stop } = place;
   const earlier = presented.findLast((run) => run.lesson === lesson && run.first <= stop && stop <= run.last);
-  const canReopen = earlier !== undefined && useRunState.getState().run?.storage.kind === 'indexeddb';
+  const canReopen = earlier !== undefined && getPermissions().mayReopenRun;
   const runs = canReopen ? await engine.request('runs').catch(() => []) : [];
   if (earlier === undefined || !runs.some(({ id }) => id === earlier.id)) return openLessonAsLecture(place, signal);
   return (await openStoredRun(earlier.id, lesson.title, { forLesson: true })).ok ? earlier : null;

@@ -17,6 +17,7 @@ import type { Continuation } from '../../../../ui/state/lecture/continuation.ts'
 import { useOpenPart } from '../../../../ui/state/lecture/open-lecture.ts';
 import { Status } from '../../../../ui/kit/Status.tsx';
 import { StartProgress } from './StartProgress.tsx';
+import { usePermission } from '../../../../ui/state/page/permissions.ts';
 import './lecture.css';
 
 export function PresenterView() {
@@ -47,7 +48,7 @@ export function PresenterView() {
             </CommandButton>
           </section>
         ) : (
-          <PresenterNotes {...current} readOnly={run.readOnly} />
+          <PresenterNotes {...current} />
         )}
         {isOpening ? <p className="kit-note">Opening the run. The class still sees this step.</p> : <PanelDetourButton />}
         {!isOpening && <Upcoming next={next} continuation={findContinuation(1)} hasParts={part !== null} />}
@@ -81,7 +82,8 @@ function ProjectorStatus() {
   );
 }
 
-function PresenterNotes({ bookmark, isOpen, readOnly }: CurrentBookmark & { readonly readOnly: boolean }) {
+function PresenterNotes({ bookmark, isOpen }: CurrentBookmark) {
+  const mayEditRun = usePermission('mayEditRun');
   const step = useRunState(({ frame }) => frame?.board?.step ?? null);
   const slide = composeSlide(step, bookmark, true);
   const { sentence: title, question } = slide;
@@ -90,7 +92,7 @@ function PresenterNotes({ bookmark, isOpen, readOnly }: CurrentBookmark & { read
     <section aria-label="Now">
       <h2 className="desk-sentence">
         {title}
-        {!readOnly && <CommandIconButton command="bookmark" icon={Pencil} label="Edit this lecture step" variant="quiet" size="sm" />}
+        {mayEditRun && <CommandIconButton command="bookmark" icon={Pencil} label="Edit this lecture step" variant="quiet" size="sm" />}
       </h2>
       {text !== '' && <p className="desk-text">{text}</p>}
       {question !== null && (

@@ -17,6 +17,7 @@ import EXAMPLES from './rule-examples.txt?raw';
 import { DEFAULT_PROTOCOL, type AnyRuleSwitch, type HasProtocolName } from '../../../../core/sim/protocol/protocol-registry.ts';
 import { notationOfRun } from '../../../../ui/state/page/notation.ts';
 import type { ModeId } from '../../../../core/sim/protocol/mode.ts';
+import { getPermissions } from '../../../../ui/state/page/permissions.ts';
 
 /** A continuation of the user's run is shown if it has at most this many steps, or this multiple of the stored example's steps. */
 const SHORT_RUN_STEPS = 20;
@@ -66,9 +67,9 @@ function findObstacle({ config, violation, nodes, initialWindow = config.window 
 /** Opens the result in the guided view, and remembers the way back to the open run. */
 export async function openBrokenRun({ trace, start }: BrokenRun): Promise<void> {
   const { frame, run } = useRunState.getState();
-  const { id, title, storage } = run!;
+  const { id, title } = run!;
   // Without browser storage, the original lives on only as this copy.
-  const copy = storage.kind === 'indexeddb' ? null : (await engine.request('save')).text;
+  const copy = getPermissions().mayReopenRun ? null : (await engine.request('save')).text;
   if (!(await openTraceFile({ name: 'The broken run', text: trace })).ok) return;
   const broken = useRunState.getState().run!.id;
   useUiState.setState({ view: 'guided', drawer: null });
