@@ -16,7 +16,7 @@ import { recordInput } from './input-protection.ts';
 import { loadCodeForText, loadOldRuns } from '../runtime/engines/load-old-runs.ts';
 import { isOldEngine } from '../core/sim/engines.ts';
 import { findFormatTag } from '../core/syntax/detect-format.ts';
-import { readLectureFile } from '../core/trace/lecture-file.ts';
+import { readLectureFile, type LectureFile } from '../core/trace/lecture-file.ts';
 import { writeTrace } from '../core/trace/trace-writer.ts';
 import { readTraceOrThrow } from '../runtime/traces/open-source.ts';
 
@@ -124,8 +124,7 @@ export const readTraceSource = (name: string, branch: string | null = null, acce
   branch,
 });
 
-export interface LectureInput {
-  readonly title: string;
+export interface LectureInput extends Omit<LectureFile, 'parts'> {
   readonly parts: readonly TraceOperationInput[];
 }
 
@@ -133,10 +132,10 @@ export interface LectureInput {
 export function readLectureInput({ name, text, branch = null }: TraceOperationInput): LectureInput | null {
   if (findFormatTag(text) !== 'lecture') return null;
   if (branch !== null) throw new UserFacingError(`${name} is a lecture with parts and has no branches; expected a trace for --branch.`);
-  const { title, parts: traces } = unwrapOrReject(readLectureFile(text, displayNameOf(name)));
-  const parts = traces.map((trace, i) => ({ name: `${name}, part ${i + 1}`, text: trace }));
+  const lecture = unwrapOrReject(readLectureFile(text, displayNameOf(name)));
+  const parts = lecture.parts.map((trace, i) => ({ name: `${name}, part ${i + 1}`, text: trace }));
   parts.forEach(readTraceOrThrow);
-  return { title, parts };
+  return { ...lecture, parts };
 }
 
 /** Prints a scenario's warnings on standard error. Built-in scenarios get none, because the user cannot edit them. */

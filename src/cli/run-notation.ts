@@ -1,5 +1,6 @@
 // Combines the notation of a trace or scenario with that of `--notation`, which takes precedence.
 import { currentNotation, printNotation, setCurrentNotation } from '../base/index.ts';
+import { withStampOf } from '../core/trace/document-stamp.ts';
 import { readTrace, writeTrace } from '../core/trace/trace-file.ts';
 import { readRunSettings } from '../runtime/traces/open-source.ts';
 
@@ -16,5 +17,5 @@ export function applyRunNotation(text: string): void {
 export function withOptionNotation(trace: string): string {
   const read = printNotation(currentNotation()) === '' ? null : readTrace(trace);
   if (read?.ok !== true) return trace;
-  return writeTrace({ ...read.value.run, notation: printRunNotation(trace) }, read.value.digests);
+  return withStampOf(trace, writeTrace({ ...read.value.run, notation: printRunNotation(trace) }, read.value.digests));
 }

@@ -1,7 +1,9 @@
 // Checks the JSON Schemas in public/ against real output. The validator below implements only the keywords that those schemas use.
 import { readFileSync } from 'node:fs';
+import * as valibot from 'valibot';
 import { describe, expect, it } from 'vitest';
 import { propertySeed } from '../base/seed-testing.ts';
+import { documentStampSchema } from '../core/trace/document-stamp.ts';
 import { TRACE_FILE_VERSION } from '../core/trace/version.ts';
 import { parseScenario } from '../core/scenario/parse-scenario.ts';
 import { writeScenarioJson } from '../core/scenario/scenario-json.ts';
@@ -104,6 +106,19 @@ describe('public/synod-trace.schema.json', () => {
       expect([text, matchesSchema(schema, schema, line)]).toEqual([text, true]);
       expect(matchesSchema(schema, schema, { ...line, more: 1 })).toBe(false);
     }
+  });
+
+  it('accepts the same stamps as the reader', () => {
+    const schema = load('synod-trace.schema.json');
+    const header = JSON.parse(
+      readFileSync(`src/core/trace/testdata/version-${TRACE_FILE_VERSION}.synod`, 'utf8').split('\n')[0]!,
+    ) as object;
+    const changes = [{}, { id: 'A' }, { editor: '' }, { revision: -1 }, { revision: 2 ** 53 - 1 }, { revision: 2 ** 53 }, { more: 1 }];
+    for (const document of changes.map((change) => ({ id: 'a1', editor: 'b2', revision: 0, ...change })))
+      expect([document, matchesSchema(schema, schema, { ...header, document })]).toEqual([
+        document,
+        valibot.is(documentStampSchema, document),
+      ]);
   });
 
   it('has every field that the reader accepts in a header and a bookmark', () => {

@@ -9,6 +9,7 @@ import { printAssignment } from '../../core/scenario/assignment.ts';
 import { declaredEngineVersion } from '../../core/scenario/engine-line.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 import { deflateText, toBase64url } from '../../core/trace/compression.ts';
+import { withStampOf, type DocumentStamp } from '../../core/trace/document-stamp.ts';
 import { buildStandalonePage, type EmbeddedRun } from '../../core/trace/standalone-page.ts';
 import { standaloneTemplateNameOf } from '../../core/trace/standalone-template.ts';
 import { readLectureFile, writeLectureFile } from '../../core/trace/lecture-file.ts';
@@ -45,6 +46,8 @@ export interface Material {
   readonly item: Omit<CourseItem, 'id'>;
   /** Only a lecture file has parts. */
   readonly parts?: readonly Material[];
+  /** The stamp of a lecture file. That of a trace is in its text. */
+  readonly document?: DocumentStamp | undefined;
   /** The traces or scenarios that a run or a lesson shows. */
   readonly runTexts: readonly string[];
   /** An assignment as published, and as written if it is a challenge. Only a challenge's scenario can start on another engine. */
@@ -80,11 +83,11 @@ export function withTitle({ item }: Material, defaultTitle: string): Material['i
   if (item.kind !== 'Run' || item.title !== '') return item;
   const title = truncateText(defaultTitle, ANNOTATION_LIMITS.title);
   const { run, digests } = readTraceOrThrow({ name: title, text: item.text });
-  return { ...item, title, text: writeTrace({ ...run, title }, digests) };
+  return { ...item, title, text: withStampOf(item.text, writeTrace({ ...run, title }, digests)) };
 }
 
 async function prepareLecture(path: string, text: string, reporter: ProgressReporter): Promise<Material | string> {
-  const { title, parts: traces } = unwrapOrReject(readLectureFile(text, path));
+  const { title, document, parts: traces } = unwrapOrReject(readLectureFile(text, path));
   const parts: Material[] = [];
   for (const [index, trace] of traces.entries()) {
     const part = await prepareTrace(`${path}, part ${index + 1}`, trace, reporter, { isPart: true });
@@ -92,10 +95,11 @@ async function prepareLecture(path: string, text: string, reporter: ProgressRepo
       return `its part ${index + 1} is an assignment. Remove that part, and publish the file from Make an assignment instead.`;
     parts.push(part);
   }
-  const published = writeLectureFile({ title, parts: parts.map(({ item }) => item.text) });
+  const published = writeLectureFile({ title, document, parts: parts.map(({ item }) => item.text) });
   return {
     item: { kind: 'Run', title, description: pluralize(parts.length, 'part'), text: published },
     parts,
+    document,
     runTexts: parts.flatMap(({ runTexts }) => runTexts),
     challenges: [],
   };
@@ -191,7 +195,7 @@ async function readContent({ files, event, teacherCopy }: CommandOptions<'export
     if (event !== null)
       throw new UserFacingError(`${name} is a lecture with parts, whose page opens at its first step. Leave out --event.`);
     const traces = lecture.parts.map((part) => part.text);
-    return { title: lecture.title, trace: writeLectureFile({ title: lecture.title, parts: await copyForPage(traces, teacherCopy, true) }) };
+    return { title: lecture.title, trace: writeLectureFile({ ...lecture, parts: await copyForPage(traces, teacherCopy, true) }) };
   }
   if (kind === 'lesson') {
     const { item: lesson, engine } = await prepareLesson(name, text);

@@ -81,7 +81,8 @@ function toPublishedFile(file: PreparedFile, name: ItemName): PublishedFile {
   const partNames = nameParts(file.parts.map(({ item }) => item.title));
   const items = file.parts.map((part, index) => ({ ...idsOf(name, `--${partNames[index]}`), ...withTitle(part, `Part ${index + 1}`) }));
   const { title, description } = file.item;
-  return { entry: { ...ids, kind: 'Run', title: title || defaultTitle, description, parts: items.map(({ id }) => id) }, items };
+  const stamp = file.document && { document: file.document };
+  return { entry: { ...ids, kind: 'Run', title: title || defaultTitle, description, ...stamp, parts: items.map(({ id }) => id) }, items };
 }
 
 const idsOf = ({ id, aliases }: ItemName, suffix = ''): Pick<CourseItem, 'id' | 'aliases'> => ({

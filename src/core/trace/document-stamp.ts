@@ -17,8 +17,9 @@ export type DocumentStamp = Readonly<v.InferOutput<typeof documentStampSchema>>;
 
 /** Splits a valid trace after its header line. */
 function splitHeader(trace: string): readonly [header: Readonly<Record<string, unknown>>, rest: string] {
-  const [line] = /^\s*[^\r\n]*/.exec(trace)!;
-  return [JSON.parse(line) as Record<string, unknown>, trace.slice(line.length)];
+  const [line] = /^\s*[^\n]*/.exec(trace)!;
+  // Trimming removes a byte order mark.
+  return [JSON.parse(line.trim()) as Record<string, unknown>, trace.slice(line.length)];
 }
 
 /** Returns the stamp of a valid trace, without reading the rest of it. */
@@ -29,3 +30,6 @@ export function withStamp(trace: string, document: DocumentStamp | undefined): s
   const [header, rest] = splitHeader(trace);
   return toTraceLine({ ...header, document }) + rest;
 }
+
+/** Gives `rewritten` the stamp of the valid trace from which it was made. Use it if both are the same document. */
+export const withStampOf = (original: string, rewritten: string): string => withStamp(rewritten, findStamp(original));

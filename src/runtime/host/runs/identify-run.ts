@@ -1,17 +1,15 @@
 // Identifies the content of a file or a stored run, so that the page can continue the stored copy of a file. A link has fewer digests than
 // its file, and a challenge is a scenario where its link is a trace, so the identity is derived from the run and never from the text.
-import { jsonChecksum, sameJson } from '../../../base/index.ts';
+import { jsonChecksum } from '../../../base/index.ts';
 import { pickAnnotations, type Bookmark } from '../../../core/history/run-annotations.ts';
 import { withoutPlaybackInputs, type Run } from '../../../core/history/run.ts';
 import { parseAssignment } from '../../../core/scenario/assignment.ts';
 import { isChallengeFileText } from '../../../core/scenario/challenge.ts';
 import { listPrivateContent } from '../../../core/scenario/student-copy.ts';
-import { settingsAddedAfter } from '../../../core/sim/config/config.ts';
 import { isScenarioFile } from '../../../core/syntax/detect-format.ts';
-import type { JsonObject } from '../../../core/trace/read-lines.ts';
+import { runChecksumOf } from '../../../core/trace/run-checksum.ts';
 import { readTrace, writeTrace } from '../../../core/trace/trace-file.ts';
 import { truncateRun } from '../../../core/trace/truncate-run.ts';
-import { IDENTITY_FILE_VERSION } from '../../../core/trace/version.ts';
 import { loadCodeForText } from '../../engines/load-old-runs.ts';
 import { queueQuery, type HandlerContext, type RequestHandlerMap } from '../handler-context.ts';
 import { unwrapOrReject } from '../rejected-error.ts';
@@ -55,33 +53,16 @@ function identifyRun(run: Run): Omit<FileIdentity, 'trace'> {
   if (task === undefined) {
     const base = writeTrace(run, new Map());
     const canBeBase = base.length <= MAX_BASE_CHARACTERS && !listPrivateContent(base).includes('notes');
-    return { ...common, kind: 'run', version: versionOf(run), start: '', base: canBeBase ? base : '', canUpdate: true };
+    return { ...common, kind: 'run', version: runChecksumOf(run), start: '', base: canBeBase ? base : '', canUpdate: true };
   }
   if (work !== '' || header.student !== undefined)
-    return { ...common, kind: 'submission', version: versionOf(run), start: '', base: '', canUpdate: false };
-  const start = versionOf({ ...truncateRun(run, task.branch, task.event), title: '', notation: '' });
+    return { ...common, kind: 'submission', version: runChecksumOf(run), start: '', base: '', canUpdate: false };
+  const start = runChecksumOf({ ...truncateRun(run, task.branch, task.event), title: '', notation: '' });
   const version = jsonChecksum([start, task.title, task.text, run.notation ?? '']);
   return { ...common, title: task.title, kind: 'assignment', version, start, base: '', canUpdate: true };
 }
 
 const findTaskBookmark = ({ bookmarks }: Run): Bookmark | undefined => bookmarks.find(({ text }) => parseAssignment(text) !== null);
-
-/** A student copy ends with the last selected step, and stores no end. That alone does not make it another lecture. */
-function versionOf(run: Run): string {
-  const branches = run.lecture === undefined ? run.branches : run.branches.map((branch) => ({ ...branch, tip: 0 }));
-  const [header, ...lines] = writeTrace({ ...run, branches, lectureEnd: undefined }, new Map())
-    .split('\n')
-    .filter(Boolean)
-    .map((line) => JSON.parse(line) as JsonObject);
-  return jsonChecksum([toIdentityHeader(header!), ...lines]);
-}
-
-/** Returns the header as `IDENTITY_FILE_VERSION` had it. A later setting counts only if the run uses it. */
-function toIdentityHeader(header: JsonObject): JsonObject {
-  const unused: JsonObject = settingsAddedAfter(IDENTITY_FILE_VERSION);
-  const settings = Object.entries(header['config'] as JsonObject).filter(([name, value]) => !sameJson(unused[name], value));
-  return { ...header, version: IDENTITY_FILE_VERSION, config: Object.fromEntries(settings) };
-}
 
 /** Changes with everything that a user adds to a run, but not with its title or with playing it. It is '' for an untouched assignment. */
 function workChecksumOf(whole: Run): string {

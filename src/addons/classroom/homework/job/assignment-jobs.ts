@@ -1,6 +1,7 @@
 // Background jobs for one assignment: creating a student's variant, and checking the assignment in its editor.
 import { makeAnyWorld, makeInvariantChecks } from '../../../../core/sim/index.ts';
 import { parseCondition, type ScenarioCondition } from '../../../../core/scenario/condition.ts';
+import { withStampOf } from '../../../../core/trace/document-stamp.ts';
 import type { JobContext } from '../../../../runtime/jobs/job.ts';
 import { readChallengeStartState, unwrapChallengeResult, type ChallengeStart } from '../../../../runtime/traces/grade.ts';
 import { executeBranchOrThrow } from '../../../../runtime/traces/open-source.ts';
@@ -22,11 +23,11 @@ interface VariantRequest {
 
 /** Returns the student's variant on the engine of the trace. */
 export const makeVariantFile = ({ trace, student }: VariantRequest): string =>
-  createVariant(toBaseAssignment(readAssignmentTrace(trace)), student).scenario;
+  withStampOf(trace, createVariant(toBaseAssignment(readAssignmentTrace(trace)), student).scenario);
 
 /** Returns the trace that a student starts from. It is on the current engine even for an old assignment, as the variant in grading is. */
 export const startVariant = async ({ trace, student }: VariantRequest): Promise<string> =>
-  createVariant(await convertAssignment(readAssignmentTrace(trace)), student).scenario;
+  withStampOf(trace, createVariant(await convertAssignment(readAssignmentTrace(trace)), student).scenario);
 
 export const checkAssignment = (trace: string, context: JobContext): Promise<BlindCheck> =>
   context.drive(checkBlindStrategies(readAssignmentTrace(trace)));

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { drainGenerator } from '../../../../core/history/searching.ts';
+import { findStamp, withStamp } from '../../../../core/trace/document-stamp.ts';
 import { HostTestPage } from '../../../../runtime/host/testing.ts';
 import { makeVariantFile } from './assignment-jobs.ts';
 import { findBestBranch } from './best-branch.ts';
@@ -33,7 +34,9 @@ async function makeAttempts(attempts: readonly (readonly number[])[], text = CHA
 
 /** Returns the goals that grading accepts in the submission, as the numbers of their nodes. */
 async function submit(page: HostTestPage, challenge = CHALLENGE): Promise<{ crashed: number[]; isDisplayed: boolean }> {
-  const { trace, other } = drainGenerator(findBestBranch((await page.request('save')).text));
+  const stamp = { id: 'task', editor: 'teacher', revision: 2 };
+  const { trace, other } = drainGenerator(findBestBranch(withStamp((await page.request('save')).text, stamp)));
+  expect(findStamp(trace)).toEqual(stamp);
   const grader = new SubmissionGrader(readGradingAssignment('task', challenge, () => ''));
   const { goals } = await grader.grade({ name: 'run', text: trace }, (work) => Promise.resolve(drainGenerator(work)));
   return { crashed: goals.flatMap(({ event }, i) => (event === null ? [] : i + 1)), isDisplayed: other === null };

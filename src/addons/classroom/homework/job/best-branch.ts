@@ -1,5 +1,6 @@
 // Chooses the branch that a student hands in. Grading reads only the current branch of a submission.
 import { pointsOfGoal } from '../../../../core/scenario/assignment.ts';
+import { withStampOf } from '../../../../core/trace/document-stamp.ts';
 import { toFlattenedRun } from '../../../../core/trace/exports/replay-events.ts';
 import { writeTrace } from '../../../../core/trace/trace-file.ts';
 import { isUserFacingError, UserFacingError } from '../../../../runtime/host/rejected-error.ts';
@@ -50,5 +51,5 @@ export function* findBestBranch(trace: string): ChunkedTask<SubmittedBranch> {
     if (best?.reachedGoals === assignment.goals.length) break;
   }
   if (best === null || best.branch === run.current) return { trace, other: null };
-  return { trace: writeTrace({ ...run, current: best.branch }, file.digests), other: best };
+  return { trace: withStampOf(trace, writeTrace({ ...run, current: best.branch }, file.digests)), other: best };
 }

@@ -1,5 +1,6 @@
 // Makes the student copy of any run, including a student's variant of an assignment.
 import { isVariantTrace, toStudentTrace, type CopyExtent } from '../../../../core/scenario/student-copy.ts';
+import { withStampOf } from '../../../../core/trace/document-stamp.ts';
 import { loadCodeForText } from '../../../../runtime/engines/load-old-runs.ts';
 import { readAssignmentTrace } from './assignment-jobs.ts';
 import { toBaseTrace } from './variants.ts';
@@ -8,5 +9,5 @@ import { toBaseTrace } from './variants.ts';
 export async function makeStudentCopy(trace: string, extent?: CopyExtent): Promise<string> {
   if (extent === 'work' || !isVariantTrace(trace)) return toStudentTrace(trace, extent);
   await loadCodeForText(trace);
-  return toStudentTrace(toBaseTrace(readAssignmentTrace(trace)));
+  return withStampOf(trace, toStudentTrace(toBaseTrace(readAssignmentTrace(trace))));
 }

@@ -2,11 +2,12 @@
 // Follows a teacher's own assignment with variants through the engine worker and the grader.
 import { describe, expect, it } from 'vitest';
 import { parseAssignment } from '../../../../core/scenario/assignment.ts';
+import { findStamp, withStamp } from '../../../../core/trace/document-stamp.ts';
 import { readTrace } from '../../../../core/trace/trace-file.ts';
 import { HostTestPage } from '../../../../runtime/host/testing.ts';
 import { makeTestJobContext } from '../../../../runtime/jobs/testing.ts';
 import { BUILT_IN_ASSIGNMENTS } from '../model/assignments.ts';
-import { checkAssignment, makeVariantFile } from './assignment-jobs.ts';
+import { checkAssignment, makeVariantFile, startVariant } from './assignment-jobs.ts';
 import { gradeClass, type GradedSubmission, type GradingUpdate } from './grading.ts';
 import { readGradingAssignment } from './load-assignment.ts';
 import { makeTestSubmission } from './submission-testing.ts';
@@ -71,6 +72,12 @@ describe('variants of a teacher’s assignment', () => {
     const handout = await createHandout(START, TEXT);
     const run = await solve(makeVariantFile({ trace: handout, student: 'ada' }));
     expect(await grade(handout, [run.replace('goal chosen', 'chosen')])).toMatchObject([{ altered: true, grade: { verdict: 'passed' } }]);
+  });
+
+  it('has the stamp of its assignment', async () => {
+    const stamp = { id: 'task', editor: 'teacher', revision: 2 };
+    const request = { trace: withStamp(await createHandout(START, TEXT), stamp), student: 'ada' };
+    expect([makeVariantFile(request), await startVariant(request)].map(findStamp)).toEqual([stamp, stamp]);
   });
 
   it('can be changed to another ID', async () => {

@@ -1,12 +1,13 @@
 // The file in which `synod site` publishes a teacher's course (docs/reference/course-folder.md).
 import * as v from 'valibot';
 import { jsonChecksum, stripAccents } from '../../../../base/index.ts';
+import { documentStampSchema } from '../../../../core/trace/document-stamp.ts';
 import { IDENTITY_FILE_VERSION } from '../../../../core/trace/version.ts';
 
 export const COURSE_FILE = 'course.json';
 export const MEDIA_FOLDER = 'media/';
 
-/** Other IDs that the same file has in an earlier release, or next to other files. Their addresses and stored work lead to this entry. */
+/** Other IDs that the entry has in an earlier publication or release, or next to other files. Their addresses and stored work lead to this entry. */
 const AliasesSchema = v.exactOptional(v.array(v.string()));
 
 const CourseItemSchema = v.object({
@@ -28,6 +29,8 @@ const CourseLectureSchema = v.object({
   kind: v.literal('Run'),
   title: v.string(),
   description: v.string(),
+  /** The stamp of the lecture file. */
+  document: v.exactOptional(documentStampSchema),
   /** The IDs of its items, in order. */
   parts: v.array(v.string()),
 });

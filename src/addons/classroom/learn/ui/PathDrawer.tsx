@@ -330,7 +330,7 @@ function LessonOfLecture({ lesson }: { readonly lesson: CourseItem }) {
 
 const textOf = (item: CourseItem | CourseLecture): string =>
   isCourseLecture(item)
-    ? writeLectureFile({ title: item.title, parts: listLectureParts(useCourse.getState().course!, item).map(({ text }) => text) })
+    ? writeLectureFile({ ...item, parts: listLectureParts(useCourse.getState().course!, item).map(({ text }) => text) })
     : item.text;
 
 const copyLink = (item: CourseItem | CourseLecture): Promise<void> =>
