@@ -35,7 +35,6 @@ import { ANIMATION_CUTOFF_SPEED } from '../../state/engine/frame-source.ts';
 import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import { modeSupports } from '../../../core/sim/protocol/mode.ts';
 import { useMode, useTerms, currentTerms } from '../../state/engine/run-mode.ts';
-import { editUiState } from '../../state/edit-ui-state.ts';
 import './events.css';
 
 export function EventList() {
@@ -153,9 +152,7 @@ function EmptyEventList({ range, feed }: EventFeedProps) {
 // Event list filters: by text, importance, node or client, and topic. The topic filter is collapsed by default.
 
 function setEventFilter(change: Partial<EventFilter>): void {
-  editUiState((c) => {
-    c.eventFilter = { ...c.eventFilter, ...change, topics: [...(change.topics ?? c.eventFilter.topics)] };
-  });
+  useUiState.setState(({ eventFilter }) => ({ eventFilter: { ...eventFilter, ...change } }));
 }
 
 function EventSearchField() {
