@@ -5,9 +5,9 @@ import { parseCountOption, UsageError } from '../src/cli/arguments.ts';
 import { COMMAND_NAMES, COMMANDS, type CommandName } from '../src/cli/commands.ts';
 import { main } from '../src/cli/main.ts';
 import { optionNameOf, parseOptions, type OptionTable, type OptionValues } from '../src/cli/options.ts';
-import { runCli, useTempFolder } from '../src/cli/testing.ts';
+import { runCli, setUpTempFolder } from '../src/cli/testing.ts';
 
-const { folder, at } = useTempFolder();
+const { folder, at } = setUpTempFolder();
 
 /** Returns the options, or the message of the usage error. */
 function parse(command: CommandName, args: readonly string[]): OptionValues<OptionTable> | string {

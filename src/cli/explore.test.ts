@@ -1,9 +1,9 @@
 // Tests the text, JSON and trace output of `synod explore`, and the exhaustive searches listed in docs/development/model-checker.md.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { runCli, useTempFolder } from './testing.ts';
+import { runCli, setUpTempFolder } from './testing.ts';
 
-const { at } = useTempFolder();
+const { at } = setUpTempFolder();
 const FOLDER = 'src/addons/verification/explore/model';
 const DUEL = `${FOLDER}/testdata/two-candidates.txt`;
 

@@ -4,9 +4,9 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { DOWNLOAD_TIME } from '../addons/classroom/homework/gradebook/gradebook-testing.ts';
 import { readGradingAssignment } from '../addons/classroom/homework/job/load-assignment.ts';
 import { makeTestSubmission } from '../addons/classroom/homework/job/submission-testing.ts';
-import { runCli, useTempFolder } from './testing.ts';
+import { runCli, setUpTempFolder } from './testing.ts';
 
-const { at } = useTempFolder();
+const { at } = setUpTempFolder();
 
 const CHALLENGE = `title Write
 goal chosen 1 x=4 in fact

@@ -6,11 +6,11 @@ import { DOWNLOAD_TIME } from '../addons/classroom/homework/gradebook/gradebook-
 import { judgeLevelGoals, makeLevelAssignment } from '../addons/classroom/homework/job/level-grading.ts';
 import { startingSource } from '../addons/build-paxos/model/ladder/levels.ts';
 import { readTraceOrThrow } from '../runtime/traces/open-source.ts';
-import { runCli, useTempFolder } from './testing.ts';
+import { runCli, setUpTempFolder } from './testing.ts';
 
 const GOALS = 'goal level gap\ngoal level retry\npoints 3';
 const START = startingSource(['gap', 'retry']);
-const { at } = useTempFolder();
+const { at } = setUpTempFolder();
 
 /** Returns the path of the submission. */
 function submit(author: string, submittedCode: string, goals = GOALS): string {

@@ -2,9 +2,9 @@ import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { BUILT_IN_SCENARIOS } from '../core/scenario/built-in-scenarios.ts';
 import { HostTestPage } from '../runtime/host/testing.ts';
-import { runCli, useTempFolder } from './testing.ts';
+import { runCli, setUpTempFolder } from './testing.ts';
 
-const { at } = useTempFolder();
+const { at } = setUpTempFolder();
 
 interface GradeOutput {
   readonly challenge: string;

@@ -2,7 +2,7 @@ import { copyFileSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { COMMAND_NAMES, COMMANDS } from './commands.ts';
 import { optionNameOf, parseOptions } from './options.ts';
-import { runCli, useTempFolder } from './testing.ts';
+import { runCli, setUpTempFolder } from './testing.ts';
 
 const findWideLines = (text: string): string[] => text.split('\n').filter((line) => line.length > 80);
 
@@ -25,7 +25,7 @@ it.each(COMMAND_NAMES)('the help of %s names exactly its own options, and explai
 });
 
 describe('the examples in the help', { tags: ['slow'] }, () => {
-  const { at } = useTempFolder();
+  const { at } = setUpTempFolder();
   const isPath = (argument: string): boolean => /\.[a-z]+$|^submissions$/.test(argument);
 
   beforeAll(async () => {

@@ -4,10 +4,10 @@ import { writeXlsx } from 'hucre/xlsx';
 import { beforeEach, expect, it } from 'vitest';
 import { eachByTier } from '../base/tier-testing.ts';
 import { DOWNLOAD_TIME } from '../addons/classroom/homework/gradebook/gradebook-testing.ts';
-import { runCli, useTempFolder, type CliResult } from './testing.ts';
+import { runCli, setUpTempFolder, type CliResult } from './testing.ts';
 
 const GRADE = 'grade @/task.txt @/class --column new --max-grade 10';
-const { at } = useTempFolder();
+const { at } = setUpTempFolder();
 let folder = '';
 
 /** `@` stands for the test's folder. */

@@ -5,9 +5,9 @@ import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'n
 import { constants } from 'node:os';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { eachByTier } from '../base/tier-testing.ts';
-import { useCliFixture, useTempFolder, type CliResult } from './testing.ts';
+import { setUpCliFixture, setUpTempFolder, type CliResult } from './testing.ts';
 
-const { synod, start, at, folder } = useCliFixture();
+const { synod, start, at, folder } = setUpCliFixture();
 
 type Output = Omit<CliResult, 'code'>;
 
@@ -28,7 +28,7 @@ const reportsProgress = ({ err }: Output): boolean => /50,\d{3} (of|events)/.tes
 const hasPartialFile = (): boolean => readdirSync(folder).some((name) => name.endsWith('.part') && statSync(at(name)).size > 0);
 
 describe('grade', { tags: ['slow'] }, () => {
-  const course = useTempFolder();
+  const course = setUpTempFolder();
   beforeAll(() => {
     writeFileSync(course.at('task.txt'), 'title T\ngoal leader n1\nfrom below\ncluster 3 exact\n');
     writeFileSync(course.at('canvas.csv'), 'Student,ID,Section,T (8)\nPoints Possible,,,5\nAda,1,A,\n');
@@ -49,7 +49,7 @@ describe('grade', { tags: ['slow'] }, () => {
 });
 
 describe('work that blocks the event loop', { tags: ['slow'] }, () => {
-  const inputs = useTempFolder();
+  const inputs = setUpTempFolder();
   const ENDLESS = 'cluster 9 clients=32 think=1ms\nrun 3000s\n';
   beforeAll(() => {
     writeFileSync(inputs.at('endless.txt'), ENDLESS);

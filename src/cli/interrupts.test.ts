@@ -2,9 +2,9 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { beforeEach, expect, it } from 'vitest';
 import { holdInterrupts, InterruptedError } from './interrupts.ts';
 import { writeOutput } from './output.ts';
-import { useTempFolder } from './testing.ts';
+import { setUpTempFolder } from './testing.ts';
 
-const { at, folder } = useTempFolder();
+const { at, folder } = setUpTempFolder();
 const readAll = (): string[] => readdirSync(folder).map((name) => readFileSync(at(name), 'utf8'));
 
 /** Calls only the newest handler, because the test runner may have its own. */

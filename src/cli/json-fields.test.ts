@@ -1,9 +1,9 @@
 // @module-tag slow
 // The JSON output has the fields that docs/reference/cli.md names. The tests of each command check the other fields, and the values.
 import { expect, it } from 'vitest';
-import { runCli, useTempFolder } from './testing.ts';
+import { runCli, setUpTempFolder } from './testing.ts';
 
-const { at } = useTempFolder();
+const { at } = setUpTempFolder();
 const INPUTS = 'src/cli/testdata/inputs';
 const RELEASED = 'src/app/testdata/releases/0.5.0';
 

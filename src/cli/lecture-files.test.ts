@@ -8,14 +8,14 @@ import { readTrace, writeTrace } from '../core/trace/trace-file.ts';
 import { makeMarkedLecture } from '../runtime/traces/marker-testing.ts';
 import { unwrapOrReject } from '../runtime/host/rejected-error.ts';
 import { identifyTeacherFile } from './teacher-files.ts';
-import { runCli, useTempFolder } from './testing.ts';
+import { runCli, setUpTempFolder } from './testing.ts';
 
 vi.mock('./built-page.ts', async (importOriginal) => ({
   ...(await importOriginal<object>()),
   resolveDistFile: () => 'tools/build/standalone/template.html',
 }));
 
-const { at } = useTempFolder();
+const { at } = setUpTempFolder();
 const LECTURE = at('week.synod-lecture.json');
 const countPages = (pdf: Buffer): number => pdf.toString('latin1').match(/\/Type \/Page\b/g)!.length;
 

@@ -12,7 +12,7 @@ import {
   STALE_READ_SCENARIO,
 } from '../old-runs/testing.ts';
 import { detectTraceEngine } from '../runtime/engines/trace-engine.ts';
-import { runCli, useCliFixture } from './testing.ts';
+import { runCli, setUpCliFixture } from './testing.ts';
 
 const toLesson = (field: string): string =>
   `# A link\n\nA follower stops hearing the leader.\n\n${field}\n\n## A candidate\n\n~~~scenario\n${ENGINE_3_ONLY_SCENARIO}~~~\n\nn2 has timed out.\n`;
@@ -88,7 +88,7 @@ it.each(['run', 'show', 'explore', 'scenario'])('%s rejects an unknown engine', 
 );
 
 describe('a new process', { tags: ['slow'] }, () => {
-  const { synod } = useCliFixture();
+  const { synod } = setUpCliFixture();
 
   eachByTier(it, { slow: 1 }, ['verify', 'show', 'move', 'table', 'export --format lesson'])(
     'loads the earlier engines for %s',

@@ -2,10 +2,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { scenarioWithCode } from '../runtime/sandbox/testing.ts';
-import { runCli, useCliFixture } from './testing.ts';
+import { runCli, setUpCliFixture } from './testing.ts';
 
 describe('a run with rule code', { tags: ['slow'] }, () => {
-  const { at, synod } = useCliFixture();
+  const { at, synod } = setUpCliFixture();
   const scenario = scenarioWithCode('const isDuplicate = (a, b) => a <= b // first');
   const editTrace = (from: string, to: string): string => readFileSync(at('run.synod'), 'utf8').replace(from, to);
 

@@ -8,9 +8,9 @@ import { makeMarkedSubmission, WORK_MARKERS } from '../addons/classroom/homework
 import { toStudentTrace } from '../core/scenario/student-copy.ts';
 import { findMarkers, makeMarkedLecture, MARKED_CHALLENGE, MARKED_LESSON, RUN_MARKERS } from '../runtime/traces/marker-testing.ts';
 import { CLI_EXPORT_FORMAT_IDS } from './commands.ts';
-import { runCli, useTempFolder } from './testing.ts';
+import { runCli, setUpTempFolder } from './testing.ts';
 
-const { at } = useTempFolder();
+const { at } = setUpTempFolder();
 
 vi.mock('./built-page.ts', async (importOriginal) => ({
   ...(await importOriginal<object>()),

@@ -3,9 +3,9 @@ import { lstatSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from
 import { beforeAll, describe, expect, it } from 'vitest';
 import { EXPORT_FORMATS } from '../core/trace/exports/exports.ts';
 import { EXIT_CODES } from './commands.ts';
-import { runCli, runNode, useCliFixture, useTempFolder } from './testing.ts';
+import { runCli, runNode, setUpCliFixture, setUpTempFolder } from './testing.ts';
 
-const { at, folder } = useTempFolder();
+const { at, folder } = setUpTempFolder();
 
 describe('npm run synod', () => {
   beforeAll(async () => {
@@ -182,7 +182,7 @@ describe('npm run synod', () => {
 });
 
 describe('as a process', () => {
-  const { synod } = useCliFixture();
+  const { synod } = setUpCliFixture();
 
   it('reads standard input and writes standard output', { tags: ['slow'] }, () => {
     const { out: text } = synod(['run', 'world:leader-dies']);

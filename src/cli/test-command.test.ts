@@ -2,12 +2,12 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { testRules } from '../api/index.ts';
 import { RULE_CASES } from '../core/rule-code/testdata/cases.ts';
-import { runCli, useTempFolder } from './testing.ts';
+import { runCli, setUpTempFolder } from './testing.ts';
 
 const MISTAKE = RULE_CASES['m19-applies-past-gap'];
 
 describe('synod test', () => {
-  const { at } = useTempFolder();
+  const { at } = setUpTempFolder();
 
   it('says that nothing was found, and writes no run', async () => {
     const { code, out, err } = await runCli(['test', '-', '--run', at('none.json')], RULE_CASES['v05-always-catch-up']);

@@ -1,4 +1,4 @@
-// Test helpers that run the CLI. Prefer `runCli`, which is cheap. Use `useCliFixture` when the test needs a real process: pipes, signals,
+// Test helpers that run the CLI. Prefer `runCli`, which is cheap. Use `setUpCliFixture` when the test needs a real process: pipes, signals,
 // exit status.
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import fs from 'node:fs';
@@ -61,7 +61,7 @@ export interface TempFolder {
 }
 
 /** A folder that exists while the tests of the calling file or suite run. Call it outside of any test. */
-export function useTempFolder(): TempFolder {
+export function setUpTempFolder(): TempFolder {
   const folder = join(tmpdir(), `synod-${crypto.randomUUID()}`);
   beforeAll(() => fs.mkdirSync(folder));
   afterAll(() => fs.rmSync(folder, { recursive: true }));
@@ -94,8 +94,8 @@ async function buildCli(): Promise<Bundle> {
 }
 
 /** The bundled CLI, which starts much faster than the source, and a temporary folder. Call it outside of any test. */
-export function useCliFixture(): CliFixture {
-  const installed = useTempFolder();
+export function setUpCliFixture(): CliFixture {
+  const installed = setUpTempFolder();
   const program = installed.at('synod.js');
   beforeAll(async () => {
     fs.copyFileSync('package.json', installed.at('package.json'));
@@ -105,7 +105,7 @@ export function useCliFixture(): CliFixture {
     }
   });
   return {
-    ...useTempFolder(),
+    ...setUpTempFolder(),
     synod: (args, input) => runNode([program, ...args], input),
     start: (args) => spawn(process.execPath, [program, ...args]),
   };

@@ -25,9 +25,9 @@ import { drawDeck, type Deck } from '../features/export/job/slide-deck.ts';
 import { PdfTypesetter } from '../runtime/pdf/pdf-text.ts';
 import { readTraceOrThrow } from '../runtime/traces/open-source.ts';
 import { CLI_EXPORT_FORMAT_IDS } from './commands.ts';
-import { runCli, useTempFolder } from './testing.ts';
+import { runCli, setUpTempFolder } from './testing.ts';
 
-const { at } = useTempFolder();
+const { at } = setUpTempFolder();
 
 vi.mock('./built-page.ts', async (importOriginal) => ({
   ...(await importOriginal<object>()),

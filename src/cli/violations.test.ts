@@ -2,9 +2,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { makeWorld } from '../api/index.ts';
-import { runCli, useTempFolder } from './testing.ts';
+import { runCli, setUpTempFolder } from './testing.ts';
 
-const { at } = useTempFolder();
+const { at } = setUpTempFolder();
 const golden = (name: string): string => readFileSync(`src/core/scenario/testdata/broken-${name}.txt`, 'utf8');
 const upTo = (text: string, line: string): string => text.slice(0, text.lastIndexOf(line));
 const afterManyWrites = (text: string): string =>

@@ -3,9 +3,9 @@ import { beforeAll, expect, it } from 'vitest';
 import { eachByTier } from '../base/tier-testing.ts';
 import { makeMarkedLecture } from '../runtime/traces/marker-testing.ts';
 import { COMMAND_NAMES, COMMANDS } from './commands.ts';
-import { runCli, useTempFolder, type CliResult } from './testing.ts';
+import { runCli, setUpTempFolder, type CliResult } from './testing.ts';
 
-const { folder, at } = useTempFolder();
+const { folder, at } = setUpTempFolder();
 const INPUTS = 'src/cli/testdata/inputs';
 const EXAM = 'exam raft:elected --variants 1';
 const LECTURE = makeMarkedLecture();

@@ -3,9 +3,9 @@
 import type { AddressInfo } from 'node:net';
 import { createLogger, preview } from 'vite';
 import { expect, it, onTestFinished } from 'vitest';
-import { useTempFolder } from '../../src/cli/testing.ts';
+import { setUpTempFolder } from '../../src/cli/testing.ts';
 
-const { folder, at } = useTempFolder();
+const { folder, at } = setUpTempFolder();
 
 async function serve(port: number, outDir = folder): Promise<{ readonly port: number; readonly warnings: string[] }> {
   const warnings: string[] = [];

@@ -2,9 +2,9 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { symlinkSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { useTempFolder } from '../../src/cli/testing.ts';
+import { setUpTempFolder } from '../../src/cli/testing.ts';
 
-const { folder, at } = useTempFolder();
+const { folder, at } = setUpTempFolder();
 
 it('the static checks pass with no browser in reach', { tags: ['soak'] }, () => {
   for (const program of ['node', 'npm', 'sh'])

@@ -15,7 +15,7 @@ import {
 } from '../../addons/classroom/learn/model/course.ts';
 import { readTraceOrThrow } from '../../runtime/traces/open-source.ts';
 import { withProgress } from '../progress-reporter.ts';
-import { runCli, useTempFolder } from '../testing.ts';
+import { runCli, setUpTempFolder } from '../testing.ts';
 import { selectCourseFiles } from './course-files.ts';
 import { readCourse } from './read-course.ts';
 import { describeRemovedMaterial, writeSite } from './write-site.ts';
@@ -33,7 +33,7 @@ const CHALLENGE = `# SECRET\ntitle Elect n3\nquestion Make n3 the leader.\ngoal 
 const SOLUTION = `title Week 2\n${START}timeout n3\nrun until leader n3\n`;
 const LESSON = `# Majorities\n\n<!-- SECRET -->\nTwo of three. <!-- SECRET -->\n\n## One leader\n\n\`\`\`scenario\n${START}\`\`\`\n\nn1 leads.\n`;
 
-const { at } = useTempFolder();
+const { at } = setUpTempFolder();
 
 function makeFolder(files: Readonly<Record<string, string | Uint8Array>>): string {
   const folder = at(crypto.randomUUID());

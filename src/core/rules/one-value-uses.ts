@@ -7,7 +7,7 @@ import { nameEntry } from '../claims/entry-names.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import type { RuleName, RuleUse } from './rule.ts';
 
-const useAt = (nodes: readonly NodeId[], rule: RuleName, executed: RuleUse['executed'] = {}): RuleUse => ({
+const ruleUseAt = (nodes: readonly NodeId[], rule: RuleName, executed: RuleUse['executed'] = {}): RuleUse => ({
   rule,
   title: `The rule at ${formatNodeNames([...new Set(nodes)])}`,
   executed,
@@ -26,11 +26,11 @@ const RECEIVING_RULES: Readonly<Record<string, RuleName>> = {
 export const ONE_VALUE_RULE_USES: {
   readonly [K in Exclude<keyof OneValueEventClaims, 'messages-lost' | 'deliveries-changed' | 'reply-sync'>]: (claim: Claim<K>) => RuleUse;
 } = {
-  attempt: ({ node, ballot }) => useAt([node], 'campaign', { ballot: formatBallot(ballot) }),
+  attempt: ({ node, ballot }) => ruleUseAt([node], 'campaign', { ballot: formatBallot(ballot) }),
   broadcast: ({ messages }) =>
-    useAt([messages[0]!.from], SENDING_RULES[messages[0]!.type]!, { send: formatNodeNames(messages.map(({ to }) => to)) }),
+    ruleUseAt([messages[0]!.from], SENDING_RULES[messages[0]!.type]!, { send: formatNodeNames(messages.map(({ to }) => to)) }),
   'promises-made': ({ ballot, reports }) =>
-    useAt(
+    ruleUseAt(
       reports.map(({ node }) => node),
       'vote',
       { grant: formatBallot(ballot) },
@@ -38,29 +38,29 @@ export const ONE_VALUE_RULE_USES: {
   'requests-rejected'({ ballot, entry, rejections }) {
     const comparisons = new Set(rejections.map(({ promised }) => `${formatBallot(ballot)} < ${formatBallot(promised)}`));
     const nodes = rejections.map(({ message }) => message.to);
-    return useAt(nodes, entry === null ? 'vote' : 'accept', { outdated: [...comparisons].join(', ') });
+    return ruleUseAt(nodes, entry === null ? 'vote' : 'accept', { outdated: [...comparisons].join(', ') });
   },
   'value-selected': ({ node, entry, reports, basis }) =>
-    useAt([node], 'propose', {
+    ruleUseAt([node], 'propose', {
       wait: formatNodeNames(reports.map((report) => report.node)),
       highest: basis === 'highest' && '',
       adopt: basis !== 'free' && nameEntry(entry),
       own: basis === 'free' && nameEntry(entry),
     }),
-  'votes-cast': ({ nodes, ballot, entry }) => useAt(nodes, 'accept', { write: `${formatBallot(ballot)}, ${nameEntry(entry)}` }),
+  'votes-cast': ({ nodes, ballot, entry }) => ruleUseAt(nodes, 'accept', { write: `${formatBallot(ballot)}, ${nameEntry(entry)}` }),
   'value-chosen': () => ({ rule: 'commit', title: 'The rule by which a node finds out', executed: {} }),
   'decision-learned': ({ learners, source, entry }) =>
-    useAt(
+    ruleUseAt(
       learners.map(({ node }) => node),
       RECEIVING_RULES[source]!,
       { wait: '', chosen: nameEntry(entry) },
     ),
   'attempt-ended': ({ node, ballot, preemption, retry }) =>
-    useAt([node], 'step-down', {
+    ruleUseAt([node], 'step-down', {
       preempted: preemption !== null && `${formatBallot(preemption.seen)} > ${formatBallot(ballot)}`,
       timeout: preemption === null && '',
       backoff: retry?.isBackoff === true && '',
     }),
-  'reply-counted': ({ message, count }) => useAt([message.to], RECEIVING_RULES[message.type]!, { wait: `${count} so far` }),
-  'message-unused': ({ message }) => useAt([message.to], RECEIVING_RULES[message.type]!),
+  'reply-counted': ({ message, count }) => ruleUseAt([message.to], RECEIVING_RULES[message.type]!, { wait: `${count} so far` }),
+  'message-unused': ({ message }) => ruleUseAt([message.to], RECEIVING_RULES[message.type]!),
 };

@@ -152,11 +152,11 @@ export class Interpreter {
     return { kind: 'exception', name: String(name), message: String(message), stack: String(stack), line: 0 };
   }
 
-  private withCString(text: string, use: (pointer: Pointer, length: number) => Pointer): Pointer {
+  private withCString(text: string, call: (pointer: Pointer, length: number) => Pointer): Pointer {
     const bytes = ENCODER.encode(`${text}\0`);
     const pointer = this.module._malloc(bytes.length);
     this.module.HEAPU8.set(bytes, pointer);
-    const result = use(pointer, bytes.length - 1);
+    const result = call(pointer, bytes.length - 1);
     this.module._free(pointer);
     return result;
   }

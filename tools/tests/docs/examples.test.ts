@@ -2,7 +2,7 @@
 // The commands in the documentation print what the pages say. REWRITE=1 writes their output into the pages.
 import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { useTempFolder } from '../../../src/cli/testing.ts';
+import { setUpTempFolder } from '../../../src/cli/testing.ts';
 import { parseExampleBlocks, runExamples } from './examples.ts';
 
 /** package.md starts with a program, which e2e/releases/package.spec.ts runs against the installed package. */
@@ -26,7 +26,7 @@ const FORMAT_PAGES = [
 const DOCS = readdirSync('docs', { recursive: true, encoding: 'utf8' }).map((path) => `docs/${path}`);
 const PAGES = ['README.md', ...DOCS.filter((path) => path.endsWith('.md'))];
 
-const { at } = useTempFolder();
+const { at } = setUpTempFolder();
 const readPage = (path: string): string => readFileSync(path, 'utf8').replaceAll('\r\n', '\n');
 const hasCommands = (page: string): boolean => parseExampleBlocks(page).some((block) => block.kind === 'transcript');
 

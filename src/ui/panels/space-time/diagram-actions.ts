@@ -159,10 +159,9 @@ export function usePanZoom(ref: RefObject<Target | null>, diagram: DiagramContro
     const target = select(element);
     target.call(zoom).on('dblclick.zoom', null).style('touch-action', 'pan-y');
     // Keep d3-zoom's transform in sync when the playhead, keys or buttons move the view.
-    diagram.onMoved = ({ scale, x }) => {
+    const stopWatching = diagram.watchView(({ scale, x }) => {
       element.__zoom = zoomIdentity.translate(x + gutter(), 0).scale(scale);
-    };
-    if (diagram.view !== null) diagram.onMoved(diagram.view);
+    });
     const pan = (event: WheelEvent): void => {
       if (!isPanGesture(event)) return;
       event.preventDefault();
@@ -172,7 +171,7 @@ export function usePanZoom(ref: RefObject<Target | null>, diagram: DiagramContro
     return () => {
       target.on('.zoom', null);
       element.removeEventListener('wheel', pan);
-      diagram.onMoved = () => undefined;
+      stopWatching();
     };
   }, [ref, diagram]);
 }

@@ -50,8 +50,7 @@ export interface DiagramPlayback {
 export class DiagramController {
   /** Called when state that React renders may have changed. */
   onChange: () => void = () => undefined;
-  /** Called when the view is moved by anything other than d3-zoom. */
-  onMoved: (view: DiagramViewport) => void = () => undefined;
+  #onMoved: (view: DiagramViewport) => void = () => undefined;
   follows = true;
   /** True when playback is too fast to follow, so the diagram shows one loaded range at a time. */
   fast = false;
@@ -92,7 +91,14 @@ export class DiagramController {
     requestRepaint();
   }
 
-  /** Called by d3-zoom. Does not trigger `onMoved`. */
+  /** Calls `listener` now, and whenever anything other than d3-zoom moves the view. Returns a function that removes it. */
+  watchView(listener: (view: DiagramViewport) => void): () => void {
+    this.#onMoved = listener;
+    if (this.#view !== null) listener(this.#view);
+    return () => void (this.#onMoved = () => undefined);
+  }
+
+  /** Called by d3-zoom. Does not call the listener of `watchView`. */
   setView(view: DiagramViewport): void {
     this.#view = view;
     requestRepaint();
@@ -164,7 +170,7 @@ export class DiagramController {
   #begin(frame: Frame): void {
     const scale = this.#view?.scale ?? initialDiagramScale(frame.config, this.#size?.width ?? 0);
     this.#view = { scale, x: -(frame.at / 1000) * scale + (this.#size?.width ?? 0) * 0.5 };
-    this.onMoved(this.#view);
+    this.#onMoved(this.#view);
   }
 
   #look(
@@ -198,7 +204,7 @@ export class DiagramController {
 
   #move(view: DiagramViewport): void {
     this.#view = view;
-    this.onMoved(view);
+    this.#onMoved(view);
     requestRepaint();
   }
 }
