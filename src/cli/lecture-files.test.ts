@@ -1,6 +1,7 @@
 // @module-tag slow
 import { readFileSync, writeFileSync } from 'node:fs';
-import { beforeAll, expect, it, vi } from 'vitest';
+import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { findStamp, withStamp } from '../core/trace/document-stamp.ts';
 import { readLectureFile, writeLectureFile } from '../core/trace/lecture-file.ts';
 import { findEmbeddedTrace } from '../core/trace/standalone-page.ts';
 import { makeLecture, PRIVATE_NOTE } from '../features/export/job/deck-testing.ts';
@@ -54,6 +55,27 @@ it.each([
   const { title, parts } = unwrapOrReject(readLectureFile(findEmbeddedTrace(out), 'The page'));
   expect([title, parts.length, parts[0]!.includes(PRIVATE_NOTE)]).toEqual(['Consensus, week 3', 2, hasNotes]);
   expect(err.includes('Use --teacher-copy')).toBe(!hasNotes);
+});
+
+describe('a stamp', () => {
+  const [document, partStamp] = ['week', 'part'].map((id) => ({ id, editor: 'teacher', revision: 3 }));
+  const part = withStamp(makeLecture().parts[0]!, partStamp);
+  const exportAs = async (text: string, options: string): Promise<string> =>
+    (await runCli(['export', '-', '--format', ...options.split(' ')], text)).out;
+
+  it.each(['html', 'html --notation names=S1', 'html --teacher-copy --notation names=S1'])('stays in the format %s', async (options) => {
+    // Only the file as a whole loses a byte order mark when it is read.
+    const page = await exportAs(writeLectureFile({ title: 'Week', document, parts: [`\ufeff${part}`] }), options);
+    const lecture = unwrapOrReject(readLectureFile(findEmbeddedTrace(page), 'The page'));
+    const traces = [...lecture.parts, findEmbeddedTrace(await exportAs(part, options))];
+    expect([lecture.document, ...traces.map(findStamp)]).toEqual([document, partStamp, partStamp]);
+  });
+
+  it('does not pass to a lesson, which is another document', async () => {
+    const lesson = await exportAs(part, 'lesson');
+    expect(lesson).toContain('# A failover');
+    expect(lesson).toBe(await exportAs(withStamp(part, undefined), 'lesson'));
+  });
 });
 
 it('show prints each part in its own notation', async () => {

@@ -1,6 +1,6 @@
 // `synod site`: validates a course folder, and writes the app and the course as a static site.
 import { isAbsolute, join, relative } from 'node:path';
-import { kindLabelOf, listCourseEntries } from '../addons/classroom/learn/model/course.ts';
+import { kindLabelOf, listCourseEntries, type Course } from '../addons/classroom/learn/model/course.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { UsageError } from './arguments.ts';
 import { resolveCurrentDist } from './built-page.ts';
@@ -8,11 +8,12 @@ import { EXIT_CODES, type CommandOptions, type ExitCode } from './commands.ts';
 import { holdInterrupts } from './interrupts.ts';
 import { printStderr, printStdout } from './output.ts';
 import { withProgress } from './progress-reporter.ts';
+import { continueCourse } from './site/continue-course.ts';
 import { selectCourseFiles, type CourseSelection } from './site/course-files.ts';
 import { SETTINGS_FILE } from './site/course-settings.ts';
 import { readCourse } from './site/read-course.ts';
 import { suggestList } from './site/suggest-list.ts';
-import { describeRemovedMaterial, requireSiteFolder, writeSite } from './site/write-site.ts';
+import { readPublishedCourse, requireSiteFolder, writeSite } from './site/write-site.ts';
 import { resolveLinks } from './input-protection.ts';
 
 const NO_ID_NOTICE =
@@ -28,19 +29,19 @@ export async function siteCommand({ files: [folder], out, progress }: CommandOpt
     if (selection?.settings.list === null) return await offerList(folder!, selection, progress);
     for (const path of selection?.unlistedPaths ?? []) printStderr(`Not published: ${path}: ${SETTINGS_FILE} does not list it.`);
     const reading = selection === null ? null : await withProgress('site', progress, (reporter) => readCourse(selection, reporter));
-    const { course = null, errors = [] } = reading ?? {};
+    const errors = reading?.errors ?? [];
     if (errors.length > 0) {
       printStderr(`${errors.join('\n')}\nNothing was written. Correct the errors, or remove these files from the list.`);
       return EXIT_CODES.problemFound;
     }
+    const { course, warnings } = planPublication(reading?.course ?? null, out);
     const entries = course === null ? null : listCourseEntries(course);
     if (entries?.length === 0) printStderr(`warning: ${folder} has no run, lesson or assignment to publish.`);
     if (out !== null) {
-      const removal = describeRemovedMaterial(out, course);
       const appFolder = resolveCurrentDist();
       await holdInterrupts(() => writeSite(appFolder, course, out, reading?.mediaFiles));
       if (course !== null && course.id === undefined) printStderr(NO_ID_NOTICE);
-      if (removal !== null) printStderr(`warning: ${removal}`);
+      for (const warning of warnings) printStderr(`warning: ${warning}`);
     }
     for (const { id, kind, title } of entries ?? []) printStdout(`${`#course=${id}`.padEnd(32)} ${kindLabelOf({ kind })}: ${title}`);
     if (out === null) printStderr('The course has no errors. To write the site, add --out FOLDER.');
@@ -49,6 +50,22 @@ export async function siteCommand({ files: [folder], out, progress }: CommandOpt
   } catch (error) {
     throw error instanceof Error && 'syscall' in error ? new UserFacingError(`The site was not completed: ${error.message}.`) : error;
   }
+}
+
+/** Returns the course that replaces the one in `out`, and what the site loses by that. */
+function planPublication(listed: Course | null, out: string | null): { course: Course | null; warnings: readonly string[] } {
+  const published = out === null ? null : readPublishedCourse(out);
+  const earlier = published?.ok === true ? published.value : undefined;
+  const warnings = published?.ok === false ? [`${published.error} The earlier addresses of renamed files and parts were not kept.`] : [];
+  if (listed === null) {
+    if (earlier !== undefined)
+      warnings.push(
+        `no course was given, so “${earlier.title}” was removed from ${out}. To restore it, repeat the command with the course's folder.`,
+      );
+    return { course: null, warnings };
+  }
+  const { course, losses } = continueCourse(listed, earlier);
+  return { course, warnings: losses.length === 0 ? warnings : [`${losses.join('; ')}.`] };
 }
 
 /** Only the list goes to standard output. */

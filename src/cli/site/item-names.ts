@@ -67,7 +67,7 @@ export function nameItems(files: readonly PublishedFile[]): readonly ItemName[] 
   });
 }
 
-/** A part is named after its title, so that reordering a lecture keeps its addresses and the students' answers. */
+/** A part is named after its title, so that reordering a lecture keeps its addresses even without the earlier site. */
 export function nameParts(titles: readonly string[]): readonly string[] {
   const names = new Set<string>();
   for (const title of titles) {

@@ -18,7 +18,7 @@ import { withProgress } from '../progress-reporter.ts';
 import { runCli, setUpTempFolder } from '../testing.ts';
 import { selectCourseFiles } from './course-files.ts';
 import { readCourse } from './read-course.ts';
-import { describeRemovedMaterial, writeSite } from './write-site.ts';
+import { writeSite } from './write-site.ts';
 import { parseLesson } from '../../addons/classroom/lessons/model/parse-lesson.ts';
 import { buildStandalonePage } from '../../core/trace/standalone-page.ts';
 import { deflateText, toBase64url } from '../../core/trace/compression.ts';
@@ -144,14 +144,6 @@ describe('a course folder', () => {
     const { course } = await read(files);
     expect(listCopiedItems(course).map(({ text }) => readTraceOrThrow({ name: '', text }).run.notation)).toEqual(['names=A', undefined]);
     expect((await runCli(['site', makeCourse(files)])).err).toMatch(/^\S+a\.txt: warning: its own notation, names=A, .*\nThe course has/);
-  });
-
-  it('warns if a new version changes the course’s ID or the item at an address', async () => {
-    const { course } = await read({ 'course.txt': 'ID: DS-2027', 'gap.md': LESSON });
-    const site = makeFolder({ 'course.json': JSON.stringify(course) });
-    expect(describeRemovedMaterial(site, course)).toBeNull();
-    const changed = await read({ 'gap.md': LESSON, 'gap.scenario': START });
-    expect(describeRemovedMaterial(site, changed.course)).toMatch(/restore the line “id ds-2027”; #course=gap now opens the lecture/);
   });
 
   it('reports every invalid file, and writes nothing', async () => {
@@ -497,14 +489,6 @@ describe('the site', () => {
     const page = readFileSync(join(out, 'index.html'), 'utf8');
     expect(page).toBe('<html><head><meta name="synod-course" content="&quot;A&quot; &lt;b&gt; $&amp; \\" data-notation="names=S1"></head>');
     expect(readFileSync(join(out, 'offline.js'), 'utf8')).toBe(`const PAGE = ${JSON.stringify(page)};`);
-  });
-
-  it('names the course or the addresses that a new version removes', async () => {
-    const [out, { course }] = [at('shrinking'), await read({ 'a.txt': START })];
-    writeSite(makeFolder(APP), course, out);
-    expect(describeRemovedMaterial(out, course)).toBeNull();
-    expect(describeRemovedMaterial(out, COURSE)).toBe('the site no longer has #course=a.');
-    expect(describeRemovedMaterial(out, null)).toContain('“Course material” was removed');
   });
 
   it('replaces and deletes only its own files', () => {

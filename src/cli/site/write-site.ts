@@ -1,16 +1,10 @@
 // Writes the built app and a course to a folder. It replaces and deletes only files that an earlier call has written there.
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
+import { ok, type Result } from '../../base/index.ts';
 import { parseJsonWithSchema } from '../../core/trace/schema.ts';
 import { escapeHtml } from '../../core/trace/standalone-page.ts';
-import {
-  COURSE_FILE,
-  CourseSchema,
-  findByCourseId,
-  kindLabelOf,
-  listCourseEntries,
-  type Course,
-} from '../../addons/classroom/learn/model/course.ts';
+import { COURSE_FILE, CourseSchema, type Course } from '../../addons/classroom/learn/model/course.ts';
 import { UserFacingError } from '../../runtime/host/rejected-error.ts';
 import { describeInput } from '../input-protection.ts';
 
@@ -31,32 +25,10 @@ export function requireSiteFolder(folder: string): void {
     throw new UserFacingError(`${folder} has files that Synod did not write, such as ${other}. Choose a new or empty folder.`);
 }
 
-/** Says what the site in `folder` loses if `course` replaces its course. Returns null if it loses nothing. */
-export function describeRemovedMaterial(folder: string, course: Course | null): string | null {
+/** Returns the course of the site in `folder`, or undefined if it has none. */
+export function readPublishedCourse(folder: string): Result<Course | undefined> {
   const path = join(folder, COURSE_FILE);
-  const earlier = existsSync(path) ? parseJsonWithSchema(CourseSchema, path, readFileSync(path, 'utf8')) : null;
-  if (earlier?.ok !== true) return null;
-  if (course === null)
-    return `no course was given, so “${earlier.value.title}” was removed from ${folder}. To restore it, repeat the command with the course's folder.`;
-  const losses = [...describeChangedId(earlier.value, course), ...describeChangedAddresses(earlier.value, course)];
-  return losses.length === 0 ? null : `${losses.join('; ')}.`;
-}
-
-function describeChangedId({ id }: Course, course: Course): string[] {
-  if (id === undefined || id === course.id) return [];
-  return [`the course's ID has changed, so students will not see their work unless you restore the line “id ${id}”`];
-}
-
-function describeChangedAddresses(earlier: Course, course: Course): string[] {
-  const entries = listCourseEntries(course);
-  const removed: string[] = [];
-  const reassigned: string[] = [];
-  for (const { id, kind } of listCourseEntries(earlier)) {
-    const entry = findByCourseId(entries, id);
-    if (entry === undefined) removed.push(`#course=${id}`);
-    else if (entry.kind !== kind) reassigned.push(`#course=${id} now opens the ${kindLabelOf(entry).toLowerCase()} “${entry.title}”`);
-  }
-  return removed.length === 0 ? reassigned : [`the site no longer has ${removed.join(', ')}`, ...reassigned];
+  return existsSync(path) ? parseJsonWithSchema(CourseSchema, path, readFileSync(path, 'utf8')) : ok(undefined);
 }
 
 export function writeSite(
