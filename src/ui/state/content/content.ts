@@ -1,11 +1,11 @@
 // Connects the content store to the page: publishes its items, and reports failures.
-import { create } from 'zustand';
 import { showNotice } from '../page/notices.ts';
 import { standalonePageData } from '../sharing/standalone.ts';
 import { useUiState } from '../ui-state.ts';
 import { contentKindFromKey, type ContentItemMap } from './content-items.ts';
+import { useContentItems } from './published-items.ts';
 import { ContentStore } from './content-store.ts';
-import { selectItems, updateItemIndex, type ItemIndex, type ItemsById } from './item-index.ts';
+import { selectItems, updateItemIndex, type ItemsById } from './item-index.ts';
 import {
   PREFERENCES_KEY,
   preferenceAutosave,
@@ -21,12 +21,9 @@ import { useStoragePersistence } from '../persistence/storage-persistence.ts';
 
 export const contentStore = new ContentStore({ changed: showItems, edited: reportEdit, synced: reportSync }, standalonePageData === null);
 
-/** The content store's items. item-access.ts reads and edits them by kind and ID. */
-export const useContentItems = create<{ readonly items: ContentItemMap; readonly index: ItemIndex }>()(() => ({
-  items: new Map(),
-  index: {},
-}));
-// This is the first subscriber, so all others see the current list of lessons.
+export { useContentItems };
+
+// Modules that import this one subscribe later, so they see the current list of lessons.
 useContentItems.subscribe(({ index }, before) => index.lesson !== before.index.lesson && showUserLessons(selectItems(index, 'lesson')));
 
 /** Resolves when the content is loaded, or has failed to load. */

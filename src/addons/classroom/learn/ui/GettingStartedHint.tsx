@@ -2,7 +2,7 @@
 import { GraduationCap, X } from 'lucide-react';
 import { CommandButton } from '../../../../ui/kit/CommandButton.tsx';
 import { standalonePageData } from '../../../../ui/state/sharing/standalone.ts';
-import { useItemSelector } from '../../../../ui/state/content/item-access.ts';
+import { useContentItems } from '../../../../ui/state/content/published-items.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
 import { ToolButton } from '../../../../ui/kit/Button.tsx';
@@ -11,7 +11,7 @@ import { announcedCourse } from '../state/announced-course.ts';
 import './getting-started.css';
 
 export function GettingStartedHint() {
-  const hasProgress = useItemSelector('progress', (progress) => Object.keys(progress).length > 0);
+  const hasProgress = useContentItems(({ index }) => Object.keys(index.progress ?? {}).length > 0);
   const isNewUser = useUiState((c) => !c.knowsStart && c.lesson === '') && !hasProgress;
   // A standalone page or an assignment provides its own instructions.
   const guided = useInstructionPanel() !== null || standalonePageData !== null;
