@@ -34,6 +34,7 @@ function record(path: string, text: string): void {
 
 /** A new kind of item does not compile until the profile has one. */
 const RECORDED_KINDS: Readonly<Record<ContentItemKind, true>> = {
+  copy: true,
   lesson: true,
   origin: true,
   source: true,

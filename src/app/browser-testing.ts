@@ -9,8 +9,8 @@ import { openBrowserRunLibrary } from '../runtime/storage/browser.ts';
 import { openNewTab } from '../ui/state/persistence/storage-testing.ts';
 import type * as Router from './router.ts';
 import type * as UrlSync from './url-sync.ts';
-import type * as UpdatePrompt from '../addons/classroom/learn/state/update-prompt.ts';
-import type * as RunOrigins from '../addons/classroom/lessons/state/run-origins.ts';
+import type * as UpdatePrompt from '../ui/state/documents/update-prompt.ts';
+import type * as Copies from '../ui/state/documents/copies.ts';
 import type * as StoredRuns from '../features/runs/state/stored-runs.ts';
 import type * as Content from '../ui/state/content/content.ts';
 import type * as Connect from '../ui/state/engine/connect.ts';
@@ -20,7 +20,7 @@ import type * as EditLecture from '../ui/state/lecture/edit-lecture.ts';
 import type * as FollowStoredLecture from '../ui/state/lecture/follow-stored-lecture.ts';
 import type * as LectureParts from '../ui/state/lecture/lecture-parts.ts';
 import type * as OpenLecture from '../ui/state/lecture/open-lecture.ts';
-import type * as OpenQuestion from '../ui/state/lecture/open-question.ts';
+import type * as Responses from '../ui/state/lecture/responses.ts';
 import type * as StoredLectures from '../ui/state/lecture/stored-lectures.ts';
 import type * as DiscardRun from '../ui/state/runs/discard-run.ts';
 import type * as OpenFile from '../ui/state/runs/open-file.ts';
@@ -32,7 +32,7 @@ import type * as UiState from '../ui/state/ui-state.ts';
 type PageModules = typeof Router &
   typeof UrlSync &
   typeof UpdatePrompt &
-  typeof RunOrigins &
+  typeof Copies &
   typeof StoredRuns &
   typeof Content &
   typeof Connect &
@@ -42,7 +42,7 @@ type PageModules = typeof Router &
   typeof FollowStoredLecture &
   typeof LectureParts &
   typeof OpenLecture &
-  typeof OpenQuestion &
+  typeof Responses &
   typeof StoredLectures &
   typeof DiscardRun &
   typeof OpenFile &
@@ -101,8 +101,8 @@ export async function restartBrowser(): Promise<Browser> {
   const modules = {
     ...(await import('./router.ts')),
     ...(await import('./url-sync.ts')),
-    ...(await import('../addons/classroom/learn/state/update-prompt.ts')),
-    ...(await import('../addons/classroom/lessons/state/run-origins.ts')),
+    ...(await import('../ui/state/documents/update-prompt.ts')),
+    ...(await import('../ui/state/documents/copies.ts')),
     ...(await import('../features/runs/state/stored-runs.ts')),
     ...(await import('../ui/state/content/content.ts')),
     ...(await import('../ui/state/engine/connect.ts')),
@@ -112,7 +112,7 @@ export async function restartBrowser(): Promise<Browser> {
     ...(await import('../ui/state/lecture/follow-stored-lecture.ts')),
     ...(await import('../ui/state/lecture/lecture-parts.ts')),
     ...(await import('../ui/state/lecture/open-lecture.ts')),
-    ...(await import('../ui/state/lecture/open-question.ts')),
+    ...(await import('../ui/state/lecture/responses.ts')),
     ...(await import('../ui/state/lecture/stored-lectures.ts')),
     ...(await import('../ui/state/runs/discard-run.ts')),
     ...(await import('../ui/state/runs/open-file.ts')),

@@ -124,7 +124,7 @@ describe('an assignment', () => {
     const variant = { name: 'variant', text: makeVariantFile({ trace, student: 'ada' }) };
     await browser.openFile(trace);
     for (const notes of ['First attempt', '']) {
-      await browser.openNewAttempt(variant);
+      await (await import('../addons/classroom/homework/state/attempts.ts')).openAttempt(variant.name, variant.text);
       if (notes !== '') await browser.write(notes);
       const { id } = browser.run();
       await browser.openTraceFile({ name: 'preview', text: trace });
@@ -142,16 +142,6 @@ describe('an assignment', () => {
     await browser.openScenarioPaused(browser.run().title, START);
     await browser.follow('world=first-leader&assignment');
     expect(browser.run().id).toBe(id);
-  });
-
-  it('continues an attempt without a record, and not a later empty copy', async () => {
-    const browser = await restartBrowser();
-    const open = (): Promise<unknown> => browser.engine.request('open-trace', { name: 'file', text: TASK });
-    await open();
-    await browser.write('From an earlier release');
-    await open();
-    await browser.openFile(TASK);
-    expect(browser.run().notes).toBe('From an earlier release');
   });
 
   it('opens a submission with exactly its content, and continues it only after further work', async () => {
@@ -197,8 +187,9 @@ describe('other content with the same title', () => {
     await browser.openFile(text, choice);
     const { id } = browser.run();
     expect([browser.run().acts, await browser.titles()]).toEqual([acts, titles]);
-    if (titles.length > 1) await browser.openFile(TASK);
-    expect(browser.run().acts).toBe(1);
+    if (choice === 'keep-both') await browser.openFile(TASK);
+    else if (titles.length > 1) browser.notice()!.action!.run();
+    await vi.waitFor(() => expect(browser.run().acts).toBe(1), { timeout: 60_000 });
     await browser.openFile(text);
     expect(browser.run().id).toBe(id);
   });
@@ -251,7 +242,7 @@ it('keeps the answers to a lecture’s questions through a restart and an update
   await browser.openFile(versions[1]!, 'update');
   browser = await restartBrowser();
   await vi.dynamicImportSettled();
-  expect(Object.values(browser.useBookmarkResponses.getState())).toEqual([1]);
+  expect(Object.values(browser.getBookmarkResponses())).toEqual([1]);
 });
 
 it('says that a changed copy is open, and offers the file itself', async () => {

@@ -85,6 +85,8 @@ export const STORAGE_JOB_LOADERS = {
     withRunCode((await import('../addons/classroom/learn/job/find-copies.ts')).findCourseCopies, ({ items }) =>
       items.map(({ text }) => text),
     ),
+  matchAttempts: async () =>
+    withRunCode((await import('../addons/classroom/learn/job/match-attempts.ts')).matchAttempts, ({ trace }) => [trace]),
   correctRun: async () =>
     withRunCode((await import('../addons/classroom/learn/job/match-engines.ts')).correctRunOfAnyEngine, ({ copy, base, published }) => [
       copy,

@@ -18,7 +18,7 @@ import { engine } from '../ui/state/engine/engine-client.ts';
 import { useRunState } from '../ui/state/engine/run-state.ts';
 import { currentBranchOf } from '../ui/state/lecture/bookmark-queries.ts';
 import { getOpenPart } from '../ui/state/lecture/open-lecture.ts';
-import { findCurrentBookmark, getCurrentBookmark, useBookmarkResponses } from '../ui/state/lecture/open-question.ts';
+import { findCurrentBookmark, getCurrentBookmark } from '../ui/state/lecture/open-question.ts';
 import { showPart } from '../ui/state/lecture/show-part.ts';
 import { showStep } from '../ui/state/playback/step-playback.ts';
 import { openBuiltInScenario } from '../ui/state/runs/open-run.ts';
@@ -26,6 +26,7 @@ import { buildLectureLink } from '../ui/state/sharing/lecture-link.ts';
 import { useUiState } from '../ui/state/ui-state.ts';
 import { closePage, currentFrame, openScenario, renderPage, settle } from './page-testing.tsx';
 import { navigate } from './router.ts';
+import { useGivenResponses } from '../ui/state/lecture/responses.ts';
 
 const QUESTION = { ask: 'Who leads next?', answers: [], why: 'Any node that a majority promises.' };
 
@@ -61,7 +62,7 @@ async function openLink(): Promise<void> {
 async function openFirstPart(): Promise<void> {
   await openLink();
   await act(() => showPart(0));
-  act(() => useBookmarkResponses.setState({}, true));
+  act(() => useGivenResponses.setState({}, true));
 }
 
 beforeAll(async () => {
@@ -74,7 +75,7 @@ beforeAll(async () => {
     await preparePart('phantom', ['E']),
   ];
   lecture = { title: 'Week 3', parts };
-  act(() => useBookmarkResponses.setState({}, true));
+  act(() => useGivenResponses.setState({}, true));
 });
 afterEach(() => void act(endLecture));
 afterAll(closePage);

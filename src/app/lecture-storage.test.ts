@@ -104,7 +104,7 @@ describe('a stored lecture', () => {
     const browser = await restartBrowser();
     await browser.openBuiltInScenario(BUILT_IN_SCENARIOS.find(({ id }) => id === 'failover')!);
     browser.addOpenRun(null);
-    const { text } = await browser.engine.request('shared-trace', { scope: 'lecture' });
+    const { text } = await (await import('../ui/state/sharing/shared-run.ts')).requestSharedRun();
     await browser.openScenarioPaused('Other', ELECTION);
     expect((await browser.collectLecture('teacher')).parts).toEqual([text]);
     expect(browser.run().title).toBe('Other');
@@ -149,7 +149,7 @@ describe('a lecture file', () => {
       const student = await restartBrowser();
       await student.openFile(writeLectureFile(file));
       expect([student.getOpenPart()!.index, partTitles(student)]).toEqual([0, titles]);
-      expect(student.notice()?.id).not.toBe('lecture-copy');
+      expect(student.notice()?.id).not.toBe('opened');
       expect([student.listStoredLectures().length, (await student.titles()).length]).toEqual([1, 3]);
       expect(runsOf(await student.collectLecture('teacher'))).toEqual(runsOf(file));
       await student.openPart(2);
@@ -163,17 +163,17 @@ describe('a lecture file', () => {
     expect([teacher.listStoredLectures().map((lecture) => lecture.id), (await teacher.titles()).length]).toEqual([[id], 2]);
   });
 
-  it('continues a changed copy, and offers a new one that shares the unchanged runs', async () => {
+  it('continues a changed copy, and offers a new one', async () => {
     const text = writeLectureFile(await saveLecture('A', 'B'));
     const student = await restartBrowser();
     await student.openFile(text);
     await student.write('My notes');
     await student.openFile(text);
-    const offer = student.useRunState.getState().notices.find(({ id }) => id === 'lecture-copy')!;
+    const offer = student.useRunState.getState().notices.find(({ id }) => id === 'continued-copy')!;
     expect([student.run().notes, offer.title]).toEqual(['My notes', 'Your copy of this lecture is open']);
     offer.action!.run();
     await vi.waitFor(() => expect(student.run().notes).toBe(''), { timeout: 20_000 });
-    expect([student.listStoredLectures().length, (await student.titles()).sort()]).toEqual([2, ['A', 'A', 'B']]);
+    expect([student.listStoredLectures().length, (await student.titles()).sort()]).toEqual([2, ['A', 'A', 'B', 'B']]);
   });
 
   it.each([

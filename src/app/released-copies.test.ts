@@ -8,6 +8,7 @@ import { readTrace, writeTrace } from '../core/trace/trace-file.ts';
 import { unwrapOrReject } from '../runtime/host/rejected-error.ts';
 import { resetBrowserProfile } from '../ui/state/persistence/storage-testing.ts';
 import { quitBrowser, restartBrowser, type Browser } from './browser-testing.ts';
+import { questionKeyOf } from '../core/documents/question-key.ts';
 
 /** `e2e/releases/record-release.spec.ts` has recorded these folders, and did the work that the tests expect. */
 const RECORDS_FOLDER = 'e2e/releases/testdata';
@@ -58,9 +59,7 @@ describe.each(RELEASES)('after restoring the backup of release %s', (release) =>
     expect(browser.run()).toMatchObject(expected);
     expect(await listCopies()).toEqual(before);
     const questions = browser.run().bookmarks.filter(({ question }) => question !== undefined);
-    await expect
-      .poll(() => questions.flatMap((each) => browser.useBookmarkResponses.getState()[browser.responseKeyOf(each)] ?? []))
-      .toEqual(answers);
+    await expect.poll(() => questions.flatMap((each) => browser.getBookmarkResponses()[questionKeyOf(each)] ?? [])).toEqual(answers);
   }
 
   describe.each([

@@ -10,11 +10,11 @@ import { parseFragment } from '../base/url-fragment.ts';
 import { engine } from '../ui/state/engine/engine-client.ts';
 import { useRunState } from '../ui/state/engine/run-state.ts';
 import { openTraceFile } from '../ui/state/runs/open-file.ts';
-import { setRunSource } from '../ui/state/runs/run-sources.ts';
 import { markRunSaved } from '../ui/state/runs/unsaved-changes.ts';
 import { closePage, renderPage } from './page-testing.tsx';
 import { contentOf, readReleasedContent, readReleasedFile, RELEASED_FILES_FOLDER, type RunContent } from './released-files-testing.ts';
 import { navigate } from './router.ts';
+import { setCopy } from '../ui/state/documents/copies.ts';
 
 beforeAll(() => renderPage('cluster 3'));
 afterAll(closePage);
@@ -34,7 +34,7 @@ describe.each(readdirSync(RELEASED_FILES_FOLDER))('release %s', (release) => {
 
   it('opens the link', async () => {
     // The link would otherwise continue the run of its file.
-    for (const { id } of await engine.request('runs')) setRunSource(id, null);
+    for (const { id } of await engine.request('runs')) setCopy(id, null);
     markRunSaved();
     await act(() => navigate(parseFragment(readReleasedFile(release, 'link.txt').trim())));
     await expect.poll(readContent).toEqual(content.link);

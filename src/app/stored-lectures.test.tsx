@@ -19,7 +19,7 @@ import { useUserLessons } from '../ui/state/content/user-lessons.ts';
 import { startBoardRequests } from '../ui/state/engine/board-request.ts';
 import { engine } from '../ui/state/engine/engine-client.ts';
 import { openTraceFile } from '../ui/state/runs/open-file.ts';
-import { getCurrentBookmark, HIDDEN_BY_QUESTION_MESSAGE, useBookmarkResponses } from '../ui/state/lecture/open-question.ts';
+import { getCurrentBookmark, HIDDEN_BY_QUESTION_MESSAGE } from '../ui/state/lecture/open-question.ts';
 import { setEditorShowsAnswers } from '../ui/state/lecture/lecture-mode.ts';
 import { startPlayback } from '../ui/state/playback/playback.ts';
 import { useRunState } from '../ui/state/engine/run-state.ts';
@@ -33,6 +33,7 @@ import { closePage, currentFrame, renderPage, settle } from './page-testing.tsx'
 import { navigate } from './router.ts';
 import { positionOf } from '../core/view/board/step.ts';
 import { formatPageHash } from './url-sync.ts';
+import { useGivenResponses } from '../ui/state/lecture/responses.ts';
 
 type Stops = StoredLecture['bookmarks'];
 
@@ -79,7 +80,7 @@ afterAll(closePage);
 beforeEach(() =>
   perform(() => {
     endLecture();
-    useBookmarkResponses.setState({}, true);
+    useGivenResponses.setState({}, true);
     useUiState.setState({ view: 'guided', drawer: null, lesson: '' });
   }),
 );

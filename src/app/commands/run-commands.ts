@@ -122,7 +122,10 @@ function protocolCommand(protocol: ProtocolName, order: number): AppCommand {
 }
 
 async function switchProtocol(protocol: ProtocolName): Promise<void> {
-  const { applyDraftToConfig, formatRunTitleFromConfig } = await import('../../ui/panels/controls/world-draft.ts');
+  const [{ applyDraftToConfig }, { formatRunTitleFromConfig }] = await Promise.all([
+    import('../../ui/panels/controls/world-draft.ts'),
+    import('../../core/scenario/default-title.ts'),
+  ]);
   const state = useRunState.getState();
   if (state.frame === null || usesProtocol(state, protocol)) return;
   if (switchesToStory(state)) return switchToStory(modeOf({ protocol }));

@@ -1,13 +1,10 @@
-// The keys under which a copy stores the answers to its questions.
+// Carries the answers to a run's questions over to another version of the run.
 import { sameJson } from '../../base/index.ts';
 import type { Bookmark } from '../history/run-annotations.ts';
 import type { Copy } from './copy.ts';
+import { questionKeyOf } from './question-key.ts';
 
-/** A key includes the question, so that an edited question is open again. Two substeps can ask the same question. */
-export const questionKeyOf = ({ branch, event, step = 0, substep, question }: Bookmark): string =>
-  JSON.stringify([branch, event, question, ...(substep === undefined ? [] : [step, substep])]);
-
-const asksTheSame = ({ question: a }: Bookmark, { question: b }: Bookmark): boolean =>
+export const asksTheSame = ({ question: a }: Bookmark, { question: b }: Bookmark): boolean =>
   a !== undefined && sameJson([a.ask, a.answers], [b?.ask, b?.answers]);
 
 /**

@@ -1,7 +1,7 @@
 // A document is a run, an assignment, a lecture or a lesson that somebody has shared. A copy is what one user has stored of it.
 import * as v from 'valibot';
+import { sameJson } from '../../base/index.ts';
 import { documentStampSchema } from '../trace/document-stamp.ts';
-import { WORK_KINDS } from './work.ts';
 
 const DocumentVersionSchema = v.object({
   /** A submission is an assignment with somebody's work or student ID. A `lecture` has parts, each of which is a `run`. */
@@ -17,14 +17,17 @@ const DocumentVersionSchema = v.object({
 
 export type DocumentVersion = v.InferOutput<typeof DocumentVersionSchema>;
 
-/** What a run was like before the user worked on it. */
-const RunStartSchema = v.object({
-  work: v.record(v.picklist(WORK_KINDS), v.string()),
+/** What the copy was like before the user worked on it. */
+const CopyStartSchema = v.object({
+  /** A `WorkFingerprint`. */
+  work: v.record(v.string(), v.string()),
   /** The received trace, without digests, from which an update tells the user's work apart. It is '' if it is large or unknown. */
   trace: v.string(),
+  /** The runs of a lecture's parts. */
+  parts: v.optional(v.array(v.string())),
 });
 
-export type RunStart = v.InferOutput<typeof RunStartSchema>;
+export type CopyStart = v.InferOutput<typeof CopyStartSchema>;
 
 /** The record of a stored run, lecture or lesson, under the same ID. One that the user has made and never shared needs none. */
 export const CopySchema = v.object({
@@ -44,7 +47,7 @@ export const CopySchema = v.object({
   replaced: v.array(v.string()),
   /** The course's item that keeps the copy up to date, and a checksum of that item's text. */
   item: v.optional(v.object({ id: v.string(), checksum: v.string() })),
-  start: RunStartSchema,
+  start: CopyStartSchema,
   /** The index of the chosen answer, by `questionKeyOf`. */
   answers: v.record(v.string(), v.number()),
   /** The stamp under which the user last shared the copy, and a checksum of what was shared. */
@@ -54,7 +57,7 @@ export const CopySchema = v.object({
   /** The trace of `document`, until it has been merged into the run. */
   update: v.optional(v.string()),
   /** Set while an update rewrites the run. If the run no longer has this `session`, the rewrite has happened, and it has this `start`. */
-  rewrite: v.optional(v.object({ session: v.string(), start: RunStartSchema, archive: v.string() })),
+  rewrite: v.optional(v.object({ session: v.string(), start: CopyStartSchema, archive: v.string() })),
 });
 
 export type Copy = v.InferOutput<typeof CopySchema>;
@@ -73,4 +76,14 @@ export function withVersion(copy: Copy, document: DocumentVersion): Copy {
   const replaced = new Set([...copy.replaced, copy.document?.checksum ?? '']);
   for (const checksum of ['', document.checksum]) replaced.delete(checksum);
   return { ...copy, document, replaced: [...replaced] };
+}
+
+/** Applies the fields that one tab has changed from `before` to `after` to the record that another tab has stored meanwhile. */
+export function mergeCopies(current: Copy, before: Copy, after: Copy): Copy {
+  const changed = (Object.keys(CopySchema.entries) as (keyof Copy)[]).filter((field) => !sameJson(before[field], after[field]));
+  return {
+    ...current,
+    ...Object.fromEntries(changed.map((field) => [field, after[field]])),
+    answers: { ...current.answers, ...after.answers },
+  };
 }

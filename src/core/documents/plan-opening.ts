@@ -1,5 +1,6 @@
 // Decides which stored copy a file, a link or a course's item opens. docs/guide/runs.md has these rules as a table.
 import type { DocumentVersion } from './copy.ts';
+import { sameJson } from '../../base/index.ts';
 
 export interface Received {
   readonly document: DocumentVersion;
@@ -17,11 +18,15 @@ export interface CopySummary {
   readonly hasWork: boolean;
 }
 
-/** With `isOutdated`, the copy has a later version than the one that was received. `ask` offers to update the copy or to keep both. */
+/**
+ * With `isOutdated`, the copy has a later version than the one that was received. `ask` offers to update the copy or to keep both. An
+ * update also applies to the `others`, such as earlier attempts.
+ */
 export type OpeningPlan =
   | { readonly action: 'new' }
   | { readonly action: 'continue'; readonly copy: CopySummary; readonly isOutdated: boolean }
-  | { readonly action: 'update' | 'ask'; readonly copy: CopySummary };
+  | { readonly action: 'update'; readonly copy: CopySummary; readonly others: readonly CopySummary[] }
+  | { readonly action: 'ask'; readonly copy: CopySummary; readonly others: readonly CopySummary[]; readonly isSameDocument: boolean };
 
 /** How a copy can be related to what was received, the strongest evidence first. */
 const RELATIONS = ['same-item', 'same-version', 'later-version', 'same-document', 'same-subject'] as const;
@@ -29,7 +34,9 @@ const RELATIONS = ['same-item', 'same-version', 'later-version', 'same-document'
 /** Returns null if the copy is of another document. */
 export function relate({ document, item, isExact }: Received, copy: CopySummary): (typeof RELATIONS)[number] | null {
   const [theirs, ours] = [document.stamp, copy.document.stamp];
-  const isSameVersion = copy.document.checksum === document.checksum;
+  // Work on an assignment carries the assignment's stamp, and so does the unstarted copy that a student passes on.
+  const hasSameStamp = document.kind === 'assignment' && theirs !== undefined && sameJson(theirs, ours);
+  const isSameVersion = hasSameStamp || copy.document.checksum === document.checksum;
   if (isExact) return isSameVersion && !copy.hasWork ? 'same-version' : null;
   if (copy.document.kind !== document.kind) return null;
   // Two items of a course may have the same content.
@@ -41,6 +48,8 @@ export function relate({ document, item, isExact }: Received, copy: CopySummary)
   if (areOrdered ? theirs.revision < ours.revision : copy.replaced.includes(document.checksum)) return 'later-version';
   // Only its course changes the copy of an item.
   if (copy.item !== undefined) return null;
+  // The student copy and the teacher copy of one revision are no versions of each other.
+  if (areOrdered && theirs.revision === ours.revision && item === undefined) return null;
   if (areStamped) return theirs.id === ours.id ? 'same-document' : null;
   // A title is weak evidence, so it is worth a question only if there is work to carry over.
   return copy.hasWork && document.subject !== '' && document.subject === copy.document.subject ? 'same-subject' : null;
@@ -51,21 +60,26 @@ export function planOpening(received: Received, copies: readonly CopySummary[]):
   for (const relation of RELATIONS) {
     const copy = copies.find((each) => relate(received, each) === relation);
     if (copy === undefined) continue;
+    const others = copies.filter((each) => each !== copy && areSiblings(copy, each));
     switch (relation) {
       case 'same-item':
-        return copy.document.checksum === received.document.checksum
+        return [copy, ...others].every(({ document }) => document.checksum === received.document.checksum)
           ? { action: 'continue', copy, isOutdated: false }
-          : { action: 'update', copy };
+          : { action: 'update', copy, others };
       case 'same-version':
         return { action: 'continue', copy, isOutdated: false };
       case 'later-version':
         return { action: 'continue', copy, isOutdated: true };
       case 'same-document':
         // A file or a link may come from a classmate, or from a teacher who has turned last week's lecture into this week's.
-        return { action: received.item === undefined ? 'ask' : 'update', copy };
+        return received.item === undefined ? { action: 'ask', copy, others, isSameDocument: true } : { action: 'update', copy, others };
       case 'same-subject':
-        return { action: 'ask', copy };
+        return { action: 'ask', copy, others, isSameDocument: false };
     }
   }
   return { action: 'new' };
 }
+
+/** Whether two copies follow the same item of the course, or else have the same version. */
+export const areSiblings = (a: Pick<CopySummary, 'item' | 'document'>, b: Pick<CopySummary, 'item' | 'document'>): boolean =>
+  a.item === b.item && (a.item !== undefined || (a.document.checksum !== '' && a.document.checksum === b.document.checksum));

@@ -4,7 +4,7 @@ import { pickBookmarkFields } from '../history/run-annotations.ts';
 import { FIRST_BRANCH_NAME, withoutPlaybackInputs, type Run } from '../history/run.ts';
 import type { InputJournalEntry } from '../sim/types.ts';
 
-export const WORK_KINDS = ['actions', 'branches', 'steps', 'notes', 'name', 'code', 'title'] as const;
+const WORK_KINDS = ['actions', 'branches', 'steps', 'notes', 'name', 'code', 'title'] as const;
 
 type RunWorkKind = (typeof WORK_KINDS)[number];
 /** The answers to a run's questions are stored in its `Copy`, and not in the run. */

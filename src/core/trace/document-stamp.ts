@@ -15,6 +15,10 @@ export const documentStampSchema = v.strictObject({
 
 export type DocumentStamp = Readonly<v.InferOutput<typeof documentStampSchema>>;
 
+/** Of two stamps for the same content, returns the one that tells more about later versions. */
+export const laterStampOf = (known: DocumentStamp | undefined, other: DocumentStamp | undefined): DocumentStamp | undefined =>
+  known === undefined || (other?.editor === known.editor && other.revision > known.revision) ? other : known;
+
 /** Splits a valid trace after its header line. */
 function splitHeader(trace: string): readonly [header: Readonly<Record<string, unknown>>, rest: string] {
   const [line] = /^\s*[^\n]*/.exec(trace)!;

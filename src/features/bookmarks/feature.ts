@@ -54,7 +54,9 @@ export const bookmarksManifest: Feature<{
     },
   },
   importText: async (name, text) =>
-    findFormatTag(text) === 'lecture' ? (await import('../../ui/state/lecture/open-lecture-file.ts')).openLectureText(name, text) : null,
+    findFormatTag(text) === 'lecture'
+      ? (await import('../../ui/state/lecture/open-lecture-file.ts')).openLectureText(name, text, 'file')
+      : null,
   CaptionEditor: lazyComponent(async () => (await import('./ui/CaptionEditor.tsx')).CaptionEditor),
   BoardHint: BookmarkSlot,
 };

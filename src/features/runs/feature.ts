@@ -1,6 +1,7 @@
 import type { Feature } from '../../ui/state/feature-registry.ts';
 import { opensDrawer } from '../../ui/state/controls/commands.ts';
 import { lazyComponent } from '../../ui/state/page/lazy-component.ts';
+import { UpdatePrompt } from './ui/UpdatePrompt.tsx';
 
 export const storedRunsManifest: Feature<{ drawers: 'runs'; commands: 'runs' }> = {
   drawers: {
@@ -20,6 +21,7 @@ export const storedRunsManifest: Feature<{ drawers: 'runs'; commands: 'runs' }> 
     },
   },
   start: async () => (await import('./state/watch-stored-runs.ts')).watchStoredRuns(),
+  Overlay: UpdatePrompt,
   importFile: async (file) => {
     const { isBackupFile } = await import('./state/backup-file.ts');
     // Treat an unreadable file as not a backup. The remaining import handlers report the error.

@@ -106,7 +106,20 @@ const requestSchema = v.variant('type', [
   // Deletes the oldest runs of unchanged built-in scenarios, except the open run and those in `keep`.
   withFields('evict-runs', { keep: v.array(shortText) }),
   // Stores a trace as a new run without opening it.
-  withFields('store-trace', { name: shortText, text: text(REQUEST_LIMITS.trace) }),
+  withFields('store-trace', { name: shortText, text: text(REQUEST_LIMITS.trace), run: shortText }),
+  // Returns an unused ID for a run, so that the page can store the run's record first.
+  withoutFields('reserve-run'),
+  // Fails unless the trace can be replayed.
+  withFields('verify-trace', { name: shortText, text: text(REQUEST_LIMITS.trace) }),
+  // Replaces the content of a stored run, unless its work has changed. With `keepsEarlier`, the run `archive` gets the earlier content.
+  withFields('rewrite-run', {
+    run: shortText,
+    text: text(REQUEST_LIMITS.trace),
+    expectedWork: v.record(v.string(), v.string()),
+    archive: shortText,
+    keepsEarlier: v.boolean(),
+    shown: v.nullable(lastViewedPositionSchema),
+  }),
   // Stores the open run again, after a storage failure has moved it into memory.
   withoutFields('retry-storage'),
   // Exports a stored run as trace text.
@@ -131,10 +144,10 @@ const requestSchema = v.variant('type', [
     electsLeader: v.optional(v.boolean()),
     storyId: v.optional(v.picklist(STORY_IDS)),
   }),
-  withFields('open-trace', { name: shortText, text: text(REQUEST_LIMITS.trace) }),
+  withFields('open-trace', { name: shortText, text: text(REQUEST_LIMITS.trace), run: v.optional(shortText) }),
   // Describes a file without opening it.
   withFields('identify-file', { name: shortText, text: text(REQUEST_LIMITS.trace) }),
-  // Returns a checksum of what users have added to a stored run.
+  // Returns the fingerprint of a stored run.
   withFields('identify-work', { run: shortText }),
   // Exports the run as trace text.
   withoutFields('save'),

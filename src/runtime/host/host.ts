@@ -42,6 +42,7 @@ const CANCELING_REQUESTS: readonly EngineRequest['type'][] = [
   'open-trace',
   'open-run',
   'move-run',
+  'rewrite-run',
 ];
 
 /** Request types that the page sends continuously during playback. */

@@ -24,6 +24,7 @@ import type { RuleFailure } from '../../consensus/rule-code.ts';
 import type { FileIdentity } from './runs/file-identity.ts';
 import type { RunSubject, StoryId } from '../../core/sim/story-id.ts';
 import type { HomeworkAssignment } from '../../core/scenario/assignment.ts';
+import type { WorkFingerprint } from '../../core/documents/work.ts';
 
 export type { EngineRequest };
 type RequestFields<Type extends EngineRequest['type']> = Omit<Extract<EngineRequest, { type: Type }>, 'type'>;
@@ -47,7 +48,10 @@ interface ReplyValues {
   runs: readonly StoredRunSummary[];
   'identify-file': FileIdentity;
   /** Null if the run cannot be read. */
-  'identify-work': string | null;
+  'identify-work': { readonly session: string; readonly work: WorkFingerprint; readonly student: string | undefined } | null;
+  'reserve-run': string;
+  /** `position` is where the run should reopen. */
+  'rewrite-run': { readonly isRewritten: boolean; readonly position: LastViewedPosition | null };
   'store-trace': Pick<StoredRunSummary, 'id'> & ReplyValues['open-trace'];
   'save-run': ReplyValues['save'];
   'shared-run': ReplyValues['save'];

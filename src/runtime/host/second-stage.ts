@@ -8,6 +8,7 @@ import { advanceHandlers } from './playback/advance-handlers.ts';
 import { queryHandlers } from './queries/query-handlers.ts';
 import { identifyHandlers } from './runs/identify-run.ts';
 import { openHandlers } from './runs/open-handlers.ts';
+import { rewriteHandlers } from './runs/rewrite-run.ts';
 
 export { timelineFromScenario } from './runs/open-scenario.ts';
 export { reloadStoredRun } from './runs/reload-run.ts';
@@ -19,6 +20,7 @@ addSecondStageHandlers({
   ...advanceHandlers,
   ...openHandlers,
   ...identifyHandlers,
+  ...rewriteHandlers,
   ...queryHandlers,
   ...storageHandlers,
 });

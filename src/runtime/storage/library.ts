@@ -70,9 +70,12 @@ export class RunLibrary {
     return { ...(await this.platform.open(id, options)), id };
   }
 
+  reserveId(): string {
+    return this.platform.newId();
+  }
+
   /** Creates an empty store for a new run. */
-  async create(options: OpenStoreOptions): Promise<OpenedStore & { readonly id: string }> {
-    const id = this.platform.newId();
+  async create(options: OpenStoreOptions, id = this.reserveId()): Promise<OpenedStore & { readonly id: string }> {
     return { ...(await this.platform.open(id, options)), id };
   }
 
@@ -117,6 +120,11 @@ export class RunLibrary {
   /** Replaces the content of a run that no tab has open. */
   async replace(id: string, run: RunWithoutDisks): Promise<void> {
     await this.platform.write(id, run, true);
+    await this.describe(id, run);
+  }
+
+  /** Updates the entry of a run whose content has been replaced. */
+  async describe(id: string, run: RunWithoutDisks): Promise<void> {
     await this.platform.list.update(id, (entry) => entry && { ...entry, ...summaryOf(run) });
   }
 

@@ -4,7 +4,6 @@ import type { FragmentParams, Micros } from '../../base/index.ts';
 import type { RunViewModel } from '../../runtime/host/protocol.ts';
 import type { AppCommand } from './controls/commands.ts';
 import type { EngineListener } from './engine/engine-client.ts';
-import type { ReceivedFile } from './runs/open-file.ts';
 import type { OpenRunResult } from './runs/open-run.ts';
 import type { AnyRuleSwitch } from '../../core/sim/protocol/protocol-registry.ts';
 import type { Capability } from '../../core/sim/protocol/mode.ts';
@@ -158,9 +157,6 @@ export interface FeatureHooks {
   readonly importText?: (name: string, text: string) => Promise<OpenRunResult | null>;
   /** Returns the unstarted assignment from which a student's variant was derived. */
   readonly unstartVariant?: (trace: string) => Promise<string>;
-  /** Opens the stored copy of a run that the user has received, or else a new copy. */
-  readonly continueFile?: (file: ReceivedFile) => Promise<OpenRunResult>;
-
   readonly guide?: InstructionPanelSpec;
   /** Rendered below the cluster in All panels. */
   readonly BoardHint?: ComponentType;

@@ -2,7 +2,8 @@
 import { create } from 'zustand';
 import { codeVersionKey, type ContentItemMap } from '../../../ui/state/content/content-items.ts';
 import { makeThrottle } from '../../../ui/state/page/throttle.ts';
-import { contentStore, useContentItems } from '../../../ui/state/content/content.ts';
+import { contentStore } from '../../../ui/state/content/content.ts';
+import { useContentItems } from '../../../ui/state/content/published-items.ts';
 
 const SAVE_INTERVAL_MS = 300;
 

@@ -5,9 +5,7 @@ import { lazyComponent } from '../../../ui/state/page/lazy-component.ts';
 import { announcedCourse, applyCourseNotation } from './state/announced-course.ts';
 import { showCoursePageAtStart } from './state/course-page.ts';
 import { LazyCoursePage } from './ui/LazyCoursePage.tsx';
-import { UpdateRunPrompt } from './ui/UpdateRunPrompt.tsx';
 import { GettingStartedHint } from './ui/GettingStartedHint.tsx';
-import { useRunState } from '../../../ui/state/engine/run-state.ts';
 import { runTransition } from '../../../ui/state/playback/transitions.ts';
 
 export const learnManifest: Feature<{
@@ -43,24 +41,12 @@ export const learnManifest: Feature<{
   start: () => {
     applyCourseNotation();
     showCoursePageAtStart();
-    watchForQuestions();
   },
   routes: { notation: () => Promise.resolve(applyCourseNotation), course: async () => (await import('./state/course.ts')).openCourseLink },
   onBackupRestored: async (backup) => {
     if (announcedCourse !== null) await (await import('./state/course.ts')).attachBackupToCourse(backup);
   },
   routesWithOwnRun: ['course'],
-  continueFile: async (file) => (await import('./state/continue-file.ts')).continueFile(file),
-  Overlay: UpdateRunPrompt,
   BoardHint: GettingStartedHint,
   PathItemEnd: lazyComponent(async () => (await import('./ui/PathItemEnd.tsx')).PathItemEnd),
 };
-
-/** The stored answers load only when a run has a question. */
-function watchForQuestions(): void {
-  const stop = useRunState.subscribe(({ run }, before) => {
-    if (run === before.run || run?.bookmarks.some(({ question }) => question !== undefined) !== true) return;
-    stop();
-    void import('./state/lecture-answers.ts').then(({ watchLectureAnswers }) => watchLectureAnswers());
-  });
-}

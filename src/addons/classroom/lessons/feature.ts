@@ -8,7 +8,6 @@ import { looksLikeLesson } from '../../../core/syntax/detect-format.ts';
 import { isUserLessonId } from '../../../ui/state/content/user-lessons.ts';
 import { queueLessonImport } from './state/pending-lesson.ts';
 import { PendingLessonImport } from './ui/PendingLessonImport.tsx';
-import { useRunState } from '../../../ui/state/engine/run-state.ts';
 
 export const lessonsManifest: Feature<{
   drawers: 'writing';
@@ -36,7 +35,6 @@ export const lessonsManifest: Feature<{
   },
   start: suspendNotationInBuiltInLessons,
   onOldRunContinued: async (original) => {
-    (await import('./state/run-origins.ts')).moveRunOrigin(original.id, useRunState.getState().run!.id);
     if (useUiState.getState().lesson !== '') (await import('./state/player.ts')).adoptContinuedRun(original);
   },
   importText: async (name, text) => {

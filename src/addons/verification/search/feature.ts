@@ -1,8 +1,8 @@
 // Searches for an invariant violation, in random seeds or in the open run with a broken rule.
 import type { Feature } from '../../../ui/state/feature-registry.ts';
 import { openDrawerAndFocus } from '../../../ui/kit/focus.ts';
-import { toRecordOrEmpty } from '../../../ui/state/persistence/local-storage.ts';
 import { lazyComponent } from '../../../ui/state/page/lazy-component.ts';
+import { useContentItems } from '../../../ui/state/content/published-items.ts';
 
 export const randomSearchManifest: Feature<{ drawers: 'search'; commands: 'search' }> = {
   drawers: {
@@ -27,10 +27,9 @@ export const randomSearchManifest: Feature<{ drawers: 'search'; commands: 'searc
 };
 
 /** The code for the way back from a broken run loads only in a browser that has stored such a run. */
-async function watchBrokenRuns(): Promise<void> {
-  const { useContentItems } = await import('../../../ui/state/content/content.ts');
-  const stop = useContentItems.subscribe(({ items }) => {
-    if (![...items].some(([key, item]) => key.startsWith('source/') && toRecordOrEmpty(item)['original'] !== undefined)) return;
+function watchBrokenRuns(): void {
+  const stop = useContentItems.subscribe(({ index }) => {
+    if (!Object.values(index.copy ?? {}).some(({ purpose, source }) => purpose === 'scratch' && source !== undefined)) return;
     stop();
     void import('./state/original-run.ts').then(({ watchOriginalRun }) => watchOriginalRun());
   });

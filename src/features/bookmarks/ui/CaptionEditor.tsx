@@ -14,7 +14,7 @@ import {
   useCaptionEditor,
   useEditorShowsAnswers,
 } from '../../../ui/state/lecture/lecture-mode.ts';
-import { respondToBookmark, useCurrentBookmark, type CurrentBookmark } from '../../../ui/state/lecture/open-question.ts';
+import { useCurrentBookmark, type CurrentBookmark } from '../../../ui/state/lecture/open-question.ts';
 import { useRunState } from '../../../ui/state/engine/run-state.ts';
 import { openDrawer, closeDrawer, useUiState } from '../../../ui/state/ui-state.ts';
 import { applyBookmarkEdits, type BookmarkEdits } from '../model/edit-bookmark.ts';
@@ -23,6 +23,7 @@ import { BoardMenu } from './BoardMenu.tsx';
 import { NEW_QUESTION, QuestionFields } from './QuestionFields.tsx';
 import type { BookmarkViewModel } from '../../../runtime/host/protocol.ts';
 import './caption-editor.css';
+import { respondToBookmark } from '../../../ui/state/lecture/responses.ts';
 
 export function CaptionEditor(): ReactNode {
   const run = useRunState((s) => s.run);

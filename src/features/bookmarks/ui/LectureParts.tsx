@@ -8,7 +8,6 @@ import { TextField } from '../../../ui/kit/Field.tsx';
 import { Menu, type MenuItem } from '../../../ui/kit/Menu.tsx';
 import { useAutosave } from '../../../ui/kit/use-autosave.ts';
 import { RenameField } from '../../../ui/panels/timeline/RenameField.tsx';
-import { useContentItems } from '../../../ui/state/content/content.ts';
 import { runCommand } from '../../../ui/state/controls/commands.ts';
 import { useRunState } from '../../../ui/state/engine/run-state.ts';
 import type { CommandId } from '../../../ui/state/feature-registry.ts';
@@ -19,6 +18,7 @@ import { showPart } from '../../../ui/state/lecture/show-part.ts';
 import { formatLectureTitle, listStoredLectures, type StoredLecture } from '../../../ui/state/lecture/stored-lectures.ts';
 import { usePermission } from '../../../ui/state/page/permissions.ts';
 import './lecture-parts.css';
+import { useContentItems } from '../../../ui/state/content/published-items.ts';
 
 const ADD_LABEL = 'Add this run to a lecture';
 

@@ -13,7 +13,8 @@ import { formatRunTitle } from '../../../core/history/run-annotations.ts';
 import { takeOutPart } from '../../../ui/state/lecture/edit-lecture.ts';
 import { setPartTitles } from '../../../ui/state/lecture/follow-stored-lecture.ts';
 import { listLecturesWithRun } from '../../../ui/state/lecture/stored-lectures.ts';
-import { findRunSource } from '../../../ui/state/runs/run-sources.ts';
+import { stampRun } from '../../../ui/state/documents/stamps.ts';
+import { findCopy, mayHaveWork, setCopy } from '../../../ui/state/documents/copies.ts';
 
 interface StoredRunsState {
   /** Null until the list of stored runs has been loaded for the first time. */
@@ -38,12 +39,7 @@ export async function refreshStoredRuns(): Promise<void> {
 
 async function findUnchangedCopies(runs: readonly StoredRunSummary[]): Promise<ReadonlySet<string>> {
   const unchanged = new Set<string>();
-  for (const { id, touched, attempt } of runs) {
-    // An assignment without work has the checksum '', wherever it came from.
-    const original = findRunSource(id)?.file?.work ?? (attempt && '');
-    if (touched && original !== undefined && original === (await engine.request('identify-work', { run: id }).catch(() => null)))
-      unchanged.add(id);
-  }
+  for (const { id, touched } of runs) if (touched && findCopy(id) !== null && !(await mayHaveWork(id))) unchanged.add(id);
   return unchanged;
 }
 
@@ -85,8 +81,10 @@ async function deleteRun(run: StoredRunSummary, records: readonly unknown[]): Pr
   const removed = await requestOrShowError('The run was not deleted', () => engine.request('remove-run', { run: run.id }).then(() => true));
   if (removed === null) return;
   announceRunChange();
-  const restoreParts = listLecturesWithRun(run.id).map(({ id }) => takeOutPart(id, run.id));
-  const undo = (): void => void undoRemoval(run, records, restoreParts);
+  const copy = findCopy(run.id);
+  setCopy(run.id, null);
+  const restorers = [() => setCopy(run.id, copy), ...listLecturesWithRun(run.id).map(({ id }) => takeOutPart(id, run.id))];
+  const undo = (): void => void undoRemoval(run, records, restorers);
   showNotice({
     id: `deleted:${run.id}`,
     title: 'The run was deleted',
@@ -95,21 +93,24 @@ async function deleteRun(run: StoredRunSummary, records: readonly unknown[]): Pr
   });
 }
 
-async function undoRemoval(run: StoredRunSummary, records: readonly unknown[], restoreParts: readonly (() => void)[]): Promise<void> {
+async function undoRemoval(run: StoredRunSummary, records: readonly unknown[], restorers: readonly (() => void)[]): Promise<void> {
   const [problem] = (await importStoredRuns(records)).problems;
   announceRunChange();
   if (problem === undefined) {
-    for (const restorePart of restoreParts) restorePart();
+    for (const restore of restorers) restore();
     return refreshStoredRuns();
   }
-  const action = { label: 'Try again', run: () => void undoRemoval(run, records, restoreParts) };
+  const action = { label: 'Try again', run: () => void undoRemoval(run, records, restorers) };
   showNotice({ id: `deleted:${run.id}`, tone: 'error', title: 'The run was not restored', text: problem, action });
 }
 
 /** Downloads a run as a trace file without opening it. Returns whether the run could be read. */
 export const downloadRunFromList = (run: StoredRunSummary, { offersStudentCopy = false } = {}): Promise<boolean> =>
   withRunBusy(run, async () => {
-    const file = await requestOrShowError('The run was not saved', () => engine.request('save-run', { run: run.id }));
+    const file = await requestOrShowError('The run was not saved', async () => {
+      const saved = await engine.request('save-run', { run: run.id });
+      return { ...saved, text: await stampRun(run.id, saved.text) };
+    });
     if (file === null) return false;
     if (offersStudentCopy) await shareTraceFile(file);
     else downloadText(file.name, file.text);

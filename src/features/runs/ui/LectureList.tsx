@@ -9,6 +9,7 @@ import { showPart } from '../../../ui/state/lecture/show-part.ts';
 import { formatLectureTitle, type StoredLecture } from '../../../ui/state/lecture/stored-lectures.ts';
 import { formatRelativeDay } from './describe-stored-run.ts';
 import { useStoredRuns } from '../state/stored-runs.ts';
+import { findCopy } from '../../../ui/state/documents/copies.ts';
 
 async function openLecture({ id, parts }: StoredLecture): Promise<void> {
   selectStoredLecture(id);
@@ -25,7 +26,7 @@ export function LectureList({ lectures }: { readonly lectures: readonly StoredLe
         <ListCard
           key={lecture.id}
           title={formatLectureTitle(lecture)}
-          description={`Lecture with ${pluralize(lecture.parts.length, 'part')} · ${lecture.file === undefined ? 'created' : 'received'} ${formatRelativeDay(lecture.created, now)}`}
+          description={`Lecture with ${pluralize(lecture.parts.length, 'part')} · ${findCopy(lecture.id)?.purpose === 'received' ? 'received' : 'created'} ${formatRelativeDay(lecture.created, now)}`}
           status={lecture.id === openId && <span className="kit-current-badge">open</span>}
           isCurrent={lecture.id === openId}
           onOpen={() => void openLecture(lecture)}

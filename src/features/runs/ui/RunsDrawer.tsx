@@ -25,11 +25,11 @@ import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
 import { RenameField } from '../../../ui/panels/timeline/RenameField.tsx';
 import { capitalize } from '../../../base/index.ts';
 import { formatRunTitle } from '../../../core/history/run-annotations.ts';
-import { useContentItems } from '../../../ui/state/content/content.ts';
 import { formatLectureTitle, listLecturesWithRun, listStoredLectures } from '../../../ui/state/lecture/stored-lectures.ts';
 import { describeAmongNamesakes, describeParts, describeRunDates, describeRunRetention, describeRunSize } from './describe-stored-run.ts';
 import { LectureList } from './LectureList.tsx';
 import './runs.css';
+import { useContentItems } from '../../../ui/state/content/published-items.ts';
 
 const usePartsText = (run: string): string => describeParts(run, listLecturesWithRun(run, useContentItems().items));
 

@@ -45,8 +45,8 @@ export const openHandlers = {
     });
   },
 
-  'open-trace': async (context, { name, text }) => {
-    const { note, warnings } = await replaceRun(context, () => timelineFromFile(context, name, text));
+  'open-trace': async (context, { name, text, run: id }) => {
+    const { note, warnings } = await replaceRun(context, async () => ({ ...(await timelineFromFile(context, name, text)), id }));
     if (warnings.length > 0) context.sender.sendNotice(makeWarningNotice(warnings));
     return { note };
   },
@@ -132,10 +132,12 @@ export const openHandlers = {
 
   'evict-runs': (context, { keep }) => queueQuery(context, ({ recorder }) => libraryOf(context).tidy([recorder.id, ...keep])),
 
-  'store-trace': (context, { name, text }) =>
+  'reserve-run': (context) => context.queue.run(() => Promise.resolve(libraryOf(context).reserveId())),
+
+  'store-trace': (context, { name, text, run: id }) =>
     context.queue.run(async () => {
       const replayed = unwrapOrReject(await timelineFromTrace(context, name, text));
-      return { id: await storeRun(context, replayed), note: replayed.note };
+      return { id: await storeRun(context, { ...replayed, id }), note: replayed.note };
     }),
 
   /** Returns the trace of a stored run, whether or not it is open. */

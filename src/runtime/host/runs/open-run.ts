@@ -32,6 +32,8 @@ export interface SliceSource {
 export interface TimelineToOpen extends TimelineWithObserver {
   /** Initial playback position in virtual time. */
   readonly at: number;
+  /** The ID that the page has reserved for the run. */
+  readonly id?: string | undefined;
 }
 
 export async function timelineFromHeader(
@@ -62,7 +64,7 @@ export async function storeAndActivateRun(
 ): Promise<void> {
   const { timeline, observer, at } = await upgradeTimeline(context, created);
   const library = context.library!;
-  const { store, id } = opened ?? (await library.create({ ...commonRunStoreOptions(context), replay: noReplay }));
+  const { store, id } = opened ?? (await library.create({ ...commonRunStoreOptions(context), replay: noReplay }, created.id));
   const before = context.run;
   if (before !== null) await updateRunListEntry(context);
   const recorder = makeRecorder(context, store, id);
@@ -79,12 +81,15 @@ export async function storeAndActivateRun(
 export async function storeRun(context: HandlerContext, created: TimelineToOpen): Promise<string> {
   const { timeline, observer } = await upgradeTimeline(context, created);
   const library = context.library!;
-  const { store, id } = await library.create({
-    ...commonRunStoreOptions(context),
-    notice: () => undefined,
-    lost: () => undefined,
-    replay: noReplay,
-  });
+  const { store, id } = await library.create(
+    {
+      ...commonRunStoreOptions(context),
+      notice: () => undefined,
+      lost: () => undefined,
+      replay: noReplay,
+    },
+    created.id,
+  );
   const recorder = makeRecorder(context, store, id);
   try {
     await recorder.begin(timeline);

@@ -18,14 +18,7 @@ import { useRunState } from '../../state/engine/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { ToggleSwitch } from '../../kit/ChoiceControls.tsx';
 import { protocolHelpOf, modeOf, termsOf } from '../../../core/sim/protocol/protocol-catalog.ts';
-import {
-  applyDraftToConfig,
-  clearConfigDraft,
-  describeDraftChanges,
-  formatRunTitleFromConfig,
-  setDraftRuleSwitch,
-  useConfigDraft,
-} from './world-draft.ts';
+import { applyDraftToConfig, clearConfigDraft, describeDraftChanges, setDraftRuleSwitch, useConfigDraft } from './world-draft.ts';
 import { formatRuleName, unsectionedFields } from './field-values.ts';
 import { DraftConfigField, FieldSections, LiveFields, REQUIRES_NEW_RUN_HINT, APPLIES_IMMEDIATELY_HINT } from './FieldSections.tsx';
 import { MembershipControls } from './MembershipControls.tsx';
@@ -39,6 +32,7 @@ import { ErrorMessage } from '../../kit/Status.tsx';
 import { isBrokenOnPurpose } from '../../../core/sim/config/unsafe-config.ts';
 import { useMode } from '../../state/engine/run-mode.ts';
 import { realWorldBugsOf } from '../../../protocols/real-world-bugs.ts';
+import { formatRunTitleFromConfig } from '../../../core/scenario/default-title.ts';
 
 /** Switches that disable safety rules, to show their purpose. They apply only to a new simulation, which is labeled as broken. */
 function RuleSwitches() {

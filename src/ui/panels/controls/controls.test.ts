@@ -5,7 +5,7 @@ import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../../../core/sim/config/fiel
 import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import { makeSliderScale } from '../../kit/Slider.tsx';
 import { groupCutLinks, describeCutLinks, describePartitionQuorum, findPartitionSides } from './cuts.ts';
-import { describeDraftChanges, applyDraftToConfig, formatRunTitleFromConfig } from './world-draft.ts';
+import { describeDraftChanges, applyDraftToConfig } from './world-draft.ts';
 import {
   fieldChoiceLabel,
   describeFieldChoice,
@@ -18,6 +18,7 @@ import {
   sliderRangeFor,
 } from './field-values.ts';
 import { summarizeChangedFields } from './FieldSections.tsx';
+import { formatRunTitleFromConfig } from '../../../core/scenario/default-title.ts';
 
 describe('fields', () => {
   test('every field belongs to exactly one group', () => {

@@ -4,9 +4,8 @@ import type { WorldConfig, ConfigFieldName } from '../../../core/sim/types.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/config/fields.ts';
 import { allRuleSwitches, ruleSwitchesOf } from '../../../core/sim/config/switches.ts';
 import { nameBugs, formatFieldValue, type FieldValue } from './field-values.ts';
-import { protocolUsesSetting, modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
+import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import type { AnyRuleSwitch } from '../../../core/sim/protocol/protocol-registry.ts';
-import { pluralize } from '../../../base/index.ts';
 
 export interface ConfigDraft {
   readonly fields: Partial<Record<ConfigFieldName, FieldValue>>;
@@ -52,13 +51,4 @@ export function describeDraftChanges(running: WorldConfig, draft: ConfigDraft): 
   if (added.length > 0) changes.push(`with ${nameBugs(added)}`);
   if (removed.length > 0) changes.push(`without ${nameBugs(removed)}`);
   return changes;
-}
-
-export function formatRunTitleFromConfig(config: WorldConfig): string {
-  const { terms, hasLeader } = modeOf(config);
-  const size = pluralize(config.nodes, terms.member.singular);
-  if (config.switches.length > 0) return `Broken: ${config.switches.join(', ')} (${size}, seed ${config.seed})`;
-  if (!hasLeader) return `${terms.shortTitle}: ${size}`;
-  if (!protocolUsesSetting(config, 'election')) return `${terms.title}: ${size}, seed ${config.seed}`;
-  return `${size}, seed ${config.seed}${config.election === 'eager' ? '' : `, ${config.election}`}`;
 }

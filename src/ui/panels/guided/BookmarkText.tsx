@@ -6,13 +6,14 @@ import { AnswerList } from '../../kit/AnswerList.tsx';
 import { Button } from '../../kit/Button.tsx';
 import { CommandIconButton } from '../../kit/CommandButton.tsx';
 import { Status } from '../../kit/Status.tsx';
-import { respondToBookmark, type CurrentBookmark } from '../../state/lecture/open-question.ts';
+import { type CurrentBookmark } from '../../state/lecture/open-question.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
 import './bookmark-text.css';
 import { QuestionCaption } from './QuestionCaption.tsx';
 import { ColoredText } from './ColoredText.tsx';
 import { explainFrame } from './explain-frame.ts';
 import { usePermission } from '../../state/page/permissions.ts';
+import { respondToBookmark } from '../../state/lecture/responses.ts';
 
 export function BookmarkText({ bookmark, response, isOpen }: CurrentBookmark) {
   const frame = useRunState((s) => s.frame)!;

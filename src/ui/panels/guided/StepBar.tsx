@@ -5,7 +5,7 @@ import { type NearbySequence, mayHaveNextStep, sequenceUpToQuestion } from '../.
 import { IconButton } from '../../kit/Button.tsx';
 import { KeepLast } from '../../kit/KeepLast.tsx';
 import { findAdjacentBookmark, bookmarksOnBranchPath } from '../../state/lecture/bookmark-queries.ts';
-import { isUnanswered, useBookmarkResponses, useIsHiddenByQuestion } from '../../state/lecture/open-question.ts';
+import { isUnanswered, useIsHiddenByQuestion } from '../../state/lecture/open-question.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
 import { useSequenceGuide } from '../../state/playback/sequence-guide.ts';
 import { useStepPlayback } from '../../state/playback/step-playback.ts';
@@ -16,6 +16,7 @@ import './step-bar.css';
 import { useOpenPart } from '../../state/lecture/open-lecture.ts';
 import { lazyComponent } from '../../state/page/lazy-component.ts';
 import { leadsToOtherPart, useEditorShowsAnswers, useIsEditingCaption, useIsFollowingSelection } from '../../state/lecture/lecture-mode.ts';
+import { useBookmarkResponses } from '../../state/lecture/responses.ts';
 
 const PartMenu = lazyComponent(async () => (await import('./PartMenu.tsx')).PartMenu);
 

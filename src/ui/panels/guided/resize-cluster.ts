@@ -9,13 +9,13 @@ import { engine } from '../../state/engine/engine-client.ts';
 import { showNotice } from '../../state/page/notices.ts';
 import { replaceRun } from '../../state/runs/open-run.ts';
 import { useRunState } from '../../state/engine/run-state.ts';
-import { formatRunTitleFromConfig } from '../controls/world-draft.ts';
 import { restartStory } from '../../state/controls/scripts.ts';
 import { modeOf, termsOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import { MAX_INITIAL_NODES } from '../../../core/sim/config/node-limits.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { MenuAction } from '../../kit/Menu.tsx';
 import { joinAction, removeAction, suggestMemberToRemove } from '../cluster/member-changes.ts';
+import { formatRunTitleFromConfig } from '../../../core/scenario/default-title.ts';
 
 export type ResizeDirection = 1 | -1;
 

@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { sameJson, jsonChecksum } from '../../../base/index.ts';
 import { CountSchema, LessonPosition } from '../persistence/preferences.ts';
+import { CopySchema, mergeCopies } from '../../../core/documents/copy.ts';
 
 /** The published item that a lesson or a run is a copy of. */
 const CourseOriginSchema = v.object({
@@ -19,6 +20,8 @@ export type GradingScope = v.InferOutput<typeof GradingScopeSchema>;
 
 /** Item schemas by kind. The kind is the part of a key before the first slash. */
 const SCHEMAS = {
+  /** Keyed by run, lecture or lesson. */
+  copy: CopySchema,
   lesson: v.object({
     /** The ID declared in the lesson's text. It names the lesson's file, and does not identify the lesson. */
     name: v.string(),
@@ -133,6 +136,7 @@ export function applyContentEdit(items: Map<string, unknown>, key: string, befor
   if (after === null) return;
   if (kind === 'progress') items.set(key, mergeProgress(...([current, before ?? NO_PROGRESS, after] as Versions<'progress'>)));
   else if (kind === 'practice') items.set(key, mergeCounts(...([current, before ?? NO_ATTEMPTS, after] as Versions<'practice'>)));
+  else if (kind === 'copy') items.set(key, mergeCopies(...([current, before ?? current, after] as Versions<'copy'>)));
   else if (kind === 'lecture') items.set(key, mergeLectures(...([current, before ?? current, after] as Versions<'lecture'>)));
   else items.set(key, after);
   if (kind === 'code' && current !== after) items.set(codeVersionKey(key, current), current);

@@ -2,8 +2,7 @@
 import { showNotice } from '../page/notices.ts';
 import { standalonePageData } from '../sharing/standalone.ts';
 import { useUiState } from '../ui-state.ts';
-import { contentKindFromKey, type ContentItemMap } from './content-items.ts';
-import { useContentItems } from './published-items.ts';
+import { contentIdFromKey, contentKindFromKey, type ContentItemMap } from './content-items.ts';
 import { ContentStore } from './content-store.ts';
 import { selectItems, updateItemIndex, type ItemsById } from './item-index.ts';
 import {
@@ -18,10 +17,9 @@ import { findUserLesson, useUserLessons } from './user-lessons.ts';
 import { watchAnnotationDrafts } from '../runs/run-drafts.ts';
 import { useContentFailure } from '../persistence/storage-failure.ts';
 import { useStoragePersistence } from '../persistence/storage-persistence.ts';
+import { useContentItems } from './published-items.ts';
 
 export const contentStore = new ContentStore({ changed: showItems, edited: reportEdit, synced: reportSync }, standalonePageData === null);
-
-export { useContentItems };
 
 // Modules that import this one subscribe later, so they see the current list of lessons.
 useContentItems.subscribe(({ index }, before) => index.lesson !== before.index.lesson && showUserLessons(selectItems(index, 'lesson')));
@@ -70,13 +68,12 @@ function showUserLessons(byId: ItemsById<'lesson'>): void {
 
 function reportEdit(key: string, value: unknown): void {
   const editedKind = contentKindFromKey(key);
-  // Merely opening a lesson stores its text and a position, and opening a run stores its origin or source.
+  const item = toRecordOrEmpty(value);
+  // Merely opening a document stores its record, a lesson's text and position, and the list of a lecture's parts.
+  const isReceived = item['imported'] === true || (contentStore.items.has(`copy/${contentIdFromKey(key)}`) && editedKind === 'lecture');
   const isOwnWork =
-    value !== null &&
-    !['position', 'origin', 'source'].includes(editedKind) &&
-    toRecordOrEmpty(value)['imported'] !== true &&
-    !(editedKind === 'lecture' && 'file' in toRecordOrEmpty(value));
-  if (isOwnWork) useStoragePersistence.setState({ editedKind });
+    editedKind === 'copy' ? Object.keys(toRecordOrEmpty(item['answers'])).length > 0 : editedKind !== 'position' && !isReceived;
+  if (value !== null && isOwnWork) useStoragePersistence.setState({ editedKind });
 }
 
 function reportSync(error: Error | null): void {

@@ -4,10 +4,11 @@ import { afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { resetBrowserProfile } from '../persistence/storage-testing.ts';
 import type { LessonProgress } from './content-items.ts';
 import { ContentStore } from './content-store.ts';
-import { contentStore, useContentItems } from './content.ts';
+import { contentStore } from './content.ts';
 import { editItem, findItem, getItems, useItem, watchItems } from './item-access.ts';
 import { selectItems, updateItemIndex } from './item-index.ts';
 import { findUserLesson, useUserLessons } from './user-lessons.ts';
+import { useContentItems } from './published-items.ts';
 
 beforeAll(resetBrowserProfile);
 afterEach(cleanup);

@@ -1,8 +1,9 @@
 // Reads, edits and watches user content by kind and ID. As in the content store, null means "no item".
 import { sameJson } from '../../../base/index.ts';
 import type { ContentItem, ContentItemKind } from './content-items.ts';
-import { contentStore, useContentItems } from './content.ts';
+import { contentStore } from './content.ts';
 import { selectItems, type ItemsById } from './item-index.ts';
+import { useContentItems } from './published-items.ts';
 
 /** Returns the same object until an item of this kind changes. */
 export const getItems = <Kind extends ContentItemKind>(kind: Kind): ItemsById<Kind> => selectItems(useContentItems.getState().index, kind);

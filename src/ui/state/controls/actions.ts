@@ -270,6 +270,7 @@ const PLAYHEAD_REQUESTS: ReadonlySet<EngineRequest['type']> = new Set([
   'open-scenario',
   'open-config',
   'move-run',
+  'rewrite-run',
 ]);
 
 engine.requestListeners.add((type) => {

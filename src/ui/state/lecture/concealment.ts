@@ -6,7 +6,8 @@ import { compareStepPositions, type StepPosition } from '../../../core/view/boar
 import { useRunState, type RunState } from '../engine/run-state.ts';
 import { isOnCurrentBranchPath } from './bookmark-queries.ts';
 import { useEditorShowsAnswers } from './lecture-mode.ts';
-import { HIDDEN_BY_QUESTION_MESSAGE, isUnanswered, useBookmarkResponses } from './open-question.ts';
+import { HIDDEN_BY_QUESTION_MESSAGE, isUnanswered } from './open-question.ts';
+import { useBookmarkResponses } from './responses.ts';
 
 /** The questions of a lecture that currently hide steps from the user. */
 export interface Concealment<B extends Bookmark = Bookmark> {

@@ -2,7 +2,6 @@
 import { create } from 'zustand';
 import { formatRunTitle } from '../../../core/history/run-annotations.ts';
 import { sameJson } from '../../../base/index.ts';
-import { useContentItems } from '../content/content.ts';
 import { engine } from '../engine/engine-client.ts';
 import { useRunState } from '../engine/run-state.ts';
 import { readLocalJson, STORAGE_AREAS, writeLocalJson } from '../persistence/local-storage.ts';
@@ -13,6 +12,7 @@ import { findStoredLecture, formatLectureTitle, listLecturesWithRun, listStoredL
 import { requestOrShowError } from '../controls/actions.ts';
 import type { StoredRunSummary } from '../../../runtime/host/protocol.ts';
 import { getPermissions } from '../page/permissions.ts';
+import { useContentItems } from '../content/published-items.ts';
 
 /** Each tab resumes its own lecture, and a new tab the latest. */
 const SELECTED_KEY = 'synod.lecture';
@@ -40,7 +40,10 @@ function toOpenLecture({ id, title, parts: runs }: StoredLecture): OpenLecture {
     title: formatLectureTitle({ title }),
     parts,
     openRun: (index) => openStoredRun(runs[index]!, parts[index]!.title),
-    readTrace: async (index, isForLink) => (await engine.request('shared-run', { run: runs[index]!, isForLink })).text,
+    async readTrace(index, isForLink) {
+      const { text } = await engine.request('shared-run', { run: runs[index]!, isForLink });
+      return (await import('../documents/stamps.ts')).stampRun(runs[index]!, text);
+    },
   };
 }
 

@@ -2,6 +2,7 @@
 import { create } from 'zustand';
 import { selectDisplayedRun, useRunState } from '../engine/run-state.ts';
 import type { OpenRunResult } from '../runs/open-run.ts';
+import type { DocumentStamp } from '../../../core/trace/document-stamp.ts';
 
 export interface LecturePart {
   readonly title: string;
@@ -14,6 +15,8 @@ export interface OpenLecture {
   readonly parts: readonly LecturePart[];
   /** Set if the lecture is stored in this browser, where the user can edit it. */
   readonly storedId?: string;
+  /** The stamp of the file from which a lecture that is not stored has come. */
+  readonly stamp?: DocumentStamp | undefined;
   /** Opens a part's run at any position, and reports a failure in a notice. Callers use `openPart`. */
   readonly openRun: (index: number) => Promise<OpenRunResult>;
   /** Resolves to a part's teacher copy. Rejects with a message for the user. Callers use `collectLecture`. */

@@ -8,6 +8,8 @@ import { latestSimFrame } from '../engine/frame-source.ts';
 import { selectDisplayedRun, useRunState, type RunState } from '../engine/run-state.ts';
 import { hiddenByQuestion } from '../../../core/view/board/conclusions.ts';
 import type { Conclusion } from '../../../core/history/question-conclusions.ts';
+import { getBookmarkResponses, respondToBookmark, useBookmarkResponses, type BookmarkResponse } from './responses.ts';
+import { questionKeyOf } from '../../../core/documents/question-key.ts';
 
 /**
  * `explanation` stands for the step's text and rule, "Why?" and the steps ahead. `global-view` stands for the views that cannot hide
@@ -51,21 +53,9 @@ export function findCurrentBookmark(state: Pick<RunState, 'run' | 'frame' | 'hel
   return bookmarkAt(run, frame) ?? null;
 }
 
-/** The index of the chosen answer, or `revealed` if the answer was shown without a choice. */
-export type BookmarkResponse = number | 'revealed';
-
-/** A key includes the question, so that an edited question is open again. Two substeps can ask the same question. */
-export const useBookmarkResponses = create<Readonly<Partial<Record<string, BookmarkResponse>>>>()(() => ({}));
-
-export const responseKeyOf = ({ branch, event, step = 0, substep, question }: Bookmark): string =>
-  JSON.stringify([branch, event, question, ...(substep === undefined ? [] : [step, substep])]);
-
-export const respondToBookmark = (bookmark: Bookmark, response: BookmarkResponse | undefined): void =>
-  useBookmarkResponses.setState({ [responseKeyOf(bookmark)]: response });
-
 /** Whether the bookmark has a question whose answer is still hidden. */
-export const isUnanswered = (bookmark: Bookmark, responses = useBookmarkResponses.getState()): boolean =>
-  bookmark.question !== undefined && responses[responseKeyOf(bookmark)] === undefined;
+export const isUnanswered = (bookmark: Bookmark, responses = getBookmarkResponses()): boolean =>
+  bookmark.question !== undefined && responses[questionKeyOf(bookmark)] === undefined;
 
 export interface CurrentBookmark {
   readonly bookmark: BookmarkViewModel;
@@ -75,9 +65,9 @@ export interface CurrentBookmark {
 
 export function getCurrentBookmark(
   bookmark = findCurrentBookmark({ ...useRunState.getState(), frame: latestSimFrame() }),
-  responses = useBookmarkResponses.getState(),
+  responses = getBookmarkResponses(),
 ): CurrentBookmark | null {
-  return bookmark && { bookmark, response: responses[responseKeyOf(bookmark)], isOpen: isUnanswered(bookmark, responses) };
+  return bookmark && { bookmark, response: responses[questionKeyOf(bookmark)], isOpen: isUnanswered(bookmark, responses) };
 }
 
 export const useCurrentBookmark = (): CurrentBookmark | null =>

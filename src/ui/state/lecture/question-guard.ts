@@ -3,11 +3,12 @@ import { useRunState } from '../engine/run-state.ts';
 import { dismissNotice, showNotice } from '../page/notices.ts';
 import { useUiState } from '../ui-state.ts';
 import { editorShowsAnswers } from './lecture-mode.ts';
-import { getCurrentBookmark, revealAnswer, useBookmarkResponses } from './open-question.ts';
+import { getCurrentBookmark, revealAnswer } from './open-question.ts';
+import { useGivenResponses } from './responses.ts';
 
 const NOTICE_ID = 'open-question';
 
-useBookmarkResponses.subscribe(() => dismissNotice(NOTICE_ID));
+useGivenResponses.subscribe(() => dismissNotice(NOTICE_ID));
 
 /** Shows a notice and returns true if a question is open. The author may act while editing, but not in front of a class. */
 export function refuseDuringQuestion(text = 'You can act on the cluster once the answer is shown.'): boolean {

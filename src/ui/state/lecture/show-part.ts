@@ -1,14 +1,11 @@
 // Moves through the parts of the open lecture. Loaded on demand.
 import { engine } from '../engine/engine-client.ts';
-import { useRunState } from '../engine/run-state.ts';
 import { findLastPosition } from '../runs/last-position.ts';
-import { showNoticeUntilMove } from '../playback/play-from-start.ts';
 import type { StepTarget } from '../playback/sequence-guide.ts';
 import { moveInSequence } from '../playback/step-playback.ts';
 import { continueIn, enqueueMove, moveBackward, moveForward, type Continuation, type RunEntry } from './continuation.ts';
 import { openPart } from './lecture-parts.ts';
 import { getOpenPart, useOpenLecture, type OpenPart } from './open-lecture.ts';
-import { findStoredLecture } from './stored-lectures.ts';
 
 export const formatPartNumber = ({ lecture, index }: OpenPart): string => `Part ${index + 1} of ${lecture.parts.length}`;
 
@@ -16,26 +13,9 @@ export const formatPartNumber = ({ lecture, index }: OpenPart): string => `Part 
 export const showPart = (index: number, entry: RunEntry = 'start'): Promise<boolean> =>
   enqueueMove(() => continueIn({ open: () => openPart(index) }, entry));
 
-/** Shows a lecture that the user has received: where an earlier visit has left it, or else at its start. */
-export async function resumeLecture(): Promise<boolean> {
-  const index = await findLeftPart();
-  if (index === undefined) return showPart(0);
-  if (!(await showPart(index, 'as left'))) return false;
-  // The notice about a changed copy already says that it is not new.
-  if (useRunState.getState().notices.some(({ id }) => id === 'lecture-copy')) return true;
-  showNoticeUntilMove({
-    id: 'continued-copy',
-    title: 'You have opened this lecture before',
-    text: 'It continues where you left it.',
-    action: { label: 'Go to the start', run: () => void showPart(0) },
-  });
-  return true;
-}
-
-/** A teacher who opens the link of their own lecture sees its start, as students will. */
-async function findLeftPart(): Promise<number | undefined> {
-  const { storedId, parts } = useOpenLecture.getState().lecture!;
-  if (findStoredLecture(storedId)?.file === undefined) return undefined;
+/** Returns the index of the open lecture's part in which the user has left it. */
+export async function findLeftPart(): Promise<number | undefined> {
+  const { parts } = useOpenLecture.getState().lecture!;
   const ids = parts.map(({ run }) => run);
   // The runs are listed by their last use. One that has only been stored has no position.
   const runs = await engine.request('runs').catch(() => []);

@@ -2,6 +2,7 @@
 import { contentItemsOfKind, type ContentItem, type ContentItemMap } from '../content/content-items.ts';
 import { contentStore } from '../content/content.ts';
 import { currentSite } from '../runs/tab-state.ts';
+import { editItem } from '../content/item-access.ts';
 
 export type StoredLecture = ContentItem<'lecture'> & { readonly id: string };
 
@@ -25,11 +26,5 @@ export const isLecturePart = (run: string): boolean => listLecturesWithRun(run).
 
 /** Creates or changes a lecture. Null deletes it. */
 export function storeLecture(id: string, lecture: Omit<ContentItem<'lecture'>, 'site'> | null): void {
-  const key = `lecture/${id}`;
-  const { title, parts, created, file } = lecture ?? {};
-  contentStore.edit(
-    key,
-    contentStore.items.get(key) ?? null,
-    lecture && { site: currentSite(), title, parts, created, ...(file && { file }) },
-  );
+  editItem('lecture', id, () => lecture && { site: currentSite(), title: lecture.title, parts: lecture.parts, created: lecture.created });
 }

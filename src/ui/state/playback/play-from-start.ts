@@ -1,21 +1,23 @@
 // A lecture opens at its start. Any other file opens at its end and any other link at its event, with an offer to play from the start.
 import type { EventNumber } from '../../../base/index.ts';
-import type { EngineReplies } from '../../../runtime/host/protocol.ts';
+import type { EngineRequest, EngineReplies } from '../../../runtime/host/protocol.ts';
 import { seekToEvent } from '../controls/actions.ts';
 import { runCommand } from '../controls/commands.ts';
 import { rememberRecordedEnd } from '../runs/detour.ts';
 import { dismissNotice, showNotice } from '../page/notices.ts';
 import { useRunState, isOldRun, type PageNotice } from '../engine/run-state.ts';
-import { findLectureStart, assignedBookmark, lectureOf } from '../lecture/bookmark-queries.ts';
+import { startOf, findLectureStart, assignedBookmark, lectureOf } from '../lecture/bookmark-queries.ts';
 import { goToBookmark } from './step-playback.ts';
 import { engine } from '../engine/engine-client.ts';
 import { frameSource } from '../engine/frame-source.ts';
 import { getPermissions } from '../page/permissions.ts';
 
 /** Opens a trace. A lecture's last step, which can answer its questions, never appears. Resolves to the reason for a partial replay. */
-export const openTraceAtLectureStart = (name: string, text: string): Promise<EngineReplies['open-trace']> =>
+export const openTraceAtLectureStart = (
+  file: Omit<Extract<EngineRequest, { type: 'open-trace' }>, 'type'>,
+): Promise<EngineReplies['open-trace']> =>
   frameSource.holdDuring(async () => {
-    const reply = await engine.request('open-trace', { name, text });
+    const reply = await engine.request('open-trace', file);
     await goToLectureStart();
     return reply;
   });
@@ -27,6 +29,12 @@ export async function showOpenedRun(event: EventNumber | null = null): Promise<v
   // An event past the end seeks to the end.
   if (event !== null) await engine.request('seek', { event }).catch(() => undefined);
   offerPlayFromStart();
+}
+
+/** Null stands for the start of the lecture or the run. */
+export async function showOpenedEvent(event: EventNumber | null): Promise<void> {
+  const run = useRunState.getState().run!;
+  if (!(await goToLectureStart(event))) await seekToEvent(Math.min(event ?? startOf(run).event, run.tipEvent));
 }
 
 /** Resolves to false if the run is no lecture, or if a link names another `event`. */

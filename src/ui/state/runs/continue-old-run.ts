@@ -10,6 +10,7 @@ import { afterTransitions, runTransition } from '../playback/transitions.ts';
 import { useUiState } from '../ui-state.ts';
 import { replaceRun } from './open-run.ts';
 import { getPermissions } from '../page/permissions.ts';
+import { findCopy, setCopy } from '../documents/copies.ts';
 
 /** The second press of a double click waits for the first, and then finds an ordinary run. */
 export const continueOldRun = (): Promise<void> => afterTransitions(() => runTransition(moveOpenRun));
@@ -28,10 +29,19 @@ async function moveOpenRun(): Promise<void> {
     const { says } = await engine.request('move-run');
     // A lesson recognizes its run by the title.
     if (!forLesson) await engine.request('rename-run', { run: useRunState.getState().run!.id, title: titleOfContinuation(original.title) });
+    handOverCopy(original.id, useRunState.getState().run!.id);
     for (const onOldRunContinued of listFeatureHooks('onOldRunContinued')) await onOldRunContinued(original);
     const copy = forLesson ? [] : [`It is named “${titleOfContinuation(original.title)}”.`];
     const text = [...copy, says, ...(isKept ? ['The read-only original stays in My runs.'] : [])].join(' ');
     showNotice({ id: 'continued', tone: 'warning', title: 'You are now in an editable copy', text });
   };
   await replaceRun(`“${original.title}” on engine ${ENGINE_VERSION}`, move, { forLesson, confirm: !forLesson });
+}
+
+/** The original's file, link or course address continues the new run from now on. */
+function handOverCopy(from: string, to: string): void {
+  const copy = findCopy(from);
+  if (copy === null) return;
+  setCopy(to, copy);
+  if (copy.purpose === 'received') setCopy(from, { purpose: 'earlier', start: copy.start, answers: copy.answers });
 }

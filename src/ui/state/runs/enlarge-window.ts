@@ -2,12 +2,12 @@
 import { MAX_WINDOW } from '../../../core/sim/config/node-limits.ts';
 import { protocolUsesSetting } from '../../../core/sim/protocol/protocol-catalog.ts';
 import type { WorldConfig } from '../../../core/sim/types.ts';
-import { formatRunTitleFromConfig } from '../../panels/controls/world-draft.ts';
 import { showNotice } from '../page/notices.ts';
 import { withUndo } from './empty-runs.ts';
 import { openNewCluster } from './open-run.ts';
 import { startPlayback } from '../playback/playback.ts';
 import { useRunState } from '../engine/run-state.ts';
+import { formatRunTitleFromConfig } from '../../../core/scenario/default-title.ts';
 
 export async function openClusterWithLargestWindow(): Promise<void> {
   const { run, frame } = useRunState.getState();

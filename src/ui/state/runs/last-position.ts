@@ -26,6 +26,12 @@ export function findLastPosition(run: string): LastViewedPosition | null {
   return v.is(lastViewedPositionSchema, stored) ? stored : null;
 }
 
+/** For a run that is not open. Null lets it open like a new one. */
+export function setLastPosition(run: string, position: LastViewedPosition | null): void {
+  if (position === null) removeLocalItem(storageKeyOf(run));
+  else writeLocalJson(storageKeyOf(run), position);
+}
+
 /** Call with each frame of the engine. */
 export function trackPosition({ resumeAt, playing }: Pick<ViewUpdateMessage, 'resumeAt' | 'playing'>): void {
   if (resumeAt !== undefined && resumeAt.run !== opened?.run) {

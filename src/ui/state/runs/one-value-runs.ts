@@ -2,7 +2,6 @@
 import { findBuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
 import { adaptChapterScenario, type ChapterSettings } from '../../../core/scenario/chapter-scenario.ts';
 import { formatExactDuration, type Micros } from '../../../base/index.ts';
-import { formatRunTitleFromConfig } from '../../panels/controls/world-draft.ts';
 import { engine } from '../engine/engine-client.ts';
 import { frameSource, latestSimFrame } from '../engine/frame-source.ts';
 import { openAndPlayScenario, openNewCluster } from './open-run.ts';
@@ -10,6 +9,7 @@ import { showNotice } from '../page/notices.ts';
 import { startPlayback } from '../playback/playback.ts';
 import { useRunState } from '../engine/run-state.ts';
 import { isMotionReduced } from '../../kit/reduced-motion.ts';
+import { formatRunTitleFromConfig } from '../../../core/scenario/default-title.ts';
 
 export interface ChapterOptions extends Partial<ChapterSettings> {
   readonly paused?: boolean;

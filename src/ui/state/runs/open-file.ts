@@ -4,13 +4,12 @@ import { engine } from '../engine/engine-client.ts';
 import { listFeatureHooks } from '../feature-registry.ts';
 import { dismissNotice, showNotice } from '../page/notices.ts';
 import { replaceRun, type OpenRunResult } from './open-run.ts';
-import { useRunState, type PageNotice } from '../engine/run-state.ts';
-import { assignedBookmark } from '../lecture/bookmark-queries.ts';
-import { standalonePageData } from '../sharing/standalone.ts';
-import { useUiState } from '../ui-state.ts';
-import type { RunSource } from './run-sources.ts';
+import { type PageNotice } from '../engine/run-state.ts';
 import { markRunSaved } from './unsaved-changes.ts';
 import { runTransition } from '../playback/transitions.ts';
+import type { NewCopy } from '../documents/copies.ts';
+import type { EngineReplies } from '../../../runtime/host/protocol.ts';
+import { getPermissions } from '../page/permissions.ts';
 
 type ImportedFile = File | { readonly name: string; readonly text: string };
 
@@ -26,13 +25,8 @@ interface OpenFileOptions {
   readonly isExact?: boolean;
   /** A built-in assignment neither updates a stored run nor is updated by a file. */
   readonly isBuiltIn?: boolean;
-}
-
-/** A file or a link that may have a stored copy. */
-export interface ReceivedFile extends Required<Pick<OpenFileOptions, 'event' | 'isExact' | 'isBuiltIn'>> {
-  readonly name: string;
-  readonly text: string;
-  readonly openNewCopy: (source?: RunSource) => Promise<OpenRunResult>;
+  /** The record of the new run, unless the file `continues`. */
+  readonly copy?: NewCopy | undefined;
 }
 
 /**
@@ -63,40 +57,31 @@ async function readAndOpenFile(file: ImportedFile, options: OpenFileOptions): Pr
       if (result !== null) return result;
     }
   }
-  const { continues, event = null, isExact = false, isBuiltIn = false } = options;
-  const openNewCopy = (source?: RunSource): Promise<OpenRunResult> => openAsNewRun(file.name, read, options, source);
-  const [continueFile] = listFeatureHooks('continueFile');
-  // Each embedded frame shows its own copy, and a saved web page stores nothing.
-  if (!continues || !read.ok || continueFile === undefined || useUiState.getState().embed || standalonePageData !== null)
-    return openNewCopy();
-  return continueFile({ name: file.name, text: read.value, event, isExact, isBuiltIn, openNewCopy });
+  const { continues, event, isExact, isBuiltIn } = options;
+  const openNewRun = (copy = options.copy): Promise<OpenRunResult> => openAsNewRun(file.name, read, { ...options, copy });
+  if (!continues || !read.ok || !getPermissions().keepsCopies) return openNewRun();
+  const route = isBuiltIn ? 'built-in' : file instanceof Blob ? 'file' : 'link';
+  const { openReceivedRun } = await import('../documents/run-opener.ts');
+  return openReceivedRun({ name: file.name, text: read.value, route, event, isExact, openNewRun });
 }
 
-async function openAsNewRun(name: string, read: Result<string>, options: OpenFileOptions, source?: RunSource): Promise<OpenRunResult> {
-  const { offersPlayback, startsLecture, event } = options;
+async function openAsNewRun(name: string, read: Result<string>, options: OpenFileOptions): Promise<OpenRunResult> {
+  const { offersPlayback, startsLecture, event, copy } = options;
   const opened = await replaceRun(name, async () => {
     if (!read.ok) throw new Error(read.error);
     const { describeWrongKind } = await import('../../../runtime/files/file-kinds.ts');
     const wrongKind = describeWrongKind(read.value, name, ['trace', 'scenario', 'challenge']);
     if (wrongKind !== null) throw new Error(wrongKind);
-    const { note } =
+    const open = async (run?: string): Promise<EngineReplies['open-trace']> =>
       startsLecture || offersPlayback
-        ? await (await import('../playback/play-from-start.ts')).openTraceAtLectureStart(name, read.value)
-        : await engine.request('open-trace', { name, text: read.value });
+        ? (await import('../playback/play-from-start.ts')).openTraceAtLectureStart({ name, text: read.value, run })
+        : engine.request('open-trace', { name, text: read.value, run });
+    const { note } = await (copy === undefined ? open() : (await import('../documents/copies.ts')).storeRunWithCopy(copy, open));
     markRunSaved();
-    // A part of a file is no copy of it, and the warning must appear each time.
-    await recordSource(note === null ? source : undefined);
     if (note !== null) showNotice({ id: 'opened', tone: 'warning', title: `${name} was only partly opened`, text: note });
   });
   if (opened.ok && offersPlayback) await (await import('../playback/play-from-start.ts')).showOpenedRun(event);
   return opened;
-}
-
-/** An assignment always gets a record, because one without a record could be recognized as an attempt by its content. */
-async function recordSource(source: RunSource | undefined): Promise<void> {
-  const { run } = useRunState.getState();
-  if (run?.storage.kind !== 'indexeddb' || (source === undefined && assignedBookmark(run) === undefined)) return;
-  (await import('./run-sources.ts')).setRunSource(run.id, source ?? {});
 }
 
 async function readText(file: ImportedFile): Promise<Result<string>> {

@@ -12,6 +12,7 @@ import { showNotice } from '../page/notices.ts';
 import { buildLectureLink } from './lecture-link.ts';
 import type { LinkedItem } from './share.ts';
 import { downloadCopy, traceForAudience, type SharedCopy } from './shared-copy.ts';
+import { stampLecture } from '../documents/stamps.ts';
 
 export const countLectureQuestions = ({ parts }: LectureFile): number => countQuestions(parts.flatMap(listLectureStops));
 
@@ -31,10 +32,12 @@ export function makeSharedLecture(): SharedLecture {
     if (!files.has(key)) files.set(key, collectLecture('teacher', { isForLink }));
     return files.get(key)!;
   };
-  const readCopy = async (copy: SharedCopy, isForLink = false): Promise<LectureFile> => ({
-    parts: await Promise.all((await readTeacherCopy(isForLink)).parts.map((trace) => traceForAudience(copy, trace, 'part'))),
-    title: useOpenLecture.getState().lecture!.title,
-  });
+  const readCopy = async (copy: SharedCopy, isForLink = false): Promise<LectureFile> => {
+    const { parts } = await readTeacherCopy(isForLink);
+    const { title, storedId, stamp } = useOpenLecture.getState().lecture!;
+    const document = storedId === undefined ? stamp : stampLecture(storedId, title, parts);
+    return { title, document, parts: await Promise.all(parts.map((trace) => traceForAudience(copy, trace, 'part'))) };
+  };
   return {
     subject: 'lecture',
     description: '',

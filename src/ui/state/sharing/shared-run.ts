@@ -31,6 +31,7 @@ import {
 import { downloadCopy, listPrivateTraceContent, omitsWork, traceForAudience, type SharedCopy } from './shared-copy.ts';
 import { toStepParams } from './step-address.ts';
 import { useUrlParams } from './url-params.ts';
+import { stampRun } from '../documents/stamps.ts';
 
 export type SharedRun = EngineReplies['shared-trace'];
 
@@ -56,8 +57,9 @@ export async function requestSharedRun(
   choices = DEFAULT_SHARE_CHOICES,
   { scope = shareScopeOf(choices), isForLink = false } = {},
 ): Promise<SharedRun> {
+  const { id } = useRunState.getState().run!;
   const shared = await engine.request('shared-trace', { scope, isForLink });
-  return leavesOutLecture(choices) ? { ...shared, text: toBranchTrace(shared.text) } : shared;
+  return { ...shared, text: await stampRun(id, leavesOutLecture(choices) ? toBranchTrace(shared.text) : shared.text) };
 }
 
 export interface StartingPoint {

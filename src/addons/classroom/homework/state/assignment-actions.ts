@@ -25,21 +25,34 @@ import { pausePlayback } from '../../../../ui/state/playback/playback.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { goToBookmark } from '../../../../ui/state/playback/step-playback.ts';
 import { openDialog, useUiState } from '../../../../ui/state/ui-state.ts';
+import { stampContent, stampRun } from '../../../../ui/state/documents/stamps.ts';
+import { editCopy } from '../../../../ui/state/documents/copies.ts';
+import { withStamp } from '../../../../core/trace/document-stamp.ts';
+import { randomId } from '../../../../ui/state/content/content-store.ts';
 
 export function requestAssignment(draft: AssignmentDraft): Promise<EngineReplies['assignment']> {
   const bookmark = { title: cleanTypedLine(draft.title).trim() || 'An assignment', text: printDraft(draft) };
   return draft.kind === 'levels' ? runJob('makeLevelAssignment', bookmark) : engine.request('assignment', bookmark);
 }
 
-const tryCreateAssignment = (draft: AssignmentDraft): Promise<EngineReplies['assignment'] | null> =>
-  requestOrShowError('The assignment could not be created', () => requestAssignment(draft));
+/** Makes the file for students. The draft has a record of its own, because one run can be the start of several assignments. */
+async function shareAssignment(draft: AssignmentDraft): Promise<EngineReplies['assignment']> {
+  const file = await requestAssignment(draft);
+  const documentId = useAssignmentDraft.getState().documentId || randomId();
+  const id = `assignment-${documentId}`;
+  const text = withStamp(file.text, stampContent(id, file.text, documentId));
+  editCopy(id, () => ({ source: draft.run }));
+  markDraftShared(printDraft(draft), draft.startKey, documentId);
+  return { ...file, text };
+}
+
+const NOT_CREATED = 'The assignment could not be created';
 
 /** Downloads the assignment as a file. Resolves to whether it succeeded. */
 export async function downloadAssignment(draft: AssignmentDraft): Promise<boolean> {
-  const file = await tryCreateAssignment(draft);
+  const file = await requestOrShowError(NOT_CREATED, () => shareAssignment(draft));
   if (file === null) return false;
   downloadText(file.name, file.text);
-  markDraftShared(printDraft(draft), draft.startKey);
   showNotice({
     id: 'assignment',
     title: `Saved as ${file.name}`,
@@ -53,8 +66,7 @@ export const toSharedAssignment = (draft: AssignmentDraft): LinkedItem => ({
   subject: 'assignment',
   description: 'Each student gets a copy of the whole assignment.',
   build: async () => {
-    const { text, event } = await requestAssignment(draft);
-    markDraftShared(printDraft(draft), draft.startKey);
+    const { text, event } = await shareAssignment(draft);
     return buildTraceLink(draft.title.trim() || 'An assignment', text, event);
   },
   saveFile: () => downloadAssignment(draft),
@@ -62,7 +74,7 @@ export const toSharedAssignment = (draft: AssignmentDraft): LinkedItem => ({
 
 /** Opens the assignment as a student would, as a separate run. Opening the editor from that run leads back to the draft. */
 export async function previewAssignment(draft: AssignmentDraft): Promise<boolean> {
-  const file = await tryCreateAssignment(draft);
+  const file = await requestOrShowError(NOT_CREATED, () => requestAssignment(draft));
   if (file === null || !(await openTraceFile({ name: file.name, text: file.text })).ok) return false;
   recordPreview(useRunState.getState().run!.id);
   return true;
@@ -104,7 +116,7 @@ export async function downloadSubmission(assigned: BookmarkViewModel, author: st
   });
   if (saved === null) return;
   const name = `${sanitizeFileName(run.readOnly ? run.author : author)} - ${sanitizeFileName(assigned.title)}.synod.json`;
-  downloadText(name, saved.trace);
+  downloadText(name, await stampRun(run.id, saved.trace));
   const { other } = saved;
   if (other === null)
     return showNotice({

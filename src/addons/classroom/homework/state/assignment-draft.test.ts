@@ -84,7 +84,7 @@ it('names the change that stops earlier submissions from counting, and keeps the
 it('keeps the variants with which the draft was shared', () => {
   openEditorAt(11);
   editAssignmentDraft({ goals: [{ condition: 'leader', points: 1 }] });
-  markDraftShared(printDraft({ ...useAssignmentDraft.getState(), checkedVariants: 'nodes:123,231' }), 'key 11');
+  markDraftShared(printDraft({ ...useAssignmentDraft.getState(), checkedVariants: 'nodes:123,231' }), 'key 11', 'document');
   editAssignmentDraft({ within: 5_000 });
   expect(printDraft({ ...openEditorAt(11), checkedVariants: 'on' })).toMatch(/^variants nodes:123,231$/m);
 });

@@ -17,6 +17,7 @@ import { persistDraft } from '../../../../ui/state/persistence/form-drafts.ts';
 import type { VariantPlan } from '../job/variant-check.ts';
 import { hasLevelGoals, levelIdsOf, toLevelGoal } from '../../../../core/scenario/level-goal.ts';
 import { cleanTypedText } from '../../../../core/scenario/typed-text.ts';
+import { findCopy } from '../../../../ui/state/documents/copies.ts';
 
 const WordsSchema = v.pipe(v.array(v.string()), v.readonly());
 /** The defaults are the values of a new draft. */
@@ -52,6 +53,8 @@ const DraftStateSchema = v.object({
     }),
     null,
   ),
+  /** The ID in the stamps of the assignment's versions. It is '' until the first one is shared. */
+  documentId: v.optional(v.string(), ''),
   /** True if the teacher has asked for other variants than those of `original`. */
   replacesVariants: v.optional(v.boolean(), false),
   /** The run, branch and event at which students start, and the result of `startKeyOf` there. */
@@ -180,8 +183,9 @@ const toOriginal = ({ goals, by, allowed, variants }: HomeworkAssignment, startK
 });
 
 /** Records that students may now have this version, so that later edits are corrections of it. `text` is the result of `printDraft`. */
-export const markDraftShared = (text: string, startKey: string): void =>
+export const markDraftShared = (text: string, startKey: string, documentId: string): void =>
   useAssignmentDraft.setState({
+    documentId,
     edited: true,
     shared: true,
     original: toOriginal(parseAssignment(text)!, startKey),
@@ -259,6 +263,7 @@ export function startAssignmentDraft(startKey: string): void {
     allowsSolvers: existing.solversOff !== true,
     isWarmUp: existing.warmUp === true,
     original: toOriginal(existing, startKey),
+    documentId: findCopy(run.id)?.document?.stamp?.id ?? '',
   });
 }
 

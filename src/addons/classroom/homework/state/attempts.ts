@@ -7,28 +7,41 @@ import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { showNotice } from '../../../../ui/state/page/notices.ts';
 import { openStoredRun } from '../../../../ui/state/runs/open-run.ts';
 import { traceForAudience } from '../../../../ui/state/sharing/shared-copy.ts';
-import { openNewAttempt } from '../../lessons/state/run-origins.ts';
 import { resetAssignmentCode } from './assignment-code.ts';
 import { isPreviewOpen, recordPreview } from './assignment-draft.ts';
 import { findAttempt } from './find-attempt.ts';
+import { findCopy, type NewCopy } from '../../../../ui/state/documents/copies.ts';
+import type { Copy, DocumentVersion } from '../../../../core/documents/copy.ts';
+import { openTraceFile } from '../../../../ui/state/runs/open-file.ts';
+import { readTrace } from '../../../../core/trace/trace-file.ts';
+import { unwrapOrReject } from '../../../../runtime/host/rejected-error.ts';
 
 const readOpenRun = async (): Promise<string> => (await engine.request('save')).text;
 
 export const unstartVariant = (trace: string): Promise<string> => runJob('unstartVariant', trace);
 
-/** An attempt that begins in a preview is part of that preview. */
-async function openAttempt(name: string, text: string): Promise<boolean> {
-  const isPreview = isPreviewOpen();
-  const isOpen = await openNewAttempt({ name, text });
-  if (isOpen && isPreview) recordPreview(useRunState.getState().run!.id);
-  return isOpen;
+/**
+ * Opens a trace as another copy of the open assignment. Its file, link or course address then continues whichever attempt was used last. An
+ * attempt that begins in a preview is part of that preview.
+ */
+export async function openAttempt(name: string, text: string): Promise<boolean> {
+  const [isPreview, earlier] = [isPreviewOpen(), findCopy(useRunState.getState().run?.id)];
+  const { ok } = await openTraceFile({ name, text }, { copy: earlier?.document && toNewAttempt(earlier, earlier.document) });
+  if (ok && isPreview) recordPreview(useRunState.getState().run!.id);
+  return ok;
 }
+
+/** A saved submission does not tell which version of the assignment it has. */
+const toNewAttempt = ({ purpose, replaced, item, start }: Copy, document: DocumentVersion): NewCopy =>
+  document.kind === 'submission'
+    ? { purpose, document: { ...document, kind: 'assignment', checksum: '' } }
+    : { purpose, document, replaced, item, start };
 
 /** Continues the student's last attempt at the open assignment, or else opens their variant as a new run. */
 export async function openVariant(title: string, student: string): Promise<void> {
   await requestOrShowError('Your variant could not be created', async () => {
     const text = await runJob('makeVariant', { trace: await readOpenRun(), student });
-    const earlier = isPreviewOpen() ? null : await findAttempt(text);
+    const earlier = await findAttempt(unwrapOrReject(readTrace(text)).run.header.student!);
     await (earlier === null ? openAttempt(title, text) : openStoredRun(earlier.id, earlier.title));
   });
 }

@@ -22,6 +22,7 @@ import {
   useAssignmentDraft,
   type AssignmentDraft,
 } from './assignment-draft.ts';
+import { findCopy } from '../../../../ui/state/documents/copies.ts';
 
 export type DraftStart = Pick<AssignmentDraft, 'run' | 'branch' | 'event' | 'startKey'>;
 
@@ -90,8 +91,11 @@ export async function restoreDraftStart(start: DraftStart): Promise<void> {
 
 const readOpenRun = async (): Promise<string> => (await engine.request('save')).text;
 
-const openUnstarted = async (trace: string): Promise<boolean> =>
-  (await openTraceFile({ name: 'The assignment', text: await traceForAudience({ audience: 'students' }, trace) })).ok;
+/** The new run remembers the open run's document, so that the edited assignment becomes a version of it. */
+async function openUnstarted(trace: string): Promise<boolean> {
+  const copy = { purpose: 'scratch', document: findCopy(useRunState.getState().run!.id)?.document } as const;
+  return (await openTraceFile({ name: 'The assignment', text: await traceForAudience({ audience: 'students' }, trace) }, { copy })).ok;
+}
 
 async function readStartKey(): Promise<string> {
   const { text } = await engine.request('assignment', { title: 'The start', text: '' });

@@ -3,12 +3,11 @@ import { Pencil } from 'lucide-react';
 import type { BookmarkViewModel, RunViewModel } from '../../../../runtime/host/protocol.ts';
 import { Button } from '../../../../ui/kit/Button.tsx';
 import { standalonePageData } from '../../../../ui/state/sharing/standalone.ts';
-import { useContentItems } from '../../../../ui/state/content/content.ts';
-import { findRunOrigin } from '../../lessons/state/run-origins.ts';
 import { editOpenAssignment } from '../state/assignment-actions.ts';
+import { useItem } from '../../../../ui/state/content/item-access.ts';
 
 export function EditAssignmentButton({ run, bookmark }: { readonly run: RunViewModel; readonly bookmark: BookmarkViewModel }) {
-  const isFromCourse = useContentItems(() => findRunOrigin(run.id) !== null);
+  const isFromCourse = useItem('copy', run.id)?.item !== undefined;
   if (isFromCourse || standalonePageData !== null) return null;
   return (
     <Button

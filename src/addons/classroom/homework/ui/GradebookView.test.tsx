@@ -5,7 +5,7 @@ import { writeXlsx } from 'hucre/xlsx';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { readBackup, writeBackup } from '../../../../features/runs/state/backup-file.ts';
 import { unwrapOrReject } from '../../../../runtime/host/rejected-error.ts';
-import { contentStore, useContentItems } from '../../../../ui/state/content/content.ts';
+import { contentStore } from '../../../../ui/state/content/content.ts';
 import { resetBrowserProfile } from '../../../../ui/state/persistence/storage-testing.ts';
 import { ASSIGNMENT, DOWNLOAD_TIME, submission } from '../gradebook/gradebook-testing.ts';
 import type { GradedSubmission, GradingCriteria } from '../job/grading.ts';
@@ -14,6 +14,7 @@ import { updateMark } from '../state/marks.ts';
 import type { SubmissionFile } from '../submissions/read-submissions.ts';
 import { buildGradeRows } from './grade-rows.ts';
 import { GradebookView } from './GradebookView.tsx';
+import { useContentItems } from '../../../../ui/state/content/published-items.ts';
 
 function closeGrades(): void {
   cleanup();

@@ -33,7 +33,6 @@ import {
   readGradebookDecisions,
   storedMaxGradeOf,
 } from '../state/gradebook-decisions.ts';
-import { useContentItems } from '../../../../ui/state/content/content.ts';
 import { Select, ToggleSwitch, type ChoiceOption } from '../../../../ui/kit/ChoiceControls.tsx';
 import { FilePicker } from './FilePicker.tsx';
 import type { GradeRow } from './grade-rows.ts';
@@ -41,6 +40,7 @@ import { TextList } from '../../../../ui/kit/Lists.tsx';
 import { cellAt } from '../gradebook/csv-document.ts';
 import { LEGACY_ENCODING_NAMES, LEGACY_ENCODINGS } from '../gradebook/legacy-encodings.ts';
 import { PointsField } from './PointsField.tsx';
+import { useContentItems } from '../../../../ui/state/content/published-items.ts';
 
 export function GradebookView({ grading, rows }: { readonly grading: GradingState; readonly rows: readonly GradeRow[] }) {
   const { gradebook, gradebookFile, gradebookError, assignment, assignmentFile, stage } = grading;

@@ -12,7 +12,6 @@ import { Segmented } from '../../../../ui/kit/ChoiceControls.tsx';
 import { ErrorMessage, Status } from '../../../../ui/kit/Status.tsx';
 import type { CsvDecimalStyle } from '../../../../ui/kit/csv.ts';
 import { formatGradesCsv, MAX_NAMES_PER_CSV_CELL, formatLessonAnswersCsv } from './grades-csv.ts';
-import { useContentItems } from '../../../../ui/state/content/content.ts';
 import { withStoredAnswerPoints } from '../state/marks.ts';
 import { EarlierMarksOffer, WrittenAnswers } from './WrittenAnswers.tsx';
 import { FilePicker } from './FilePicker.tsx';
@@ -28,6 +27,7 @@ import { modeOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import type { TraceGrade } from '../../../../runtime/traces/grade.ts';
 import './homework.css';
 import './grades.css';
+import { useContentItems } from '../../../../ui/state/content/published-items.ts';
 
 /** Footer of the grading dialog: progress, file pickers and CSV export. */
 function GradesFooter({ rows, view }: { readonly rows: readonly GradeRow[]; readonly view: View | null }) {

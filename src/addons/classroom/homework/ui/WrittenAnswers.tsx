@@ -5,7 +5,6 @@ import { Button } from '../../../../ui/kit/Button.tsx';
 import { Status } from '../../../../ui/kit/Status.tsx';
 import { TextArea } from '../../../../ui/kit/Field.tsx';
 import { useAutosave } from '../../../../ui/kit/use-autosave.ts';
-import { useContentItems } from '../../../../ui/state/content/content.ts';
 import type { Mark } from '../gradebook/scores.ts';
 import type { GradingCriteria } from '../job/grading.ts';
 import { openSubmission, useGrading } from '../state/grading.ts';
@@ -27,6 +26,7 @@ import { useReturnPoint } from './use-return-point.ts';
 import { notateProse, pluralize, truncateText } from '../../../../base/index.ts';
 import { NoticeList } from '../../../../ui/kit/Notices.tsx';
 import type { PageNotice } from '../../../../ui/state/engine/run-state.ts';
+import { useContentItems } from '../../../../ui/state/content/published-items.ts';
 
 const MAX_COMMENT_LENGTH = 2_000;
 

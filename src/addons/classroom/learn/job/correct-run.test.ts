@@ -89,9 +89,9 @@ describe('a corrected lecture', () => {
     expect(runOf(correctRun({ copy, base, published }).trace).bookmarks).toEqual([own, added]);
   });
 
-  it('restarts on another cluster, and reports that only if there was work', async () => {
+  it('restarts on another cluster', async () => {
     const [base, published] = [await edit(LECTURE), await edit(LECTURE.replace('cluster 5', 'cluster 3'))];
-    expect(correctRun({ copy: base, base, published })).toMatchObject({ outcome: 'merged', trace: published });
+    expect(correctRun({ copy: base, base, published })).toMatchObject({ outcome: 'restarted', trace: published });
     expect(correctRun({ copy: await edit(base, elect), base, published })).toMatchObject({ outcome: 'restarted', trace: published });
   });
 });

@@ -6,20 +6,27 @@ import { parseAssignment, printAssignment, type HomeworkAssignment } from '../..
 import { readTrace, writeTrace, type TraceFile } from '../../../../core/trace/trace-file.ts';
 import { readTraceOrThrow } from '../../../../runtime/traces/open-source.ts';
 import { makeVariantFile } from '../../homework/job/assignment-jobs.ts';
-import { containsPoint, hasOwnWork, mergeRun } from '../model/merge-run.ts';
+import { containsPoint, mergeRun } from '../model/merge-run.ts';
+import { asksTheSame, carryAnswers } from '../../../../core/documents/answers.ts';
+import type { Copy, CopyStart } from '../../../../core/documents/copy.ts';
+import { makeStart } from '../../../../core/documents/copy-start.ts';
+import { fingerprintOf } from '../../../../core/documents/work.ts';
 
 /** Three traces. `base` is the version from which the copy was made, or '' if that is unknown. */
-export type Versions = Readonly<Record<'copy' | 'base' | 'published', string>>;
+export type Versions = Readonly<Record<'copy' | 'base' | 'published', string>> & { readonly answers?: Copy['answers'] };
 
 export type RunChange = 'goals' | 'question' | 'questions' | 'deadline' | 'points' | 'allowed';
 
 export interface RunCorrection {
-  /** `merged`: the trace has all of the student's work. `restarted`: some of it is only in the old copy. */
+  /** `merged`: the trace has all of the student's work. `restarted`: the histories cannot be in one run. */
   readonly outcome: 'unchanged' | 'merged' | 'restarted';
   readonly trace: string;
   /** The changes that can affect the student's answers. */
   readonly changes: readonly RunChange[];
   readonly movedBookmarks?: number;
+  /** Describes the published version as this student starts from it. */
+  readonly start: CopyStart;
+  readonly answers: Copy['answers'];
 }
 
 export const readCourseTrace = (text: string): TraceFile => readTraceOrThrow({ name: 'The course’s run', text });
@@ -37,11 +44,15 @@ export const startingTraceOf = (trace: string, student: string | undefined): str
 const toCurrentText = (trace: string): string => writeTrace(readCourseTrace(trace).run, new Map());
 
 export function correctRun(versions: Versions): RunCorrection {
-  if (versions.base !== '' && toCurrentText(versions.base) === toCurrentText(versions.published))
-    return { outcome: 'unchanged', trace: versions.copy, changes: [] };
   const copy = readCourseTrace(versions.copy);
-  const start = startingTraceOf(versions.published, copy.run.header.student);
-  const published = readCourseTrace(start);
+  const startingTrace = startingTraceOf(versions.published, copy.run.header.student);
+  const published = readCourseTrace(startingTrace);
+  // A variant is compared with its own start, but a later correction needs the version that all students have.
+  const start = { ...makeStart(readCourseTrace(versions.published).run), work: fingerprintOf(published.run) };
+  const { answers = {} } = versions;
+  if (versions.base !== '' && toCurrentText(versions.base) === toCurrentText(versions.published))
+    return { outcome: 'unchanged', trace: versions.copy, changes: [], start, answers };
+  const carryTo = ({ bookmarks }: Run): Copy['answers'] => carryAnswers(answers, copy.run.bookmarks, bookmarks);
   const base = versions.base === '' ? published.run : readCourseTrace(versions.base).run;
   const isAssignment = findTask(published.run) !== null;
   const changes = isAssignment ? listTaskChanges(copy.run, published.run) : listQuestionChanges(copy.run, published.run);
@@ -51,11 +62,12 @@ export function correctRun(versions: Versions): RunCorrection {
     const trace = writeTrace(merged.run, merged.digests);
     const outcome = trace === writeTrace(copy.run, copy.digests) ? 'unchanged' : 'merged';
     // Together, the two versions can exceed a limit, such as the number of bookmarks.
-    if (readTrace(trace).ok) return { outcome, trace, changes, movedBookmarks: mergedLecture?.movedBookmarks ?? 0 };
+    if (readTrace(trace).ok)
+      return { outcome, trace, changes, movedBookmarks: mergedLecture?.movedBookmarks ?? 0, start, answers: carryTo(merged.run) };
   }
   const { author, notes } = copy.run;
-  const trace = isAssignment ? writeTrace({ ...published.run, author, notes }, published.digests) : start;
-  return { outcome: hasOwnWork(copy.run, base) ? 'restarted' : 'merged', trace, changes };
+  const trace = isAssignment ? writeTrace({ ...published.run, author, notes }, published.digests) : startingTrace;
+  return { outcome: 'restarted', trace, changes, start, answers: carryTo(published.run) };
 }
 
 /** Returns null if the student's run could not be submitted for the published assignment. */
@@ -86,6 +98,7 @@ function listTaskChanges(copy: Run, published: Run): readonly RunChange[] {
 }
 
 function listQuestionChanges(copy: Run, published: Run): readonly RunChange[] {
-  const isNew = ({ question }: Bookmark): boolean => question !== undefined && !copy.bookmarks.some((b) => sameJson(b.question, question));
+  const isNew = (bookmark: Bookmark): boolean =>
+    bookmark.question !== undefined && !copy.bookmarks.some((old) => asksTheSame(bookmark, old));
   return published.bookmarks.some(isNew) ? ['questions'] : [];
 }

@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import { jsonChecksum, stripAccents } from '../../../../base/index.ts';
 import { documentStampSchema } from '../../../../core/trace/document-stamp.ts';
 import { IDENTITY_FILE_VERSION } from '../../../../core/trace/version.ts';
+import { findStamp } from '../../../../core/trace/document-stamp.ts';
 
 export const COURSE_FILE = 'course.json';
 export const MEDIA_FOLDER = 'media/';
@@ -130,15 +131,18 @@ export const versionOf = ({ text }: Pick<CourseItem, 'text'>): string =>
     text.replace(TRACE_VERSION, (_, start: string, version: string) => start + Math.min(Number(version), IDENTITY_FILE_VERSION)),
   );
 
-/** Finds the item of a stored lesson or run. Its ID may since have become an alias, and may now be the ID of another item too. */
+/** Finds the item of a stored lesson or run. Its ID may since have become an alias, and may now be the ID of another item too. A renamed item is found by its document. */
 export function findItemOfCopy(
   course: Course,
   storedAs: 'lesson' | 'run',
-  origin: { readonly item: string; readonly version: string },
+  origin: { readonly item: string; readonly version: string; readonly documentId?: string | undefined },
 ): CourseItem | undefined {
-  const candidates = listCopiedItems(course)
-    .filter(({ kind }) => (kind === 'Lesson') === (storedAs === 'lesson'))
-    .filter(({ id, aliases = [] }) => [id, ...aliases].includes(origin.item));
+  const items = listCopiedItems(course).filter(({ kind }) => (kind === 'Lesson') === (storedAs === 'lesson'));
+  const candidates = items.filter(({ id, aliases = [] }) => [id, ...aliases].includes(origin.item));
+  if (candidates.length === 0 && origin.documentId !== undefined) {
+    const renamed = items.filter(({ kind, text }) => kind !== 'Lesson' && findStamp(text)?.id === origin.documentId);
+    return renamed.length === 1 ? renamed[0] : undefined;
+  }
   if (candidates.length <= 1) return candidates[0];
   return candidates.find((item) => versionOf(item) === origin.version) ?? findByCourseId(candidates, origin.item);
 }

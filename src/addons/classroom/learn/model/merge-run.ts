@@ -109,6 +109,7 @@ function mergeHistory(copy: TraceFile, base: Run, published: TraceFile): TraceFi
 
 function mergeNotes(own: string, base: string, published: string): string {
   if (base === published) return own;
+  if (own === base) return published;
   return base !== '' && own.includes(base) ? own.replace(base, () => published) : [published, own].filter(Boolean).join('\n\n');
 }
 
@@ -131,7 +132,7 @@ export function mergeRun(copy: TraceFile, base: Run, published: TraceFile): Merg
   const { storyId, subject } = published.run.header;
   const header = { ...withoutStory(merged.run.header), ...(storyId && { storyId }), ...(subject && { subject }) };
   const bookmarks = [...published.run.bookmarks];
-  let { privateNotes = '' } = copy.run;
+  let privateNotes = mergeNotes(copy.run.privateNotes ?? '', base.privateNotes ?? '', published.run.privateNotes ?? '');
   const notes = mergeNotes(copy.run.notes, base.notes, published.run.notes);
   let movedBookmarks = 0;
   for (const own of listOwnBookmarks(copy.run, base)) {

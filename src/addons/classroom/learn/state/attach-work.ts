@@ -1,7 +1,7 @@
 // Makes earlier work the student's copies of this course's items. Another site keeps its own copies, and no answer is overwritten.
 import { jsonChecksum } from '../../../../base/index.ts';
 import { runJob } from '../../../../runtime/jobs/run-job.ts';
-import { contentItemsOfKind, type ContentItem } from '../../../../ui/state/content/content-items.ts';
+import { type ContentItem } from '../../../../ui/state/content/content-items.ts';
 import { editItem, findItem, getItems } from '../../../../ui/state/content/item-access.ts';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
 import { currentSite } from '../../../../ui/state/runs/tab-state.ts';
@@ -14,6 +14,7 @@ import { assignmentProgressId, listStoredLessons, originOf } from './course-orig
 import { compareLessonTexts, isProgressDone, type CourseWork, type FoundLesson, type FoundRun } from './find-work.ts';
 import { copyLectureAnswers } from './lecture-answers.ts';
 import { markPathItemDone } from './path-progress.ts';
+import { editCopy, listCopies } from '../../../../ui/state/documents/copies.ts';
 
 /** Maps the ID that a run had on the work's site to its ID on this site. */
 type StoredRunIds = ReadonlyMap<string, string>;
@@ -107,12 +108,12 @@ export function moveWorkFromAliases(course: Course): void {
     const item = findItemOfCopy(course, 'lesson', origin)?.id ?? origin.item;
     if (item !== origin.item) changeLesson(lesson, { origin: { ...origin, item } });
   }
-  for (const [run, origin] of contentItemsOfKind(contentStore.items, 'origin')) {
-    if (origin.site !== currentSite()) continue;
+  for (const [id, { item: stored, document }] of listCopies()) {
+    if (stored === undefined) continue;
+    const origin = { item: stored.id, version: stored.checksum, documentId: document?.stamp?.id };
     const item = findItemOfCopy(course, 'run', origin)?.id ?? origin.item;
     if (item === origin.item) continue;
-    setRunOrigin(run, { ...origin, item });
-    copyLectureAnswers(origin, item);
+    editCopy(id, () => ({ item: { ...stored, id: item } }));
     if (isProgressDone(assignmentProgressId(origin.item))) markPathItemDone({ id: assignmentProgressId(item) });
     editItem('progress', assignmentProgressId(origin.item), () => null);
   }

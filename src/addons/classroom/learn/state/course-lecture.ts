@@ -4,10 +4,10 @@ import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { getOpenPart, useOpenLecture } from '../../../../ui/state/lecture/open-lecture.ts';
 import { watchOpenPart } from '../../../../ui/state/lecture/store-lecture-end.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
-import { findRunOrigin } from '../../lessons/state/run-origins.ts';
 import { findLectureOfPart, listLectureParts, type Course, type CourseItem, type CourseLecture } from '../model/course.ts';
 import { openCourseRun } from './course-runs.ts';
 import { useOpenCourseItem } from './open-item.ts';
+import { findCopy } from '../../../../ui/state/documents/copies.ts';
 
 /** A user who has added the part to a lecture of their own stays in that lecture. */
 export function selectCourseLecture(course: Course | null): void {
@@ -21,8 +21,7 @@ export function selectCourseLecture(course: Course | null): void {
     lecture: {
       title: lecture.title,
       parts: items.map((item) => ({ title: item.title, run: item.id === id ? run.id : null })),
-      openRun: async (index) =>
-        (await openCourseRun(items[index]!, true)) === 'failed' ? { ok: false, error: 'The part was not opened.' } : { ok: true },
+      openRun: (index) => openCourseRun(items[index]!),
       readTrace: (index) => Promise.resolve(items[index]!.text),
     },
   });
@@ -32,5 +31,5 @@ export function selectCourseLecture(course: Course | null): void {
 export async function findPartToResume(course: Course, lecture: CourseLecture): Promise<CourseItem | undefined> {
   const parts = listLectureParts(course, lecture);
   const runs = useUiState.getState().embed ? [] : await engine.request('runs').catch(() => []);
-  return runs.flatMap((run) => parts.find(({ id }) => id === findRunOrigin(run.id)?.item) ?? [])[0] ?? parts[0];
+  return runs.flatMap((run) => parts.find(({ id }) => id === findCopy(run.id)?.item?.id) ?? [])[0] ?? parts[0];
 }

@@ -4,12 +4,11 @@ import type { CourseOrigin } from '../../../../ui/state/content/content-items.ts
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { currentSite } from '../../../../ui/state/runs/tab-state.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
-import { useContentItems } from '../../../../ui/state/content/content.ts';
-import { findRunOrigin } from '../../lessons/state/run-origins.ts';
 import { findUserLesson, useUserLessons, type UserLesson } from '../../../../ui/state/content/user-lessons.ts';
 import { versionOf, type Course, type CourseItem } from '../model/course.ts';
 import { useOpenCourseItem } from './open-item.ts';
-import { watchLectureAnswers } from './lecture-answers.ts';
+import { findCopy } from '../../../../ui/state/documents/copies.ts';
+import { useContentItems } from '../../../../ui/state/content/published-items.ts';
 
 export const originOf = ({ id, text }: CourseItem): CourseOrigin => ({ site: currentSite(), item: id, version: versionOf({ text }) });
 
@@ -40,7 +39,9 @@ export const useEmbeddedItems = create<Readonly<Record<string, string>>>()(() =>
 
 export function findOpenOrigin(): CourseOrigin | null {
   const { lesson } = useUiState.getState();
-  return lesson === '' ? findRunOrigin(useRunState.getState().run?.id) : originOfLesson(findUserLesson(lesson));
+  if (lesson !== '') return originOfLesson(findUserLesson(lesson));
+  const { site, item } = findCopy(useRunState.getState().run?.id) ?? {};
+  return item === undefined ? null : { site: site!, item: item.id, version: item.checksum };
 }
 
 function updateOpenItem(): void {
@@ -52,4 +53,3 @@ useUiState.subscribe((now, before) => now.lesson !== before.lesson && updateOpen
 useRunState.subscribe((now, before) => now.run?.id !== before.run?.id && updateOpenItem());
 for (const store of [useContentItems, useEmbeddedItems]) store.subscribe(updateOpenItem);
 updateOpenItem();
-watchLectureAnswers();

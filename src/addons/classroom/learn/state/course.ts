@@ -14,11 +14,9 @@ import { afterTransitions, runTransition } from '../../../../ui/state/playback/t
 import { useOpenCourseItem } from './open-item.ts';
 import { findPartToResume, selectCourseLecture } from './course-lecture.ts';
 import { openCourseLesson } from './course-lessons.ts';
-import { showCopyAt } from './correct-copy.ts';
-import { correctOpenRun, openCourseRun } from './course-runs.ts';
+import { openCourseRun } from './course-runs.ts';
 import { isCourseMigrated, migrateCourseWork } from './migrate-course.ts';
 import { findLinkedStop } from '../../lessons/state/lesson-links.ts';
-import { findRunOrigin } from '../../lessons/state/run-origins.ts';
 import { findUserLesson } from '../../../../ui/state/content/user-lessons.ts';
 import { appBasePath, currentSite, listOtherSites } from '../../../../ui/state/runs/tab-state.ts';
 import { preferenceAutosave } from '../../../../ui/state/persistence/preferences.ts';
@@ -28,6 +26,7 @@ import type { RestoredBackup } from '../../../../ui/state/feature-registry.ts';
 import { moveWorkFromAliases } from './attach-work.ts';
 import { attachRestoredWork, COPIED_WORK_NOTICE_ID, listUnhandledPaths, offerWorkOfOtherPaths } from './earlier-work.ts';
 import { fetchCourse } from './fetch-course.ts';
+import { findCopy } from '../../../../ui/state/documents/copies.ts';
 
 /** After this time, the browser's cached copy is used. */
 const SERVER_TIMEOUT_MS = 10_000;
@@ -36,7 +35,7 @@ export const useCourse = create<{ readonly course: Course | null; readonly error
 
 const followCourseLecture = (): void => selectCourseLecture(useCourse.getState().course);
 for (const store of [useCourse, useOpenCourseItem]) store.subscribe(followCourseLecture);
-// A correction can replace the student's copy with another run.
+// A part's run is known only once it has opened.
 useRunState.subscribe((now, before) => now.run?.id !== before.run?.id && followCourseLecture());
 
 export async function loadCourse(): Promise<Course | null> {
@@ -91,25 +90,10 @@ async function findItemToOpen(course: Course, id: string): Promise<CourseItem | 
 async function openCourseItem(item: CourseItem, params: FragmentParams): Promise<boolean> {
   if (item.kind === 'Lesson') return openCourseLesson(item, findLinkedStop(params));
   if (item.kind === 'Assignment') requestLessonFocus();
-  const event = parseEventNumber(params.get('event'));
-  const opened = await openCourseRun(item, event === null);
-  if (opened === 'failed') return false;
+  if (!(await openCourseRun(item, parseEventNumber(params.get('event')))).ok) return false;
   if (item.kind === 'Assignment') showAssignment();
-  else {
-    closeDrawer();
-    if (opened === 'resumed') return true;
-    await showPublishedBranch(item);
-    await showCopyAt(event);
-  }
+  else closeDrawer();
   return true;
-}
-
-async function showPublishedBranch({ text }: CourseItem): Promise<void> {
-  const otherBranches = useRunState.getState().run?.branches.filter(({ current }) => !current) ?? [];
-  if (otherBranches.length === 0) return;
-  const published = (await import('../../../../core/trace/trace-file.ts')).readTrace(text);
-  const branch = otherBranches.find(({ id }) => published.ok && id === published.value.run.current);
-  if (branch !== undefined) await engine.request('switch-branch', { branch: branch.id }).catch(() => null);
 }
 
 /**
@@ -127,7 +111,7 @@ export async function resumeCourseItem(reloaded: FragmentParams): Promise<boolea
   const correctSoon = (): void => void afterTransitions(correctOpenItem);
   useUiState.subscribe((now, before) => now.dialog === null && before.dialog !== null && correctSoon());
   useRunState.subscribe(({ run }, before) => {
-    if (run?.id !== before.run?.id && findRunOrigin(run?.id) !== null) correctSoon();
+    if (run?.id !== before.run?.id && findCopy(run?.id)?.item !== undefined) correctSoon();
   });
   void offerEarlierWork();
   return useOpenCourseItem.getState().id !== null;
@@ -171,7 +155,7 @@ async function correctOpenItem(): Promise<void> {
   await runTransition(async () => {
     // Versions have no order, and another tab may have applied a newer course than this tab has loaded.
     const item = findCorrection(await loadCourse());
-    if (item !== undefined) await (item.kind === 'Lesson' ? openCourseLesson(item) : correctOpenRun(item));
+    if (item !== undefined) await (item.kind === 'Lesson' ? openCourseLesson(item) : openCourseRun(item));
   });
 }
 

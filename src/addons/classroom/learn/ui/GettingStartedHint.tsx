@@ -2,13 +2,13 @@
 import { GraduationCap, X } from 'lucide-react';
 import { CommandButton } from '../../../../ui/kit/CommandButton.tsx';
 import { standalonePageData } from '../../../../ui/state/sharing/standalone.ts';
-import { useContentItems } from '../../../../ui/state/content/published-items.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
 import { ToolButton } from '../../../../ui/kit/Button.tsx';
 import { useInstructionPanel } from '../../../../ui/state/feature-registry.ts';
 import { announcedCourse } from '../state/announced-course.ts';
 import './getting-started.css';
+import { useContentItems } from '../../../../ui/state/content/published-items.ts';
 
 export function GettingStartedHint() {
   const hasProgress = useContentItems(({ index }) => Object.keys(index.progress ?? {}).length > 0);

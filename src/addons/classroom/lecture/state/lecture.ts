@@ -15,7 +15,7 @@ import type { OpenRunResult } from '../../../../ui/state/runs/open-run.ts';
 import { useAnnouncements } from '../../../../ui/state/page/announcements.ts';
 import { dismissNotice, showNotice } from '../../../../ui/state/page/notices.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
-import { getCurrentBookmark, respondToBookmark, useBookmarkResponses } from '../../../../ui/state/lecture/open-question.ts';
+import { getCurrentBookmark } from '../../../../ui/state/lecture/open-question.ts';
 import { frameSource, latestSimFrame } from '../../../../ui/state/engine/frame-source.ts';
 import { useSequenceGuide, type StepTarget } from '../../../../ui/state/playback/sequence-guide.ts';
 import { goToBookmark, moveInSequence } from '../../../../ui/state/playback/step-playback.ts';
@@ -28,6 +28,7 @@ import { finishMotion } from '../../../../ui/state/playback/step-motion.ts';
 import { pausePlayback } from '../../../../ui/state/playback/playback.ts';
 import { closeCaptionEditor } from '../../../../ui/state/lecture/lecture-mode.ts';
 import { displayedPositionOf, toStopPosition } from '../../../../core/view/board/sequence.ts';
+import { respondToBookmark, useGivenResponses } from '../../../../ui/state/lecture/responses.ts';
 
 /** A move that skipped steps or changed the branch. Back reverses it as a whole. */
 interface Jump {
@@ -73,7 +74,7 @@ export async function startLecture(where: 'two' | 'one', opened: Window | null):
 
 /** A lecture begins at the start of its first part, like its slides. A plain run begins at the playhead. */
 async function showBeginning(signal: AbortSignal): Promise<boolean> {
-  useBookmarkResponses.setState({}, true);
+  useGivenResponses.setState({}, true);
   await pausePlayback();
   const { run } = useRunState.getState();
   if (signal.aborted || run === null) return false;

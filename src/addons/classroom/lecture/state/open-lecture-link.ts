@@ -6,5 +6,5 @@ const NAME = 'The linked lecture';
 
 export async function openLectureLink(packed: string): Promise<boolean> {
   const text = await decompressLinkPayload(packed, NAME);
-  return text.ok && (await openLectureText(NAME, text.value)).ok;
+  return text.ok && (await openLectureText(NAME, text.value, 'link')).ok;
 }

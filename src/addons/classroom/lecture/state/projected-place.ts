@@ -6,14 +6,14 @@ import type { RunViewModel } from '../../../../runtime/host/protocol.ts';
 import { showBranchEvent } from '../../../../ui/state/controls/actions.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { currentBranchOf } from '../../../../ui/state/lecture/bookmark-queries.ts';
-import { useBookmarkResponses, type BookmarkResponse } from '../../../../ui/state/lecture/open-question.ts';
 import { pausePlayback } from '../../../../ui/state/playback/playback.ts';
 import { goToBookmark } from '../../../../ui/state/playback/step-playback.ts';
+import { getBookmarkResponses, useGivenResponses, type BookmarkResponses } from '../../../../ui/state/lecture/responses.ts';
 
 export interface ProjectedPlace {
   readonly run: Pick<RunViewModel, 'id' | 'bookmarks'>;
   readonly location: BookmarkLocation;
-  readonly responses: Readonly<Partial<Record<string, BookmarkResponse>>>;
+  readonly responses: BookmarkResponses;
 }
 
 /** Returns null until the window has shown a run. */
@@ -24,7 +24,7 @@ export function getProjectedPlace(): ProjectedPlace | null {
   return {
     run: { id: run.id, bookmarks: run.bookmarks },
     location: { branch: currentBranchOf(run), event: frame.event, ...(position && toStopPosition(position)) },
-    responses: useBookmarkResponses.getState(),
+    responses: getBookmarkResponses(),
   };
 }
 
@@ -38,7 +38,7 @@ export async function goToProjectedPlace(place: ProjectedPlace | null): Promise<
   if (place === null || run === null || !isProjectedRun(run, place)) return;
   const { location, responses } = place;
   if (!run.branches.some(({ id }) => id === location.branch)) return;
-  useBookmarkResponses.setState(responses, true);
+  useGivenResponses.setState({ [run.id]: responses });
   await pausePlayback();
   // The seek comes first, so that the step has no motion from elsewhere.
   await showBranchEvent(location.branch, location.event);

@@ -9,13 +9,13 @@ import { useUiState, type UiState } from '../../../../ui/state/ui-state.ts';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
 import { frameSource, type ViewUpdateMessage } from '../../../../ui/state/engine/frame-source.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
-import { useBookmarkResponses, type BookmarkResponse } from '../../../../ui/state/lecture/open-question.ts';
 import { useShownComparison, type ShownComparison } from '../../../../features/side-by-side/state/shown-comparison.ts';
 import { formatPartHeading, useProjectedPart } from './part-heading.ts';
 import { getOpenPart, useOpenLecture } from '../../../../ui/state/lecture/open-lecture.ts';
 import { makeThrottle } from '../../../../ui/state/page/throttle.ts';
 import { postToWindow } from './projector-window.ts';
 import { usePseudocodeVisibility } from '../../../../ui/state/playback/step-playback.ts';
+import { useGivenResponses } from '../../../../ui/state/lecture/responses.ts';
 
 export interface ProjectorView {
   readonly state?: SharedLectureState;
@@ -79,7 +79,7 @@ export function connectProjector(to: Window): void {
   const unsubscribers = [
     frameSource.onFrame((frame) => postView({ frame })),
     useShownComparison.subscribe(({ shown }) => postView({ comparison: shown })),
-    ...[useUiState, useBookmarkResponses, usePseudocodeVisibility, useStepMotion, useNotation, useOpenLecture].map((store) =>
+    ...[useUiState, useGivenResponses, usePseudocodeVisibility, useStepMotion, useNotation, useOpenLecture].map((store) =>
       store.subscribe(postState),
     ),
     useRunState.subscribe(({ run, held }, before) => {
@@ -130,7 +130,7 @@ export interface SharedLectureState {
   readonly ui: Pick<UiState, 'selection' | 'selectedRecord' | 'hoverCommand' | 'hoverFlight' | 'theme' | 'notation'>;
   /** True while the board plays the motion to another step. */
   readonly isMoving: boolean;
-  readonly responses: Readonly<Partial<Record<string, BookmarkResponse>>>;
+  readonly responses: ReturnType<typeof useGivenResponses.getState>;
   readonly rule: { readonly isShown: boolean };
   /** The index of the open part, if the lecture has parts. */
   readonly part: number | undefined;
@@ -144,7 +144,7 @@ function getSharedState(): SharedLectureState {
   const ui = { selection, selectedRecord, hoverCommand, hoverFlight, theme, notation };
   const isMoving = useStepMotion.getState().motion !== null;
   const { course, isSuspended } = useNotation.getState();
-  const stores = { responses: useBookmarkResponses.getState(), rule: usePseudocodeVisibility.getState(), part: getOpenPart()?.index };
+  const stores = { responses: useGivenResponses.getState(), rule: usePseudocodeVisibility.getState(), part: getOpenPart()?.index };
   return { ui, isMoving, ...stores, partHeading: formatPartHeading(getOpenPart()), notationSources: { course, isSuspended } };
 }
 
@@ -152,7 +152,7 @@ function getSharedState(): SharedLectureState {
 export function applySharedState({ ui, isMoving, responses, rule, partHeading, notationSources }: SharedLectureState): void {
   if (!isMoving) finishMotion();
   useUiState.setState(ui);
-  useBookmarkResponses.setState(responses, true);
+  useGivenResponses.setState(responses, true);
   usePseudocodeVisibility.setState(rule);
   useProjectedPart.setState({ heading: partHeading });
   useNotation.setState(notationSources);

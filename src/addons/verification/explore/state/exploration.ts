@@ -21,10 +21,10 @@ import { buildAssignmentLink, compressLinkPayload } from '../../../../ui/state/s
 import { copyShareLink } from '../../../../ui/state/sharing/share.ts';
 import { makeMeasurementLinkHandler } from '../../../experiments/sweep/state/measurement-links.ts';
 import type { WorldConfig } from '../../../../core/sim/types.ts';
-import { formatRunTitleFromConfig } from '../../../../ui/panels/controls/world-draft.ts';
 import { openNewCluster } from '../../../../ui/state/runs/open-run.ts';
 import type { SuggestedBounds } from '../model/suggested-bounds.ts';
 import { startPlayback } from '../../../../ui/state/playback/playback.ts';
+import { formatRunTitleFromConfig } from '../../../../core/scenario/default-title.ts';
 
 /** What an exploration started from. The run and the form may have changed since. */
 export interface ExplorationStart {

@@ -3,12 +3,12 @@ import { useStoredRuns } from '../../../../features/runs/state/stored-runs.ts';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { openStoredRun } from '../../../../ui/state/runs/open-run.ts';
-import { findRunSource, setRunSource } from '../../../../ui/state/runs/run-sources.ts';
+import { findCopy, setCopy } from '../../../../ui/state/documents/copies.ts';
 
-const findOriginalId = (): string | undefined => findRunSource(useRunState.getState().run?.id)?.original;
+const findOriginalId = (): string | undefined => findCopy(useRunState.getState().run?.id)?.source;
 
 export function rememberOriginalRun(broken: string, original: string): Promise<void> {
-  setRunSource(broken, { original });
+  setCopy(broken, { purpose: 'scratch', source: original });
   return updateWayBack();
 }
 

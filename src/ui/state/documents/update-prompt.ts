@@ -1,12 +1,17 @@
-// Asks whether a file should update the stored copy of other content with the same title.
+// Asks whether a file or a link should update a stored copy.
 import { create } from 'zustand';
 
 /** `cancel` opens nothing. */
 export type UpdateChoice = 'update' | 'keep-both' | 'cancel';
 
 export interface UpdateQuestion {
+  /** The title of the stored copy, and that of the received version. */
   readonly title: string;
-  readonly noun: 'run' | 'assignment';
+  readonly newTitle: string;
+  /** Names the document in a sentence, such as `lecture`. */
+  readonly noun: string;
+  /** False if only the titles suggest that both are versions of one document. */
+  readonly isSameDocument: boolean;
   readonly answer: (choice: UpdateChoice) => void;
 }
 
