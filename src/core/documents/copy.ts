@@ -72,10 +72,11 @@ export const makeCopy = (site: string, purpose: Copy['purpose'], fields: Partial
 });
 
 /** Records a new version. The checksum of the previous one stays known, so that its file or link still finds the copy. */
-export function withVersion(copy: Copy, document: DocumentVersion): Copy {
+export function setVersion(copy: Copy, document: DocumentVersion): void {
   const replaced = new Set([...copy.replaced, copy.document?.checksum ?? '']);
   for (const checksum of ['', document.checksum]) replaced.delete(checksum);
-  return { ...copy, document, replaced: [...replaced] };
+  copy.replaced = [...replaced];
+  copy.document = document;
 }
 
 /** Applies the fields that one tab has changed from `before` to `after` to the record that another tab has stored meanwhile. */

@@ -1,4 +1,5 @@
 // Reads and writes the records of this browser's copies. A record has the ID of its run, lecture or lesson, and counts only while that exists.
+import { produce, type Draft } from 'immer';
 import { makeCopy, type Copy } from '../../../core/documents/copy.ts';
 import { listWork, type WorkKind } from '../../../core/documents/work.ts';
 import { contentStore } from '../content/content.ts';
@@ -19,8 +20,8 @@ export const setCopy = (id: string, copy: NewCopy | null): void =>
   editItem('copy', id, () => copy && makeCopy(currentSite(), copy.purpose, copy));
 
 /** Does nothing if there is no such record. All edits that one task makes are stored in one transaction. */
-export const editCopy = (id: string, change: (copy: Copy) => Partial<Copy>): void =>
-  editItem('copy', id, (copy) => copy && { ...copy, ...change(copy) });
+export const editCopy = (id: string, edit: (copy: Draft<Copy>) => void): void =>
+  editItem('copy', id, (copy) => copy && produce(copy, (draft) => void edit(draft)));
 
 /**
  * Stores the record first, and then calls `store`, which must store a run under the given ID. A run is thus never without its record, even if
@@ -48,7 +49,7 @@ export async function storeRunWithCopy<Reply extends { readonly note: string | n
 /** Records that the run, as it is now, has none of the user's work. */
 export async function recordStart(run: string): Promise<void> {
   const found = await engine.request('identify-work', { run });
-  if (found !== null) editCopy(run, ({ start }) => ({ start: { ...start, work: found.work } }));
+  if (found !== null) editCopy(run, ({ start }) => (start.work = found.work));
 }
 
 /** Lists the user's work on a stored run. Resolves to null if the run cannot be read. */

@@ -1,6 +1,6 @@
 // Opens a received lecture with parts. Each part is a copy of its own, and the lecture's record only lists them.
 import { jsonChecksum, sameJson } from '../../../base/index.ts';
-import { withVersion, type DocumentVersion } from '../../../core/documents/copy.ts';
+import { setVersion, type DocumentVersion } from '../../../core/documents/copy.ts';
 import { planOpening, relate, type CopySummary } from '../../../core/documents/plan-opening.ts';
 import { laterStampOf } from '../../../core/trace/document-stamp.ts';
 import { randomId } from '../content/content-store.ts';
@@ -95,7 +95,7 @@ async function createCopy(lecture: ReceivedLecture, document: DocumentVersion): 
 
 function adopt(id: string, lecture: ReceivedLecture, document: DocumentVersion): void {
   if (summarize(id) === null || isOriginalOf(findCopy(id), document)) return;
-  editCopy(id, (copy) => withVersion(copy, { ...document, stamp: laterStampOf(copy.document?.stamp, document.stamp) }));
+  editCopy(id, (copy) => setVersion(copy, { ...document, stamp: laterStampOf(copy.document?.stamp, document.stamp) }));
   for (const [index, run] of matchParts(id, lecture).entries()) {
     const part = lecture.identities[index]!;
     if (run !== undefined && findCopy(run)!.document!.checksum === part.document.checksum) adoptVersion(run, part);
@@ -149,6 +149,9 @@ function recordNewVersion(id: string, parts: readonly string[], lecture: Receive
   const title = stored.title === copy.document!.title ? document.title : stored.title;
   for (const [index, run] of parts.entries()) recordUpdate(run, lecture.identities[index]!.document, lecture.parts[index]!);
   storeLecture(id, { ...stored, title, parts: [...parts, ...others.filter((run) => !removed.includes(run))] });
-  editCopy(id, () => ({ ...withVersion(copy, document), start: { ...copy.start, parts: [...parts] } }));
+  editCopy(id, (draft) => {
+    setVersion(draft, document);
+    draft.start.parts = [...parts];
+  });
   return removed;
 }

@@ -72,13 +72,11 @@ async function findUnchangedOriginal({ document }: Received): Promise<readonly C
 /** Leaves an original as it is. A copy whose version was unknown also learns its start. */
 export function adoptVersion(id: string, { document, start }: Pick<FileIdentity, 'document' | 'start'>, item?: Copy['item']): void {
   editCopy(id, (copy) => {
-    if (copy.purpose !== 'received' || isOriginalOf(copy, document)) return {};
-    const known = copy.document?.kind === document.kind && copy.document.checksum !== '' ? copy.document : undefined;
-    return {
-      document: { ...(known ?? document), stamp: laterStampOf(copy.document?.stamp, document.stamp) },
-      item: item ?? copy.item,
-      start: known === undefined ? start : copy.start,
-    };
+    if (copy.purpose !== 'received' || isOriginalOf(copy, document)) return;
+    const stamp = laterStampOf(copy.document?.stamp, document.stamp);
+    if (copy.document?.kind !== document.kind || copy.document.checksum === '') Object.assign(copy, { document, start });
+    copy.document = { ...copy.document!, stamp };
+    copy.item = item ?? copy.item;
   });
 }
 

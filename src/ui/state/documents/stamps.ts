@@ -18,7 +18,7 @@ export function stampContent(id: string, content: unknown, documentId = randomId
     // A mere counter would fall behind the students' copies after the teacher has restored a backup.
     revision: Math.max(Math.floor(Date.now() / 1000), (shared?.stamp.revision ?? 0) + 1),
   };
-  editCopy(id, () => ({ shared: { stamp, content: checksum } }));
+  editCopy(id, (copy) => (copy.shared = { stamp, content: checksum }));
   return stamp;
 }
 

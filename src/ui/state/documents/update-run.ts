@@ -1,6 +1,6 @@
 // Updates a copy of a run or an assignment in two steps. The first records the new version. The second merges it into the run, and is
 // repeated whenever the run opens, until it has succeeded. The run keeps its ID, and is rewritten in one transaction.
-import { withVersion, type Copy, type DocumentVersion } from '../../../core/documents/copy.ts';
+import { setVersion, type Copy, type DocumentVersion } from '../../../core/documents/copy.ts';
 import { listWork } from '../../../core/documents/work.ts';
 import type { JobResult } from '../../../runtime/jobs/job.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
@@ -20,11 +20,11 @@ export interface CompletedUpdate extends Pick<Correction, 'outcome' | 'changes' 
 }
 
 export function recordUpdate(id: string, document: DocumentVersion, trace: string, item?: Copy['item']): void {
-  editCopy(id, (copy) => ({
-    ...withVersion(copy, document),
-    item,
-    update: copy.document?.checksum === document.checksum ? copy.update : trace,
-  }));
+  editCopy(id, (copy) => {
+    if (copy.document?.checksum !== document.checksum) copy.update = trace;
+    copy.item = item;
+    setVersion(copy, document);
+  });
 }
 
 /** A lecture that the user has put together keeps presenting the version that they have prepared. */
@@ -53,7 +53,11 @@ export async function completeUpdate(id: string): Promise<CompletedUpdate | null
     // Without the received version, a merge cannot be sure which parts of a run are the user's.
     const keepsEarlier = losesWork || (base === '' && copy.document?.kind === 'run') || listOwnLectures(id).length > 0;
     if (keepsEarlier && findCopy(archive) === null) setCopy(archive, { purpose: 'earlier', start, answers: copy.answers });
-    editCopy(id, () => ({ start, answers: correction.answers, rewrite: { session: before.session, start: correction.start, archive } }));
+    editCopy(id, (draft) => {
+      draft.start = start;
+      draft.rewrite = { session: before.session, start: correction.start, archive };
+      Object.assign(draft.answers, correction.answers);
+    });
     if (!(await contentStore.sync())) throw new Error('The browser’s storage for this site is full or blocked.');
     const shown = outcome === 'merged' ? findLastPosition(id) : null;
     const request = { run: id, text: correction.trace, expectedWork: before.work, archive, keepsEarlier, shown };
@@ -66,6 +70,10 @@ export async function completeUpdate(id: string): Promise<CompletedUpdate | null
   if (findCopy(archive) !== null)
     for (const lecture of listOwnLectures(id))
       storeLecture(lecture.id, { ...lecture, parts: lecture.parts.map((part) => (part === id ? archive : part)) });
-  editCopy(id, ({ update }) => ({ start: correction.start, rewrite: undefined, update: update === published ? undefined : update }));
+  editCopy(id, (draft) => {
+    draft.start = correction.start;
+    delete draft.rewrite;
+    if (draft.update === published) delete draft.update;
+  });
   return { ...correction, earlierWork: losesWork ? archive : null };
 }

@@ -34,7 +34,5 @@ export function respondToBookmark(bookmark: Bookmark, response: BookmarkResponse
   useGivenResponses.setState((given) => ({ [run]: { ...given[run], [key]: response } }));
   if (typeof response !== 'number' || !getPermissions().keepsAnswers) return;
   if (useContentItems.getState().index.copy?.[run]?.document !== undefined)
-    void import('../documents/copies.ts').then(({ editCopy }) =>
-      editCopy(run, ({ answers }) => ({ answers: { ...answers, [key]: response } })),
-    );
+    void import('../documents/copies.ts').then(({ editCopy }) => editCopy(run, ({ answers }) => (answers[key] = response)));
 }

@@ -41,7 +41,7 @@ async function shareAssignment(draft: AssignmentDraft): Promise<EngineReplies['a
   const documentId = useAssignmentDraft.getState().documentId || randomId();
   const id = `assignment-${documentId}`;
   const text = withStamp(file.text, stampContent(id, file.text, documentId));
-  editCopy(id, () => ({ source: draft.run }));
+  editCopy(id, (copy) => (copy.source = draft.run));
   markDraftShared(printDraft(draft), draft.startKey, documentId);
   return { ...file, text };
 }

@@ -113,7 +113,7 @@ export function moveWorkFromAliases(course: Course): void {
     const origin = { item: stored.id, version: stored.checksum, documentId: document?.stamp?.id };
     const item = findItemOfCopy(course, 'run', origin)?.id ?? origin.item;
     if (item === origin.item) continue;
-    editCopy(id, () => ({ item: { ...stored, id: item } }));
+    editCopy(id, (copy) => (copy.item = { ...stored, id: item }));
     if (isProgressDone(assignmentProgressId(origin.item))) markPathItemDone({ id: assignmentProgressId(item) });
     editItem('progress', assignmentProgressId(origin.item), () => null);
   }
