@@ -71,6 +71,12 @@ describe('a stamp', () => {
     expect([lecture.document, ...traces.map(findStamp)]).toEqual([document, partStamp, partStamp]);
   });
 
+  it('is refused with the name of its file if it is invalid', async () => {
+    writeFileSync(at('stamp.json'), part.replace('"id":"part"', '"id":"Part"'));
+    const { code, err } = await runCli(['export', at('stamp.json'), '--format', 'html']);
+    expect([code, err]).toEqual([3, expect.stringContaining('stamp.json: Line 1, at document.id: found "Part"; expected up to 32')]);
+  });
+
   it('does not pass to a lesson, which is another document', async () => {
     const lesson = await exportAs(part, 'lesson');
     expect(lesson).toContain('# A failover');

@@ -212,6 +212,7 @@ async function readContent({ files, event, teacherCopy }: CommandOptions<'export
     kind === 'challenge'
       ? await challengeToTrace(name, await loadChallenge(name, text), reporter)
       : (await toTrace(name, text, reporter)).trace;
+  readTraceOrThrow({ name, text: trace }); // Only a valid trace has a student copy.
   const copy = (await copyForPage([trace], teacherCopy, false))[0]!;
   const { title, branches, current } = readTraceOrThrow({ name, text: copy }).run;
   const { tip } = branches.find(({ id }) => id === current)!;
