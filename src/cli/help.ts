@@ -23,7 +23,7 @@ const PLACEHOLDER_HELP: Readonly<Record<string, string>> = {
   SUBMISSION: `a student’s run file, or a folder or ZIP archive of such files`,
   EVENTS: `a file of event lines of any size (docs/reference/event-lines.md), a Synod or Jepsen client history (docs/reference/client-histories.md), or - for standard input`,
   RULES: `a JavaScript file, such as the one that Build Paxos downloads (docs/reference/rule-code.md)`,
-  COURSE: `a folder of runs, lessons and assignments (docs/reference/course-folder.md)`,
+  COURSE: `a folder of runs, lessons and assignments (docs/guide/publishing.md)`,
   QUESTION: [
     'PROTOCOL[:TOPIC][:DIFFICULTY][:SETTING…], such as raft:elected:hard (default: multi-paxos:medium).',
     `Topics: ${QUESTION_TOPICS.join(', ')} (only multi-paxos). Without a topic, the exam has one question on each except gaps.`,

@@ -8,7 +8,6 @@ import { parseExampleBlocks, runExamples } from './examples.ts';
 /** package.md starts with a program, which e2e/releases/package.spec.ts runs against the installed package. */
 const FORMAT_PAGES = [
   'client-histories',
-  'course-folder',
   'diagrams',
   'event-lines',
   'exports',

@@ -28,7 +28,7 @@ export const GLOSSARY_PAGE_ID = 'glossary';
 
 const FILES = import.meta.glob<string>('../../../../docs/guide/*.md', { query: '?raw', import: 'default', eager: true });
 /** The reference pages that the guide's links open in the page. The others would only enlarge every standalone page. */
-const REFERENCE_FILES = import.meta.glob<string>('../../../../docs/reference/{browser-storage,grading,invariants,tables}.md', {
+const REFERENCE_FILES = import.meta.glob<string>('../../../../docs/reference/{grading,invariants,tables}.md', {
   query: '?raw',
   import: 'default',
   eager: true,

@@ -1,4 +1,4 @@
-// The file in which `synod site` publishes a teacher's course (docs/reference/course-folder.md).
+// The file in which `synod site` publishes a teacher's course (docs/guide/publishing.md).
 import * as v from 'valibot';
 import { jsonChecksum, stripAccents } from '../../../../base/index.ts';
 import { documentStampSchema } from '../../../../core/trace/document-stamp.ts';
@@ -131,18 +131,16 @@ export const versionOf = ({ text }: Pick<CourseItem, 'text'>): string =>
     text.replace(TRACE_VERSION, (_, start: string, version: string) => start + Math.min(Number(version), IDENTITY_FILE_VERSION)),
   );
 
-/** Finds the item of a stored lesson or run. Its ID may since have become an alias, and may now be the ID of another item too. A renamed item is found by its document. */
+/** Finds the item of a stored lesson or run, by its document or else by its ID. That ID may now be an alias, and another item's ID too. */
 export function findItemOfCopy(
   course: Course,
   storedAs: 'lesson' | 'run',
   origin: { readonly item: string; readonly version: string; readonly documentId?: string | undefined },
 ): CourseItem | undefined {
   const items = listCopiedItems(course).filter(({ kind }) => (kind === 'Lesson') === (storedAs === 'lesson'));
+  const [sameDocument, other] = items.filter(({ kind, text }) => kind !== 'Lesson' && findStamp(text)?.id === origin.documentId);
+  if (origin.documentId !== undefined && sameDocument !== undefined && other === undefined) return sameDocument;
   const candidates = items.filter(({ id, aliases = [] }) => [id, ...aliases].includes(origin.item));
-  if (candidates.length === 0 && origin.documentId !== undefined) {
-    const renamed = items.filter(({ kind, text }) => kind !== 'Lesson' && findStamp(text)?.id === origin.documentId);
-    return renamed.length === 1 ? renamed[0] : undefined;
-  }
   if (candidates.length <= 1) return candidates[0];
   return candidates.find((item) => versionOf(item) === origin.version) ?? findByCourseId(candidates, origin.item);
 }
