@@ -1,7 +1,7 @@
 // Identifies the content of a run, whichever release has written its trace and however many digests that trace has.
-import { jsonChecksum, sameJson } from '../../base/index.ts';
+import { jsonChecksum } from '../../base/index.ts';
 import type { Run } from '../history/run.ts';
-import { settingsAddedAfter } from '../sim/config/config.ts';
+import { toIdentityConfig } from './identity-config.ts';
 import type { JsonObject } from './read-lines.ts';
 import { writeTrace } from './trace-writer.ts';
 import { IDENTITY_FILE_VERSION } from './version.ts';
@@ -16,9 +16,7 @@ export function runChecksumOf(run: Run): string {
   return jsonChecksum([toIdentityHeader(header!), ...lines]);
 }
 
-/** Returns the header as `IDENTITY_FILE_VERSION` had it. A later setting counts only if the run uses it. */
+/** Returns the header as `IDENTITY_FILE_VERSION` had it. */
 function toIdentityHeader(header: JsonObject): JsonObject {
-  const unused: JsonObject = settingsAddedAfter(IDENTITY_FILE_VERSION);
-  const settings = Object.entries(header['config'] as JsonObject).filter(([name, value]) => !sameJson(unused[name], value));
-  return { ...header, version: IDENTITY_FILE_VERSION, config: Object.fromEntries(settings) };
+  return { ...header, version: IDENTITY_FILE_VERSION, config: toIdentityConfig(header['config'] as JsonObject) };
 }

@@ -14,10 +14,6 @@ const CourseOriginSchema = v.object({
 });
 export type CourseOrigin = v.InferOutput<typeof CourseOriginSchema>;
 
-/** What a teacher's decisions apply to: checksums of the versions of one assignment, and of the submissions that they accepted. */
-const GradingScopeSchema = v.object({ tasks: v.array(v.string()), submissions: v.array(v.string()) });
-export type GradingScope = v.InferOutput<typeof GradingScopeSchema>;
-
 /** Item schemas by kind. The kind is the part of a key before the first slash. */
 const SCHEMAS = {
   /** Keyed by run, lecture or lesson. */
@@ -75,19 +71,22 @@ const SCHEMAS = {
   recall: v.object({ right: v.boolean(), at: CountSchema }),
   /** Keyed by rule: the numbers of right and wrong first attempts in exercises. */
   practice: v.object({ right: CountSchema, wrong: CountSchema }),
-  /** Keyed by assignment and submission: a teacher's mark. The item keyed by the assignment alone holds the maximum mark. */
+  /** Keyed by sheet and answer: a teacher's mark. The item keyed by the sheet alone describes the assignment, and holds the maximum mark. */
   mark: v.object({
     points: v.nullable(v.pipe(v.number(), v.finite(), v.minValue(0))),
     comment: v.string(),
     idAccepted: v.boolean(),
-    /** Only in the assignment's item. Release 1549b79 did not record it. */
+    /** Only in a mark: the submitted file for which it was given. Releases up to 0.6.0 did not record it. */
+    file: v.optional(v.string()),
+    /** Only in a sheet. Release 1549b79 did not record it. */
     assignment: v.optional(v.object({ title: v.string(), question: v.string(), answerPoints: v.number() })),
-    /** Only in the assignment's item. Releases up to 0.5.0 did not record it. */
-    scope: v.optional(GradingScopeSchema),
+    /** Only in a sheet: the results of `taskKeyOf` to which it belongs. Releases up to 0.5.0 did not record it. */
+    scope: v.optional(v.object({ tasks: v.array(v.string()) })),
   }),
   /** A teacher's decisions about the gradebook of one assignment and class. `matches` maps a submission to one of `students`, or to nobody. */
   gradebook: v.object({
-    scope: GradingScopeSchema,
+    /** The decisions apply to `tasks`. They are offered for another task that accepts one of `submissions`. */
+    scope: v.object({ tasks: v.array(v.string()), submissions: v.array(v.string()) }),
     students: v.array(v.string()),
     matches: v.record(v.string(), v.nullable(v.string())),
     column: v.nullable(v.string()),

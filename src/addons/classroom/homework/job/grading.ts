@@ -1,9 +1,9 @@
 // The background job that grades a class, and the summary of a submission that the grading table and the CLI show.
-import { canonicalJson, jsonChecksum, type EventNumber } from '../../../../base/index.ts';
+import { canonicalJson, groupBy, jsonChecksum, type EventNumber } from '../../../../base/index.ts';
 import { describeInput } from '../../../../core/narration/describe-input.ts';
 import { isUnstartedHomework, pointsOfGoal, type SolverId } from '../../../../core/scenario/assignment.ts';
 import { isChallengeFileText } from '../../../../core/scenario/challenge.ts';
-import { toStoredConfig } from '../../../../core/sim/config/config.ts';
+import { findStamp } from '../../../../core/trace/document-stamp.ts';
 import { toFlattenedRun } from '../../../../core/trace/exports/replay-events.ts';
 import { readTrace } from '../../../../core/trace/trace-file.ts';
 import { termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
@@ -23,6 +23,8 @@ import { findBaseAssignment } from './variants.ts';
 import { convertAssignment } from './convert-assignment.ts';
 import type { ProtocolName } from '../../../../core/sim/protocol/protocol-registry.ts';
 import { hasLevelGoals } from '../../../../core/scenario/level-goal.ts';
+import { isTraceText } from '../../../../runtime/engines/trace-engine.ts';
+import { startKeyOf } from '../model/start-key.ts';
 
 export interface GradingRequest {
   /** Text of the assignment file. If null, the assignment found in most submissions is used. */
@@ -45,7 +47,9 @@ export interface GradingCriteria extends Omit<GradableAssignment, 'scenario'> {
   /** Warns about goals that can never hold. */
   readonly notice?: string | null;
   /** Tells apart two assignments that have the same question and goals. */
-  readonly startChecksum?: string;
+  readonly startKey?: string;
+  /** From the stamp of the teacher's file or, without that file, of the submissions. */
+  readonly documentId?: string | undefined;
 }
 
 export interface GradedSubmission {
@@ -71,6 +75,8 @@ export interface GradedSubmission {
   /** A checksum of the file's text. */
   readonly contentKey: string;
 }
+
+type StampedAssignment = GradableAssignment & Pick<GradingCriteria, 'documentId'>;
 
 interface AssignmentSelection<Assignment> {
   readonly assignment: Assignment;
@@ -98,8 +104,8 @@ export async function gradeClass(request: GradingRequest, context: JobContext<Gr
   const { assignment, assignmentIds } = chosen;
   const { scenario, ...criteria } = assignment;
   const notice = findChallengeWarnings(criteria.goals, scenario).join(' ') || null;
-  const startChecksum = jsonChecksum(describeStart(assignment));
-  context.emit({ type: 'assignment', ...chosen, assignment: { ...criteria, notice, startChecksum } });
+  const startKey = startKeyOf(readChallengeStartState(scenario));
+  context.emit({ type: 'assignment', ...chosen, assignment: { ...criteria, notice, startKey } });
   const grader = new SubmissionGrader(assignment);
   for (const { id, name, text } of request.submissionFiles) {
     if (assignmentIds.includes(id) || isChallengeFileText(text)) continue;
@@ -144,7 +150,7 @@ export function assignmentContentKey(a: GradableAssignment): string {
 }
 
 /** One student's file must never decide the assignment for the others. @throws UserFacingError if it is invalid or cannot be determined */
-async function chooseAssignment({ assignment: given, submissionFiles }: GradingRequest): Promise<AssignmentSelection<GradableAssignment>> {
+async function chooseAssignment({ assignment: given, submissionFiles }: GradingRequest): Promise<AssignmentSelection<StampedAssignment>> {
   const unowned = submissionFiles.filter(({ student }) => student === '');
   const assignmentIds: number[] = [];
   const readSibling = (path: string): string => {
@@ -154,8 +160,10 @@ async function chooseAssignment({ assignment: given, submissionFiles }: GradingR
     assignmentIds.push(file.id);
     return file.text;
   };
-  const load = async (text: string): Promise<GradableAssignment> =>
-    convertAssignment(await loadAssignment('The assignment', text, readSibling));
+  const load = async (text: string): Promise<StampedAssignment> => ({
+    ...(await convertAssignment(await loadAssignment('The assignment', text, readSibling))),
+    documentId: findDocumentId(text),
+  });
   if (given !== null) return { assignment: await load(given), assignmentIds, sourceId: null };
 
   // A standalone assignment file may come from a student, so prefer the assignment embedded in the submissions.
@@ -173,8 +181,12 @@ async function chooseAssignment({ assignment: given, submissionFiles }: GradingR
   if (!agrees) return { assignment: majority, assignmentIds: [], sourceId: null };
   // A file that also has the same starting state confirms the students' copies.
   const confirms = (await castVote({ ...standalone, title: majority.title }))?.key === voteKeyOf(majority);
-  return { assignment: majority, assignmentIds: [...assignmentIds, candidate.id], sourceId: confirms ? candidate.id : null };
+  const assignment = confirms ? { ...majority, documentId: findDocumentId(candidate.text) } : majority;
+  return { assignment, assignmentIds: [...assignmentIds, candidate.id], sourceId: confirms ? candidate.id : null };
 }
+
+/** `text` is a valid trace or challenge. A challenge has no stamp. */
+const findDocumentId = (text: string): string | undefined => (isTraceText(text) ? findStamp(text)?.id : undefined);
 
 function isUntouched(text: string): boolean {
   const file = readTrace(text);
@@ -182,8 +194,8 @@ function isUntouched(text: string): boolean {
 }
 
 /** Returns the assignment (goals and starting state) that most students used, or null if no run contains an assignment. */
-async function findMajorityAssignment(files: readonly UploadedClassFile[]): Promise<GradableAssignment | null> {
-  const votes = new Map<string, { readonly assignment: GradableAssignment; readonly voters: Set<string | number> }>();
+async function findMajorityAssignment(files: readonly UploadedClassFile[]): Promise<StampedAssignment | null> {
+  const votes = new Map<string, { readonly assignment: GradableAssignment; readonly voters: DocumentIdsByStudent }>();
   const students = new Set<string | number>();
   for (const { id, student, text } of files) {
     const file = readTrace(text);
@@ -192,18 +204,26 @@ async function findMajorityAssignment(files: readonly UploadedClassFile[]): Prom
     const found = findAssignmentInTrace(file.value);
     const vote = found && (await castVote(found));
     if (vote === null) continue;
-    const { assignment, voters } = votes.get(vote.key) ?? { assignment: vote.assignment, voters: new Set() };
+    const { assignment, voters } = votes.get(vote.key) ?? { assignment: vote.assignment, voters: new Map() as DocumentIdsByStudent };
     // One copy from an old engine shows that the assignment is old, even if the other students have continued it on the current engine.
     votes.set(vote.key, {
       assignment: vote.assignment.oldEngine === undefined ? assignment : vote.assignment,
-      voters: voters.add(student || id),
+      voters: voters.set(student || id, findDocumentId(text)),
     });
   }
   const [first, second] = [...votes.values()].sort((a, b) => b.voters.size - a.voters.size);
   if (first === undefined) return null;
   if (first.voters.size === second?.voters.size || (first.voters.size === 1 && students.size > 1))
     throw new UserFacingError(`The submissions belong to different assignments. ${ADD_YOUR_FILE}`);
-  return first.assignment;
+  return { ...first.assignment, documentId: findMostCommonId(first.voters) };
+}
+
+type DocumentIdsByStudent = Map<string | number, string | undefined>;
+
+/** Copies of one assignment can have different IDs, or none. A tie establishes no ID. */
+function findMostCommonId(ids: DocumentIdsByStudent): string | undefined {
+  const [first, second] = [...groupBy([...ids.values()], (id) => id).values()].sort((a, b) => b.length - a.length);
+  return first?.length === second?.length ? undefined : first?.[0];
 }
 
 /** Returns null if the copy of the assignment cannot be read. */
@@ -217,9 +237,5 @@ async function castVote(copy: GradableAssignment): Promise<{ readonly key: strin
   }
 }
 
-const voteKeyOf = (assignment: GradableAssignment): string => canonicalJson([assignmentContentKey(assignment), describeStart(assignment)]);
-
-function describeStart({ scenario }: GradableAssignment): readonly unknown[] {
-  const { header, journal, startEvent } = readChallengeStartState(scenario);
-  return [toStoredConfig(header.config), header.disks, journal, startEvent];
-}
+const voteKeyOf = (assignment: GradableAssignment): string =>
+  canonicalJson([assignmentContentKey(assignment), startKeyOf(readChallengeStartState(assignment.scenario))]);

@@ -1,4 +1,5 @@
-// Stores what the teacher has decided about a gradebook with the other user content, in one item for each assignment and class.
+// Stores what the teacher has decided about a gradebook with the other user content, in one item for each task and class.
+// The decisions of another item apply only if the teacher copies them.
 import { groupBy, jsonChecksum } from '../../../../base/index.ts';
 import { contentItemsOfKind, type ContentItem, type ContentItemMap } from '../../../../ui/state/content/content-items.ts';
 import { contentStore } from '../../../../ui/state/content/content.ts';
@@ -6,20 +7,11 @@ import { findGradeColumn, isNewColumn, listGradeColumns } from '../gradebook/fil
 import type { Gradebook, GradeColumn } from '../gradebook/read-gradebook.ts';
 import type { SubmissionFile } from '../submissions/read-submissions.ts';
 import { hasPlatformId, type StudentIdentity } from '../submissions/student-identity.ts';
-import {
-  EMPTY_SCOPE,
-  gradingScopeOf,
-  sharesSubmissions,
-  sharesTask,
-  mergeScopes,
-  overlapsMostly,
-  submissionChecksumOf,
-} from './grading-scope.ts';
+import type { GradingCriteria } from '../job/grading.ts';
+import { submissionChecksumOf, taskKeyOf } from './grading-scope.ts';
 import { useGrading, type GradingState } from './grading.ts';
 
 type GradebookDecisions = ContentItem<'gradebook'>;
-
-const NO_DECISIONS: GradebookDecisions = { scope: EMPTY_SCOPE, students: [], matches: {}, column: null, maxGrade: null };
 
 /** Returns a key for each student that does not depend on the order of the rows, unless two rows look alike. */
 function listStudentKeys({ students, format }: Gradebook): readonly string[] {
@@ -45,63 +37,96 @@ export function matchKeyOf({ file, owner, variantId }: MatchableFile): string {
   return studentKey === '' && variantId !== '' ? `id-${jsonChecksum(owner)}` : `file-${submissionChecksumOf(file)}`;
 }
 
-/** Returns the keys under which releases up to 0.6.0 may have stored a file's match. */
-function listFormerMatchKeys(file: SubmissionFile, { matches, scope }: GradebookDecisions): readonly string[] {
-  const { student, studentId, possibleLogins } = file;
-  if (possibleLogins === undefined) return [studentId === '' ? submissionChecksumOf(file) : jsonChecksum([student, studentId])];
-  // These releases guessed the login, so another student's file may have had the same key.
-  const wasGraded = (login: string): boolean =>
-    scope.submissions.includes(submissionChecksumOf({ ...file, student: login, studentId: login }));
-  return possibleLogins.flatMap((login) => {
-    const key = jsonChecksum([login, login]);
-    return Object.hasOwn(matches, key) && wasGraded(login) ? [key] : [];
-  });
+interface GradedClass extends Pick<GradingState, 'submissionFiles' | 'graded'> {
+  readonly assignment: GradingCriteria;
+  readonly gradebook: Gradebook;
 }
 
-type GradedClass = Pick<GradingState, 'assignment' | 'submissionFiles' | 'graded'>;
+/** Omits the submissions that cannot be graded, because they may belong to another assignment. */
+const listAcceptedFiles = ({ submissionFiles, graded }: GradedClass): readonly string[] =>
+  [...graded.values()].filter(({ grade }) => grade.verdict !== 'refused').map(({ id }) => submissionChecksumOf(submissionFiles[id]!));
 
-/** Returns the ID and the value of the item for this assignment and class. The item may not be stored yet. */
-function findItem(grading: GradedClass, gradebook: Gradebook, items: ContentItemMap): readonly [string, GradebookDecisions] {
-  const scope = gradingScopeOf(grading);
-  const students = listStudentKeys(gradebook);
-  const ofClass = contentItemsOfKind(items, 'gradebook').filter(([, item]) => overlapsMostly(item.students, students));
-  return (
-    ofClass.find(([, item]) => sharesTask(item.scope, scope)) ??
-    ofClass.find(([, item]) => sharesSubmissions(item.scope, scope)) ?? [jsonChecksum([scope.tasks, students]), NO_DECISIONS]
-  );
+/**
+ * Returns the ID and the value of the item for this task and class. The item may not be stored yet. A gradebook has no ID, so its class
+ * is known only if an item lists each of its students.
+ */
+function findItem({ assignment, gradebook }: GradedClass, items: ContentItemMap): readonly [string, GradebookDecisions] {
+  const task = taskKeyOf(assignment);
+  const students = listStudentKeys(gradebook).toSorted();
+  const [closest] = contentItemsOfKind(items, 'gradebook')
+    .filter(([, item]) => item.scope.tasks.includes(task) && countCommon(item.students, students) === students.length)
+    .sort(([a, first], [b, second]) => first.students.length - second.students.length || (a < b ? -1 : 1));
+  const scope = { tasks: [task], submissions: [] };
+  return closest ?? [jsonChecksum([task, students]), { scope, students, matches: {}, column: null, maxGrade: null }];
 }
 
-export const readGradebookDecisions = (grading: GradedClass, gradebook: Gradebook, items: ContentItemMap): GradebookDecisions =>
-  findItem(grading, gradebook, items)[1];
+function countCommon(stored: readonly string[], current: readonly string[]): number {
+  const known = new Set(stored);
+  return current.filter((each) => known.has(each)).length;
+}
+
+export const readGradebookDecisions = (grading: GradedClass, items: ContentItemMap): GradebookDecisions => findItem(grading, items)[1];
+
+/** Maps the values of `matches` to the index of a student in the gradebook, or to -1 for nobody. */
+const indexRows = (gradebook: Gradebook): ReadonlyMap<string | null | undefined, number> =>
+  new Map<string | null, number>(listStudentKeys(gradebook).map((key, index) => [key, index])).set(null, -1);
 
 /** Returns the gradebook with the teacher's matches. A match to a student who is not in this gradebook is left out. */
-export function withStoredMatches(gradebook: Gradebook, decisions: GradebookDecisions, submissions: readonly MatchableFile[]): Gradebook {
-  const { matches } = decisions;
-  const indexes = new Map<string | null | undefined, number>(listStudentKeys(gradebook).map((key, index) => [key, index])).set(null, -1);
-  const formerKeysByStudent = groupBy(
-    Object.keys(matches).filter((key) => !key.includes('-')),
-    (key) => matches[key],
-  );
+export function withStoredMatches(gradebook: Gradebook, { matches }: GradebookDecisions, submissions: readonly MatchableFile[]): Gradebook {
+  const rows = indexRows(gradebook);
   const assigned = [...groupBy(submissions, ({ owner }) => owner)].flatMap(([owner, files]) => {
-    const formerKeys = files.flatMap(({ file }) => listFormerMatchKeys(file, decisions));
-    // Releases up to 0.6.0 matched all files with one name at once. Such a match holds only if all these files are one student's.
-    const isUnambiguous = (key: string): boolean =>
-      matches[key] === null || formerKeysByStudent.get(matches[key])?.every((other) => formerKeys.includes(other)) === true;
-    const key = [...files.map(matchKeyOf), ...formerKeys.filter(isUnambiguous)].find((each) => indexes.has(matches[each]));
-    return key === undefined ? [] : [[owner, indexes.get(matches[key])!] as const];
+    const key = files.map(matchKeyOf).find((each) => rows.has(matches[each]));
+    return key === undefined ? [] : [[owner, rows.get(matches[key])!] as const];
   });
   return { ...gradebook, assignedRows: new Map(assigned) };
 }
 
+function withAcceptedFiles(decisions: GradebookDecisions, grading: GradedClass): GradebookDecisions {
+  const submissions = [...new Set([...decisions.scope.submissions, ...listAcceptedFiles(grading)])];
+  return { ...decisions, scope: { ...decisions.scope, submissions } };
+}
+
 function updateDecisions(change: (before: GradebookDecisions, students: readonly string[]) => Partial<GradebookDecisions>): void {
-  const grading = useGrading.getState();
-  const [id, before] = findItem(grading, grading.gradebook!, contentStore.items);
-  const students = listStudentKeys(grading.gradebook!);
-  contentStore.edit(`gradebook/${id}`, before === NO_DECISIONS ? null : before, {
-    ...before,
-    ...change(before, students),
-    scope: mergeScopes(before.scope, gradingScopeOf(grading)),
-    students: [...new Set([...before.students, ...students])],
+  const { assignment, gradebook, submissionFiles, graded } = useGrading.getState();
+  if (assignment === null || gradebook === null) return;
+  const grading = { assignment, gradebook, submissionFiles, graded };
+  const [id, before] = findItem(grading, contentStore.items);
+  const after = withAcceptedFiles({ ...before, ...change(before, listStudentKeys(gradebook)) }, grading);
+  contentStore.edit(`gradebook/${id}`, contentStore.items.get(`gradebook/${id}`) ?? null, after);
+}
+
+/** Decisions about some of these students, made for this task or for some of these files, that the teacher has not made again. */
+export interface EarlierDecisions {
+  readonly id: string;
+  readonly isSameTask: boolean;
+  readonly column: GradeColumn | null;
+  readonly maxGrade: number | null;
+  readonly matchedCount: number;
+  /** The item to import if the teacher accepts them. */
+  readonly entry: readonly [key: string, decisions: GradebookDecisions];
+}
+
+export function findEarlierDecisions(
+  grading: GradedClass,
+  submissions: readonly { readonly matchKey: string }[],
+  items: ContentItemMap,
+): readonly EarlierDecisions[] {
+  const { assignment, gradebook } = grading;
+  const [ownId, own] = findItem(grading, items);
+  const [students, files, rows] = [listStudentKeys(gradebook), listAcceptedFiles(grading), indexRows(gradebook)];
+  const undecided = submissions.map(({ matchKey }) => matchKey).filter((key) => !Object.hasOwn(own.matches, key));
+  const columns = own.column === null ? listGradeColumns(gradebook, assignment.title) : [];
+  return contentItemsOfKind(items, 'gradebook').flatMap(([id, earlier]) => {
+    const isSameTask = earlier.scope.tasks.includes(taskKeyOf(assignment));
+    const isRelated = (isSameTask || countCommon(earlier.scope.submissions, files) > 0) && countCommon(earlier.students, students) > 0;
+    if (!isRelated) return [];
+    const matched = undecided.filter((key) => rows.has(earlier.matches[key]));
+    const column = columns.find((each) => columnKeyOf(gradebook, each) === earlier.column) ?? null;
+    if (matched.length === 0 && column === null) return [];
+    const chosen = column === null ? { column, maxGrade: null } : { column: earlier.column, maxGrade: earlier.maxGrade };
+    const matches = Object.fromEntries(matched.map((key) => [key, earlier.matches[key] ?? null]));
+    const entry = [`gradebook/${ownId}`, withAcceptedFiles({ ...own, ...chosen, matches }, grading)] as const;
+    return [{ id, isSameTask, column, maxGrade: chosen.maxGrade, matchedCount: matched.length, entry }];
   });
 }
 

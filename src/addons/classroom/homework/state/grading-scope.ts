@@ -1,8 +1,14 @@
-// Decides which stored marks and gradebook decisions belong to the submissions that are being graded. A title plays no part in this.
+// Identifies the assignment and the files that stored marks and gradebook decisions belong to. A title plays no part in this.
 import { jsonChecksum } from '../../../../base/index.ts';
-import type { GradingScope } from '../../../../ui/state/content/content-items.ts';
+import type { GradingCriteria } from '../job/grading.ts';
 import type { SubmissionFile } from '../submissions/read-submissions.ts';
-import type { GradingState } from './grading.ts';
+
+/**
+ * Returns a key that is equal for the versions of one document that set the same task. The document ID alone is not enough, because a
+ * teacher can turn last week's assignment into this week's. Without an ID, nothing shows that another time limit is a correction.
+ */
+export const taskKeyOf = ({ documentId, startKey, question, goals, by }: GradingCriteria): string =>
+  jsonChecksum([startKey, question, goals, documentId ?? by]);
 
 const checksumsByFile = new WeakMap<SubmissionFile, string>();
 
@@ -12,35 +18,3 @@ export function submissionChecksumOf(file: SubmissionFile): string {
   if (!checksumsByFile.has(file)) checksumsByFile.set(file, jsonChecksum([student, studentId, text ?? [path.split('/').at(-1), size]]));
   return checksumsByFile.get(file)!;
 }
-
-/** Omits the submissions that cannot be graded, because they may belong to another assignment. */
-export function gradingScopeOf({
-  assignment,
-  submissionFiles,
-  graded,
-}: Pick<GradingState, 'assignment' | 'submissionFiles' | 'graded'>): GradingScope {
-  const accepted = [...graded.values()].filter(({ grade }) => grade.verdict !== 'refused');
-  return {
-    tasks: assignment === null ? [] : [jsonChecksum([assignment.startChecksum, assignment.question, assignment.goals, assignment.by])],
-    submissions: accepted.map(({ id }) => submissionChecksumOf(submissionFiles[id]!)),
-  };
-}
-
-/** Whether more than half of the shorter list is in the other one. Lists may grow, and one stray element decides nothing. */
-export function overlapsMostly(a: readonly string[], b: readonly string[]): boolean {
-  const [first, second] = [new Set(a), new Set(b)];
-  return 2 * [...first].filter((element) => second.has(element)).length > Math.min(first.size, second.size);
-}
-
-export const sharesTask = (stored: GradingScope, current: GradingScope): boolean => overlapsMostly(stored.tasks, current.tasks);
-
-/** An assignment that accepts the same files as an earlier one is a correction of it. */
-export const sharesSubmissions = (stored: GradingScope, current: GradingScope): boolean =>
-  overlapsMostly(stored.submissions, current.submissions);
-
-export const EMPTY_SCOPE: GradingScope = { tasks: [], submissions: [] };
-
-export const mergeScopes = (a: GradingScope, b: GradingScope): GradingScope => ({
-  tasks: [...new Set([...a.tasks, ...b.tasks])],
-  submissions: [...new Set([...a.submissions, ...b.submissions])],
-});

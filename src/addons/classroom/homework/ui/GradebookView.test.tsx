@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 // @module-tag slow
-import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
+import { act, cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react';
 import { writeXlsx } from 'hucre/xlsx';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { readBackup, writeBackup } from '../../../../features/runs/state/backup-file.ts';
@@ -50,7 +50,8 @@ async function show(text: BlobPart, change: Partial<GradingCriteria> = {}, run =
   );
   const summary = { answer: '', actionTexts: [], actionsKey: '', firstActionsKey: '', altered: false, contentKey: run };
   const graded = new Map<number, GradedSubmission>(CLASS.map(({ grade }, id) => [id, { id, grade, ...summary }]));
-  useGrading.setState({ stage: 'done', assignment: { ...ASSIGNMENT, ...change }, assignmentFile: 'homework.txt', submissionFiles, graded });
+  const assignment = { ...ASSIGNMENT, documentId: 'first', ...change };
+  useGrading.setState({ stage: 'done', assignment, assignmentFile: 'homework.txt', submissionFiles, graded });
   render(<View />);
   await act(() => importGradebook(new File([text], 'grades.csv')));
 }
@@ -65,6 +66,8 @@ const status = (): string => screen.getByRole('status').textContent;
 const maxGradeField = (): HTMLInputElement => screen.getByLabelText('Grade for full points');
 const filledText = (): string | undefined => screen.queryByRole('region', { name: 'Filled in' })?.textContent;
 const matchesHeading = (): string => screen.getByText(/^Submissions to match/).textContent;
+
+const offerText = (): string => screen.queryByText(/^You /)?.textContent ?? '';
 
 function matchClass(): void {
   fireEvent.click(screen.getByRole('button', { name: 'Confirm' }));
@@ -92,7 +95,7 @@ it('shows what it inferred, and fills in a grade only after the teacher has said
   expect(screen.getByText(/^The file has no decimals/)).toBeTruthy();
   matchClass();
   expect(filledText()).toContain('Hùng Nguyễn: 6Ada Lovelace: 6');
-  act(() => updateMark(buildGradeRows(useGrading.getState(), contentStore.items)[0]!.markKey, { comment: 'Good' }));
+  act(() => updateMark(buildGradeRows(useGrading.getState(), contentStore.items)[0]!, { comment: 'Good' }));
   choose('Feedback column', 'None');
   expect(screen.getByRole('region', { name: 'Comments not written' }).textContent).toContain('Ada Lovelace');
 });
@@ -104,14 +107,39 @@ describe('the matches and the grade for full points', () => {
     matchClass();
   });
 
-  it.each([{}, { title: 'Elections' }, { question: 'Why?', by: 5_000 }, { answerPoints: 0 }])(
+  it.each([{}, { title: 'Elections' }, { by: 5_000 }, { answerPoints: 0 }])(
     'apply to a new download of the gradebook after the correction %j',
     async (change) => {
       const [header, ...rows] = GRADEBOOK.split('\n');
-      await show([header, `Kim,Lee,kim@example.edu,-,,${DOWNLOAD_TIME}`, ...rows.reverse()].join('\n'), change);
+      await show([header, ...rows.reverse()].join('\n'), change);
       expect([maxGradeField().value, filledText()]).toEqual(['16', expect.stringMatching(/Ada Lovelace: \d+Hùng Nguyễn/)]);
     },
   );
+
+  it('apply after a student has left the class', async () => {
+    await show(GRADEBOOK.split('\n').slice(0, 2).join('\n'));
+    expect([maxGradeField().value, filledText(), offerText()]).toEqual(['16', 'Filled in (1)Hùng Nguyễn: 6', '']);
+  });
+
+  it.each([
+    ['another question', GRADEBOOK, { question: 'Another one?' }, 'against another assignment file'],
+    ['a version without a stamp', GRADEBOOK, { documentId: undefined }, 'against another assignment file'],
+    ['a class with another student', `${GRADEBOOK}\nKim,Lee,kim@example.edu,-,,${DOWNLOAD_TIME}`, {}, 'lacked some of these students'],
+  ])('are offered for %s, and apply only on request', async (_, text, change, reason) => {
+    await show(text, change);
+    expect([maxGradeField().value, offerText()]).toEqual([
+      '',
+      expect.stringMatching(`points to 16,? and matched 2 submissions .*${reason}`),
+    ]);
+    fireEvent.click(screen.getByRole('button', { name: 'Use these choices' }));
+    await waitFor(() => expect(filledText()).toMatch(/^Filled in \(2\)/));
+    fireEvent.click(screen.getByRole('button', { name: 'Undo' }));
+    await waitFor(() => expect(filledText()).toBeUndefined());
+    fireEvent.click(screen.getByRole('button', { name: 'Use these choices' }));
+    await act(() => contentStore.sync());
+    await show(text, change);
+    expect([maxGradeField().value, matchesHeading(), offerText()]).toEqual(['16', 'Submissions to match (0 left)', '']);
+  });
 
   it('are restored from a backup', async () => {
     const items = [...contentStore.items].filter(([key]) => key.startsWith('gradebook/'));
@@ -128,11 +156,12 @@ describe('the matches and the grade for full points', () => {
   });
 
   it.each([
-    ['assignment with the same title', GRADEBOOK, { startChecksum: 'another start' }, 'second'],
+    ['assignment from the same draft', GRADEBOOK, { goals: ['leader n1', 'leader n5'] }, 'second'],
     ['class with the same names', GRADEBOOK.replaceAll('@', '2@'), {}, 'first'],
   ])('do not apply to another %s', async (_, text, change, run) => {
     await show(text, change, run);
     expect([maxGradeField().value, matchesHeading()]).toEqual(['', 'Submissions to match (2 left)']);
+    expect(offerText()).not.toMatch(/column|full points/);
   });
 });
 

@@ -1,6 +1,6 @@
 // Fills in a gradebook from Moodle or Canvas, and lists the students whose grade was not filled in.
 import { Download, FileSpreadsheet } from 'lucide-react';
-import { useState } from 'react';
+import { Fragment, useState } from 'react';
 import { indexBy, pluralize } from '../../../../base/index.ts';
 import { Button } from '../../../../ui/kit/Button.tsx';
 import { Status, ErrorMessage } from '../../../../ui/kit/Status.tsx';
@@ -24,6 +24,7 @@ import {
   type FillPlan,
 } from '../gradebook/fill-gradebook.ts';
 import type { Gradebook, GradeColumn } from '../gradebook/read-gradebook.ts';
+import type { GradingCriteria } from '../job/grading.ts';
 import type { Score } from '../gradebook/scores.ts';
 import { importGradebook, updateGradebookChoices, useGrading, type GradingState } from '../state/grading.ts';
 import {
@@ -34,6 +35,7 @@ import {
   storedMaxGradeOf,
 } from '../state/gradebook-decisions.ts';
 import { Select, ToggleSwitch, type ChoiceOption } from '../../../../ui/kit/ChoiceControls.tsx';
+import { EarlierDecisionsOffer } from './EarlierWorkOffers.tsx';
 import { FilePicker } from './FilePicker.tsx';
 import type { GradeRow } from './grade-rows.ts';
 import { TextList } from '../../../../ui/kit/Lists.tsx';
@@ -70,7 +72,12 @@ export function GradebookView({ grading, rows }: { readonly grading: GradingStat
           Choose “Load assignment file” to fill in the grades. The students’ files lack any later correction of the goals or points.
         </Status>
       )}
-      {isGraded && assignmentFile !== null && <FillForm key={fileName} gradebook={gradebook} title={assignment.title} scores={scores} />}
+      {isGraded && assignmentFile !== null && (
+        <Fragment key={fileName}>
+          <EarlierDecisionsOffer assignment={assignment} gradebook={gradebook} rows={rows} />
+          <FillForm assignment={assignment} gradebook={gradebook} scores={scores} />
+        </Fragment>
+      )}
     </div>
   );
 }
@@ -100,10 +107,11 @@ interface ScoresProps {
 
 const PROBLEM_ADVICE = { maxGrade: ' Enter the grade for full points.', lockedValue: ' Choose it under Locked rows.', file: '' } as const;
 
-function FillForm({ gradebook, title, scores }: ScoresProps & { readonly title: string }) {
+function FillForm({ gradebook, assignment, scores }: ScoresProps & { readonly assignment: GradingCriteria }) {
+  const { title } = assignment;
   const grading = useGrading();
   const choices = grading.gradebookChoices;
-  const decisions = readGradebookDecisions(grading, gradebook, useContentItems().items);
+  const decisions = readGradebookDecisions({ ...grading, assignment, gradebook }, useContentItems().items);
   const columns = listGradeColumns(gradebook, title);
   const column = columns.find(({ index }) => index === choices.columnIndex) ?? findDecidedColumn(gradebook, title, decisions);
   const maxGrade = (column && storedMaxGradeOf(gradebook, column, decisions)) ?? undefined;

@@ -1,19 +1,23 @@
 // Grading dialog. Submissions are graded locally as they are added, and shown as a goal table, written answers or lesson answer totals.
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { ClipboardCheck, Download, FileUp, FolderUp, Trash2, Check, X } from 'lucide-react';
 import { pluralize } from '../../../../base/index.ts';
 import { EmptyState } from '../../../../ui/kit/EmptyState.tsx';
 import { downloadText } from '../../../../ui/state/sharing/download.ts';
 import { useGrading, clearSubmissions, importAssignmentFiles, importSubmissionFiles } from '../state/grading.ts';
-import { fileNameOf, type RosterEntry } from '../submissions/submission-roster.ts';
+import { buildRoster, fileNameOf, type RosterEntry } from '../submissions/submission-roster.ts';
 import type { GradingCriteria } from '../job/grading.ts';
 import { Dialog } from '../../../../ui/kit/Dialog.tsx';
 import { Segmented } from '../../../../ui/kit/ChoiceControls.tsx';
 import { ErrorMessage, Status } from '../../../../ui/kit/Status.tsx';
 import type { CsvDecimalStyle } from '../../../../ui/kit/csv.ts';
 import { formatGradesCsv, MAX_NAMES_PER_CSV_CELL, formatLessonAnswersCsv } from './grades-csv.ts';
+import { contentStore } from '../../../../ui/state/content/content.ts';
 import { withStoredAnswerPoints } from '../state/marks.ts';
-import { EarlierMarksOffer, WrittenAnswers } from './WrittenAnswers.tsx';
+import { identifySubmissions } from '../state/class-submissions.ts';
+import { convertReleasedGrading } from '../state/released-grading.ts';
+import { EarlierMarksOffer } from './EarlierWorkOffers.tsx';
+import { WrittenAnswers } from './WrittenAnswers.tsx';
 import { FilePicker } from './FilePicker.tsx';
 import { GradebookView } from './GradebookView.tsx';
 import { GradesTable } from './GradesTable.tsx';
@@ -39,11 +43,7 @@ function GradesFooter({ rows, view }: { readonly rows: readonly GradeRow[]; read
   const save = (decimals: CsvDecimalStyle): void => {
     if (view === 'lessons') return downloadText('answers.csv', formatLessonAnswersCsv(answers, decimals), 'text/csv');
     const csvRows = buildGradeRows(grading, items, MAX_NAMES_PER_CSV_CELL);
-    downloadText(
-      'grades.csv',
-      formatGradesCsv(csvRows, withStoredAnswerPoints({ ...grading, assignment: assignment! }, items), decimals),
-      'text/csv',
-    );
+    downloadText('grades.csv', formatGradesCsv(csvRows, withStoredAnswerPoints(assignment!, items), decimals), 'text/csv');
   };
   return (
     <>
@@ -113,7 +113,15 @@ type View = 'table' | 'answers' | 'gradebook' | 'lessons' | 'files';
 
 export function GradesDialog() {
   const { items } = useContentItems();
-  return <GradeViews rows={buildGradeRows(useGrading(), items)} />;
+  const grading = useGrading();
+  const { assignment, stage, submissionFiles, assignmentIds, graded } = grading;
+  useEffect(() => {
+    if (assignment === null) return;
+    const entries = stage === 'done' ? buildRoster(submissionFiles, assignmentIds).submissions : [];
+    const converted = convertReleasedGrading(assignment, identifySubmissions(entries, { submissionFiles, graded }), items);
+    if (converted.length > 0) void contentStore.import(converted);
+  }, [assignment, stage, submissionFiles, assignmentIds, graded, items]);
+  return <GradeViews rows={buildGradeRows(grading, items)} />;
 }
 
 /** The selected tab is state of this component, so that switching tabs does not call `buildGradeRows` again. */
@@ -177,7 +185,7 @@ function AssignmentSummary({ assignment, rows }: { readonly assignment: GradingC
   const grading = useGrading();
   const file = grading.assignmentFile;
   const { answerPoints = 0 } = assignment;
-  const maxMark = withStoredAnswerPoints({ ...grading, assignment }, useContentItems().items).answerPoints;
+  const maxMark = withStoredAnswerPoints(assignment, useContentItems().items).answerPoints;
   const countOf = (verdict: TraceGrade['verdict']): number => rows.filter((r) => r.graded?.grade.verdict === verdict).length;
   const unverified = rows.filter((r) => r.score?.idCheck === 'unverified').length;
   const ungradable = rows.filter((r) => gradingErrorOf(r) !== '').length;

@@ -193,7 +193,7 @@ function Notes({ row }: { readonly row: GradeRow }) {
         </span>
       ))}
       {(score?.idCheck === 'rejected' || score?.idCheck === 'accepted') && (
-        <Button size="sm" onClick={() => updateMark(row.markKey, { idAccepted: score.idCheck === 'rejected' })}>
+        <Button size="sm" onClick={() => updateMark(row, { idAccepted: score.idCheck === 'rejected' })}>
           {score.idCheck === 'rejected' ? 'Ignore the ID and grade this run' : 'Reject this run again'}
           <span className="unseen"> of {row.name}</span>
         </Button>

@@ -8,33 +8,22 @@ import { useAutosave } from '../../../../ui/kit/use-autosave.ts';
 import type { Mark } from '../gradebook/scores.ts';
 import type { GradingCriteria } from '../job/grading.ts';
 import { openSubmission, useGrading } from '../state/grading.ts';
-import {
-  assignmentKeyOf,
-  copyEarlierMarks,
-  findEarlierMarks,
-  hasPointsOrComment,
-  recordAssignment,
-  updateMark,
-  withStoredAnswerPoints,
-  type EarlierMarks,
-} from '../state/marks.ts';
+import { recordSheet, updateMark, withStoredAnswerPoints } from '../state/marks.ts';
 import { gradingErrorOf, type GradeRow } from './grade-rows.ts';
 import { STORAGE_WARNINGS, useStorageStatus } from '../../../../ui/state/persistence/storage-status.ts';
 import { PointsField } from './PointsField.tsx';
 import { useRenderedRows } from './use-rendered-rows.ts';
 import { useReturnPoint } from './use-return-point.ts';
-import { notateProse, pluralize, truncateText } from '../../../../base/index.ts';
-import { NoticeList } from '../../../../ui/kit/Notices.tsx';
-import type { PageNotice } from '../../../../ui/state/engine/run-state.ts';
+import { notateProse, pluralize } from '../../../../base/index.ts';
 import { useContentItems } from '../../../../ui/state/content/published-items.ts';
 
 const MAX_COMMENT_LENGTH = 2_000;
 
 export function WrittenAnswers({ rows, assignment }: { readonly rows: readonly GradeRow[]; readonly assignment: GradingCriteria }) {
   const grading = useGrading();
-  const { question, answerPoints = 0 } = withStoredAnswerPoints({ ...grading, assignment }, useContentItems().items);
+  const { question, answerPoints = 0 } = withStoredAnswerPoints(assignment, useContentItems().items);
   const excessCount = rows.filter(({ score }) => score?.hasExcessMark).length;
-  const setMaximum = (points: number | null): void => recordAssignment({ points: points ?? 0 });
+  const setMaximum = (points: number | null): void => recordSheet({ points: points ?? 0 });
   const renderedRows = useRenderedRows(rows);
   // A new maximum changes every answer's field.
   const max = useDeferredValue(answerPoints);
@@ -90,10 +79,10 @@ function showsSame(a: AnswerProps, b: AnswerProps): boolean {
 const WrittenAnswer = memo(function WrittenAnswer({ row, question, max, isOpen }: AnswerProps) {
   const ref = useReturnPoint<HTMLLIElement>(isOpen);
   const { variantQuestion = question } = row.graded!;
-  const { name, markKey, mark } = row;
+  const { name, mark } = row;
   const isManual = row.graded!.grade.verdict === 'manual';
   const [typed, setTyped] = useState<string | null>(null);
-  const save = (change: Partial<Mark>): void => updateMark(markKey, change);
+  const save = (change: Partial<Mark>): void => updateMark(row, change);
   const saveComment = useAutosave(typed, (comment) => void (comment === null || save({ comment })));
   return (
     <li ref={ref} tabIndex={isOpen ? -1 : undefined}>
@@ -144,67 +133,6 @@ const WrittenAnswer = memo(function WrittenAnswer({ row, question, max, isOpen }
     </li>
   );
 }, showsSame);
-
-/** Offers the marks that these answers got with another maximum mark, or in files that may belong to another assignment. */
-export function EarlierMarksOffer({ assignment, rows }: { readonly assignment: GradingCriteria; readonly rows: readonly GradeRow[] }) {
-  const { items } = useContentItems();
-  const grading = { ...useGrading(), assignment };
-  const [dismissed, setDismissed] = useState<readonly string[]>([]);
-  const [copied, setCopied] = useState<PageNotice | null>(null);
-  const copy = (earlier: EarlierMarks): void => {
-    const undoCopy = copyEarlierMarks(grading, earlier);
-    const undo = (): void => {
-      void undoCopy();
-      setDismissed((ids) => ids.filter((id) => id !== earlier.id));
-    };
-    setCopied({
-      id: 'copied',
-      tone: 'info',
-      title: `Marks copied for ${countAnswers(earlier)}`,
-      text: 'They are under Written answers. The earlier marks are kept.',
-      action: { label: 'Undo', run: undo },
-    });
-  };
-  const { answerPoints = 0 } = withStoredAnswerPoints(grading, items);
-  const ownKey = assignmentKeyOf(grading, items);
-  const offers = findEarlierMarks(rows, items)
-    .map((earlier) => ({
-      id: earlier.id,
-      tone: 'warning' as const,
-      title: `Earlier marks found for ${countAnswers(earlier)}`,
-      text: `mark/${earlier.id}` === ownKey ? AMBIGUOUS_SOURCE : describeSource(earlier, answerPoints),
-      action: { label: 'Use these marks', run: () => copy(earlier) },
-    }))
-    .filter(({ id }) => !dismissed.includes(id));
-  const dismiss = (id: string): void => {
-    if (id === copied?.id) setCopied(null);
-    else setDismissed([...dismissed, id]);
-  };
-  const notices = copied === null ? offers : [copied, ...offers];
-  return notices.length === 0 ? null : <NoticeList notices={notices} onDismiss={dismiss} />;
-}
-
-const countAnswers = ({ marks }: EarlierMarks): string => pluralize(marks.filter(([, mark]) => hasPointsOrComment(mark)).length, 'answer');
-
-const AMBIGUOUS_SOURCE =
-  'You marked an answer that several submissions have under the same name. Use the mark if it applies to each of them.';
-
-const MAX_QUOTED_CHARACTERS = 200;
-
-function describeSource({ source: { assignment, points } }: EarlierMarks, newMax: number): string {
-  const { title, question = '', answerPoints } = assignment ?? {};
-  const oldMax = points ?? answerPoints;
-  return [
-    `You marked the same answers of the same students in ${title === undefined ? 'an assignment whose title was not recorded' : `“${title}”`}.`,
-    question === '' ? '' : `Its question was “${truncateText(question, MAX_QUOTED_CHARACTERS)}”.`,
-    oldMax === newMax
-      ? `The marks are out of ${newMax}.`
-      : `The marks were out of ${oldMax ?? 'an unknown maximum'}. They will count out of ${newMax}, without scaling.`,
-    'Use them if this is a corrected version of that assignment.',
-  ]
-    .filter(Boolean)
-    .join(' ');
-}
 
 function MarkStorageNote() {
   const status = useStorageStatus();

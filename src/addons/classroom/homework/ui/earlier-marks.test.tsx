@@ -10,9 +10,10 @@ import { useGrading } from '../state/grading.ts';
 import type { SubmissionFile } from '../submissions/read-submissions.ts';
 import { GradesDialog } from './GradesDialog.tsx';
 
-const ASSIGNMENT: GradingCriteria = { title: 'Homework 1', question: 'Why?', goals: ['leader n3'], by: null, answerPoints: 3 };
+const UNSTAMPED: GradingCriteria = { title: 'Homework 1', question: 'Why?', goals: ['leader n3'], by: null, answerPoints: 3 };
+const ASSIGNMENT: GradingCriteria = { ...UNSTAMPED, documentId: 'first' };
 
-/** Ada's mark and the maximum mark for `ASSIGNMENT`, as release 1549b79 wrote them to the browser and to backups. */
+/** Ada's mark and the maximum mark for `UNSTAMPED`, as release 1549b79 wrote them to the browser and to backups. */
 const RELEASED_ITEMS = [
   ['mark/12865493271a29', { points: 10, comment: '', idAccepted: false }],
   ['mark/12865493271a29-057194f697ab6a', { points: 7, comment: 'Good', idAccepted: false }],
@@ -50,18 +51,19 @@ async function acceptOffer(mark: string): Promise<void> {
 beforeEach(resetBrowserProfile);
 afterEach(cleanup);
 
-it.each([{ title: 'Homework 1: elections' }, { question: 'Why not?' }, { goals: ['leader n2'], by: 5_000 }, { points: [4] }])(
-  'keeps the marks of the same files after the correction %j',
-  (change) => {
-    const answer = JSON.stringify(change);
-    grade(ASSIGNMENT, answer);
-    enterMark('2');
-    grade({ ...ASSIGNMENT, ...change }, answer);
-    expect([markField().value, offerText()]).toEqual(['2', '']);
-    grade({ ...ASSIGNMENT, ...change }, `${answer} changed`);
-    expect([markField().value, offerText()]).toEqual(['', '']);
-  },
-);
+it.each([
+  [ASSIGNMENT, { title: 'Homework 1: elections' }],
+  [ASSIGNMENT, { by: 5_000, points: [4] }],
+  [UNSTAMPED, { title: 'Renamed' }],
+])('keeps the marks after a correction that sets the same task (%#)', (assignment, change) => {
+  const answer = JSON.stringify(change);
+  grade(assignment, answer);
+  enterMark('2');
+  grade({ ...assignment, ...change }, answer);
+  expect([markField().value, offerText()]).toEqual(['2', '']);
+  grade({ ...assignment, ...change }, `${answer} changed`);
+  expect([markField().value, offerText()]).toEqual(['', '']);
+});
 
 it('keeps the mark of an unchanged answer in a new file', () => {
   grade(ASSIGNMENT, 'Again');
@@ -71,22 +73,25 @@ it('keeps the mark of an unchanged answer in a new file', () => {
 });
 
 it.each([
-  [{ startChecksum: 'another start' }, 'The marks are out of 3.', 'another run'],
-  [{ question: 'How?' }, 'Its question was “Why?”.', 'a third run'],
-  [{ answerPoints: 5 }, 'were out of 3. They will count out of 5', undefined],
-])('offers a mark after the change %j, and applies it only on request', async (change, description, text) => {
-  const answer = JSON.stringify(change);
-  grade(ASSIGNMENT, answer);
+  ['another start', ASSIGNMENT, { startKey: 'another' }, 'The marks are out of 3.'],
+  ['another question', ASSIGNMENT, { question: 'How?' }, 'Its question was “Why?”.'],
+  ['other goals', ASSIGNMENT, { goals: ['leader n2'] }, 'in “Homework 1”'],
+  ['another maximum', ASSIGNMENT, { answerPoints: 5 }, 'were out of 3. They will count out of 5'],
+  ['another document', ASSIGNMENT, { documentId: 'second' }, 'in “Homework 1”'],
+  ['a correction without a stamp', UNSTAMPED, { by: 5_000 }, 'in “Homework 1”'],
+  ['a stamped correction of an unstamped assignment', UNSTAMPED, { documentId: 'third' }, 'in “Homework 1”'],
+])('offers the mark of the same file for %s, and applies it only on request', async (answer, assignment, change, description) => {
+  grade(assignment, answer);
   enterMark('2');
-  grade({ ...ASSIGNMENT, ...change }, `${answer} changed`);
+  grade({ ...assignment, ...change }, `${answer} changed`);
   expect(offerText()).toBe('');
-  grade({ ...ASSIGNMENT, ...change }, answer, text);
+  grade({ ...assignment, ...change }, answer);
   expect(offerText()).toContain(description);
   await acceptOffer('2');
   enterMark('');
-  grade({ ...ASSIGNMENT, ...change }, answer, text);
+  grade({ ...assignment, ...change }, answer);
   expect([markField().value, offerText()]).toEqual(['', '']);
-  grade(ASSIGNMENT, answer);
+  grade(assignment, answer);
   expect(markField().value).toBe('2');
 });
 
@@ -138,24 +143,20 @@ it('undoes the copy, and then offers the marks again, but keeps a mark that was 
   expect([markField().value, screen.queryByText(/^Marks copied/)]).toEqual(['1', null]);
 });
 
-it('finds the marks of release 1549b79, and ties them to the question at their next edit', async () => {
-  const assignment = { ...ASSIGNMENT, question: 'Explain.' };
+it('offers the marks of release 1549b79 for a correction, and applies them to one question', async () => {
+  const assignment = { ...UNSTAMPED, question: 'Explain.' };
   await contentStore.import(RELEASED_ITEMS);
+  grade({ ...assignment, documentId: 'fourth' }, 'No quorum.');
+  await waitFor(() => expect(offerText()).toContain('whose title was not recorded'));
   grade(assignment, 'No quorum.');
-  expect([markField().value, offerText()]).toEqual(['7', '']);
-  grade({ ...assignment, title: 'Corrected' }, 'No quorum.');
-  expect(offerText()).toContain('whose title was not recorded');
-  grade(assignment, 'No quorum.');
-  expect(screen.getByLabelText<HTMLTextAreaElement>('Comment').value).toBe('Good');
-  enterMark('8');
-  grade({ ...assignment, question: 'Another question' }, 'No quorum.', 'the next homework');
-  expect(markField().value).toBe('');
-  grade(assignment, 'No quorum.');
-  expect(markField().value).toBe('8');
+  await waitFor(() => expect([markField().value, maximum(), offerText()]).toEqual(['7', '10', '']));
+  grade({ ...assignment, question: 'Another question' }, 'No quorum.');
+  await act(() => contentStore.sync());
+  expect([markField().value, offerText()]).toEqual(['', expect.stringContaining('Its question was “Explain.”')]);
 });
 
-it('finds the marks of release 0.5.0, and keeps them through a correction after their next edit', async () => {
-  const assignment = { ...ASSIGNMENT, question: 'Who leads?' };
+it('does not bring back a mark of an earlier release that the teacher has cleared', async () => {
+  const assignment = { ...UNSTAMPED, question: 'Who leads?' };
   const summary = { title: assignment.title, question: assignment.question, answerPoints: 3 };
   const key = `mark/${jsonChecksum([summary, assignment.goals, null])}`;
   const mark = { points: 1, comment: '', idAccepted: false };
@@ -164,8 +165,9 @@ it('finds the marks of release 0.5.0, and keeps them through a correction after 
     [`${key}-${jsonChecksum(['Ada', 'Ada', undefined, 'n3'])}`, mark],
   ]);
   grade(assignment, 'n3');
-  expect(markField().value).toBe('1');
-  enterMark('2');
-  grade({ ...assignment, title: 'Corrected', by: 5_000 }, 'n3');
-  expect([markField().value, offerText()]).toEqual(['2', '']);
+  await waitFor(() => expect(markField().value).toBe('1'));
+  enterMark('');
+  grade(assignment, 'n3');
+  await act(() => contentStore.sync());
+  expect([markField().value, offerText()]).toEqual(['', '']);
 });

@@ -1,18 +1,19 @@
 // Builds the grade table: one row per submission, sorted by name, with its grade and any similar submissions.
 import { indexBy } from '../../../../base/index.ts';
 import type { GradingState } from '../state/grading.ts';
-import { identifyStudents } from '../submissions/student-identity.ts';
+import { identifySubmissions } from '../state/class-submissions.ts';
 import { buildRoster, type RosterEntry } from '../submissions/submission-roster.ts';
 import type { GradedSubmission, GradingCriteria } from '../job/grading.ts';
 import { scoreClass, type Mark, type Score } from '../gradebook/scores.ts';
 import { termsOf } from '../../../../core/sim/protocol/protocol-catalog.ts';
 import { describeGoal } from '../model/describe-goal.ts';
 import { nameLettersKey } from '../model/student-id.ts';
-import { assignmentKeyOf, listMarkKeys, readMark, withStoredAnswerPoints, type MarkKeys } from '../state/marks.ts';
+import { answerIdsOf, listMarkKeys } from '../state/mark-keys.ts';
+import { readMark, sheetIdOf, withStoredAnswerPoints, type MarkedAnswer } from '../state/marks.ts';
 import { matchKeyOf, readGradebookDecisions, withStoredMatches } from '../state/gradebook-decisions.ts';
 import type { ContentItemMap } from '../../../../ui/state/content/content-items.ts';
 
-export interface GradeRow extends Pick<RosterEntry, 'id' | 'studentId' | 'path' | 'late' | 'refusal'>, MarkKeys {
+export interface GradeRow extends Pick<RosterEntry, 'id' | 'studentId' | 'path' | 'late' | 'refusal'>, MarkedAnswer {
   /** Student name from the learning platform, else the author in the file, else the file name. Namesakes get a suffix. */
   readonly name: string;
   /** Author recorded in the file if it differs from the student's name, otherwise ''. */
@@ -60,20 +61,15 @@ export function buildGradeRows(
   maxNames = 5,
 ): readonly GradeRow[] {
   const { submissions, otherFiles } = buildRoster(submissionFiles, assignmentIds);
-  const assignmentKey = assignment === null ? '' : assignmentKeyOf({ assignment, submissionFiles, graded }, items);
-  const uploads = submissions.map((entry) => {
-    const file = submissionFiles[entry.id]!;
-    const result = graded.get(entry.id) ?? null;
-    const { variantId = '', contentKey = String(entry.id) } = result ?? {};
-    const author = result?.grade.author ?? '';
-    return { ...entry, file, student: file.student, uniqueStudent: entry.student, graded: result, author, variantId, contentKey };
-  });
-  const identified = identifyStudents(uploads).map((identity, i) => ({ ...uploads[i]!, ...identity }));
-  const named = listMarkKeys(assignmentKey, identified, items).map((keys, i) => ({
-    ...identified[i]!,
-    ...keys,
-    mark: readMark(items, keys.markKey),
-    submitter: identified[i]!.studentKey || identified[i]!.id,
+  const identified = identifySubmissions(submissions, { submissionFiles, graded });
+  const answers = identified.map(answerIdsOf);
+  const markKeys = listMarkKeys(assignment === null ? '' : sheetIdOf(assignment, items), answers, items);
+  const named = identified.map((file, i) => ({
+    ...file,
+    markKey: markKeys[i]!,
+    answerIds: answers[i]!,
+    mark: readMark(items, markKeys[i]!),
+    submitter: file.studentKey || file.id,
   }));
   const scoreInputs = named.map((file) => ({
     ...file,
@@ -81,9 +77,9 @@ export function buildGradeRows(
     protocol: file.graded?.protocol,
     answer: file.graded?.answer ?? '',
   }));
-  const matched =
-    gradebook && withStoredMatches(gradebook, readGradebookDecisions({ assignment, submissionFiles, graded }, gradebook, items), named);
-  const criteria = assignment && withStoredAnswerPoints({ assignment, submissionFiles, graded }, items);
+  const decisions = assignment && gradebook && readGradebookDecisions({ assignment, gradebook, submissionFiles, graded }, items);
+  const matched = decisions && withStoredMatches(gradebook, decisions, named);
+  const criteria = assignment && withStoredAnswerPoints(assignment, items);
   const scores = criteria === null ? [] : scoreClass(scoreInputs, criteria, matched);
   const byName = indexBy(named, ({ name }) => [name]);
   const otherFilesByStudent = indexBy(otherFiles, ({ studentKey }) => [studentKey]);
@@ -110,7 +106,7 @@ export function buildGradeRows(
         refusal,
         score,
         markKey: file.markKey,
-        earlierMarkKeys: file.earlierMarkKeys,
+        answerIds: file.answerIds,
         mark: file.mark,
         matchKey: matchKeyOf(file),
         sameFile: namesExcept(sameFile(file), self, maxNames),

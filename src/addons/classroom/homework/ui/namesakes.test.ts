@@ -1,14 +1,17 @@
 // Follows students who have the same name, or an ambiguous Blackboard file name, from their files to their marks and gradebook rows.
 import { describe, expect, it } from 'vitest';
 import { jsonChecksum } from '../../../../base/index.ts';
-import type { ContentItemMap } from '../../../../ui/state/content/content-items.ts';
+import { applyContentImport, type ContentItemMap } from '../../../../ui/state/content/content-items.ts';
 import { fillGradebook, planFill } from '../gradebook/fill-gradebook.ts';
 import { ASSIGNMENT, encode, read, submission } from '../gradebook/gradebook-testing.ts';
 import { NO_MARK } from '../gradebook/scores.ts';
 import type { GradedSubmission } from '../job/grading.ts';
-import { gradingScopeOf, submissionChecksumOf } from '../state/grading-scope.ts';
-import { findEarlierMarks } from '../state/marks.ts';
+import { identifySubmissions } from '../state/class-submissions.ts';
+import { submissionChecksumOf, taskKeyOf } from '../state/grading-scope.ts';
+import { findEarlierMarks, makeSheet } from '../state/marks.ts';
+import { convertReleasedGrading } from '../state/released-grading.ts';
 import { readSubmissions, type SubmissionFile } from '../submissions/read-submissions.ts';
+import { buildRoster } from '../submissions/submission-roster.ts';
 import { blobSource } from '../submissions/zip-reader.ts';
 import { buildGradeRows, type GradeRow } from './grade-rows.ts';
 
@@ -49,10 +52,16 @@ async function gradeClass(...uploads: readonly Upload[]): Promise<GradedClass> {
   const state = { submissionFiles: files, graded: new Map(results), assignmentIds: [], assignment: ASSIGNMENT, gradebook };
   return {
     files,
-    rows: (items) => buildGradeRows(state, items),
+    rows(stored) {
+      const items = new Map(stored);
+      const submissions = identifySubmissions(buildRoster(files).submissions, state);
+      for (const [key, value] of convertReleasedGrading(ASSIGNMENT, submissions, items)) applyContentImport(items, key, value);
+      expect(convertReleasedGrading(ASSIGNMENT, submissions, items)).toEqual([]);
+      return buildGradeRows(state, items);
+    },
     storeMatches(entries, submissionFiles = files) {
       const matches = Object.fromEntries(entries.map(([key, id]) => [key, studentKeys.get(id)]));
-      const scope = gradingScopeOf({ ...state, submissionFiles });
+      const scope = { tasks: [taskKeyOf(ASSIGNMENT)], submissions: submissionFiles.map(submissionChecksumOf) };
       return new Map([['gradebook/1', { scope, students: [...studentKeys.values()], matches, column: null, maxGrade: null }]]);
     },
   };
@@ -98,6 +107,70 @@ describe('namesakes', () => {
     const rows = (await gradeClass(...uploads)).rows(items);
     expect([new Set(rows.map(({ markKey }) => markKey)).size, ...rows.map(({ mark }) => mark.points)]).toEqual([2, null, null]);
     expect(findEarlierMarks(rows, items)).toMatchObject([{ marks: rows.map(({ markKey }) => [markKey, { points: 4 }]) }]);
+  });
+});
+
+describe('a mark', () => {
+  const answer = 'A quorum.';
+  const moodle = (name: string, id: number, file = 'run'): string => `${name}_${id}_assignsubmission_file/${file}.json`;
+  const blackboard = (name: string): string => `${name}_attempt_2026-03-01-12-00-00_run.json`;
+  const ALAN = { path: moodle('Alan Turing', 102), author: 'Alan Turing', answer };
+  const listPoints = (rows: readonly GradeRow[]): readonly (number | null)[] => rows.map(({ mark }) => mark.points);
+
+  /** Gives 4 points to the first upload. */
+  async function markFirst(...uploads: readonly Upload[]): Promise<ContentItemMap> {
+    const { markKey, answerIds } = (await gradeClass(...uploads)).rows().find(({ path }) => path === uploads[0]!.path)!;
+    return new Map([[markKey, { ...NO_MARK, points: 4, file: answerIds.fileId }]]);
+  }
+
+  it.each<[Partial<Upload>, Partial<Upload>]>([
+    [{}, { path: moodle('Alan Turing', 102, 'new') }],
+    [{}, { path: moodle('Alan M. Turing', 102) }],
+    [{ path: blackboard('Homework_alan') }, { path: blackboard('Renamed_alan') }],
+    [
+      { path: 'a.json', variantId: 'alan' },
+      { path: 'Alan M. Turing/b.json', variantId: 'alan' },
+    ],
+  ])('stays if the student uploads the same answer under another name (%#)', async (first, second) => {
+    const items = await markFirst({ ...ALAN, ...first });
+    const renamed = { ...ALAN, author: 'Alan M. Turing', ...second };
+    expect(listPoints((await gradeClass(renamed)).rows(items))).toEqual([4]);
+    expect(listPoints((await gradeClass({ ...renamed, answer: 'No idea.' })).rows(items))).toEqual([null]);
+  });
+
+  it.each<[Partial<Upload>, Partial<Upload>]>([
+    [{}, { path: moodle('Alan Turing', 103) }],
+    [{ variantId: 'alan' }, { variantId: 'ada' }],
+    [{ path: blackboard('Homework_jane_smith') }, { path: blackboard('Homework_john_smith') }],
+    [{ path: 'a.json' }, { path: 'b.json', author: 'Ada' }],
+  ])('does not apply to another student or variant with the same answer (%#)', async (first, second) => {
+    const items = await markFirst({ ...ALAN, ...first });
+    expect(listPoints((await gradeClass({ ...ALAN, ...second })).rows(items))).toEqual([null]);
+  });
+
+  it('stays with its file if a classmate adds a copy with the same ID', async () => {
+    const original = { ...ALAN, path: 'a.json', variantId: 'alan' };
+    const items = await markFirst(original);
+    const rows = (await gradeClass(original, { ...original, path: 'b.json', author: 'Ben' })).rows(items);
+    expect([listPoints(rows), findEarlierMarks(rows, items)]).toEqual([[4, null], []]);
+  });
+
+  it('stays whether or not other files confirm a Blackboard login', async () => {
+    const [jane, other] = [{ path: blackboard('Homework_jane_smith'), answer }, { path: blackboard('Homework_zoe') }];
+    expect(listPoints((await gradeClass(jane, other)).rows(await markFirst(jane)))).toEqual([4, null]);
+    expect(listPoints((await gradeClass(jane)).rows(await markFirst(jane, other)))).toEqual([4]);
+  });
+
+  it.each([
+    [[blackboard('Homework_jane_smith')], 'smith', [4]],
+    [['a.json'], '', [4]],
+    [['a.json', 'b.json'], '', [null, null]],
+  ])('of an earlier release applies to %j only if they are one student’s', async (paths, uploader, points) => {
+    const items = new Map([
+      ['mark/1', makeSheet(ASSIGNMENT)],
+      [`mark/1-${jsonChecksum([uploader, 'Wei Zhang', undefined, answer])}`, { ...NO_MARK, points: 4 }],
+    ]);
+    expect(listPoints((await gradeClass(...paths.map((path) => ({ path, answer })))).rows(items))).toEqual(points);
   });
 });
 
