@@ -6,9 +6,9 @@ import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { openCourseLesson } from '../addons/classroom/learn/state/course-lessons.ts';
 import { toStudentLesson } from '../addons/classroom/lessons/model/student-lesson.ts';
 import { downloadLesson, toSharedLesson } from '../addons/classroom/lessons/state/authoring.ts';
-import { importLesson, type ConflictChoice } from '../addons/classroom/lessons/state/import-lesson.ts';
+import { importLesson } from '../addons/classroom/lessons/state/import-lesson.ts';
 import { addUserLesson, deleteUserLesson } from '../addons/classroom/lessons/state/lesson-edits.ts';
-import { toPortableText } from '../addons/classroom/lessons/state/lesson-identity.ts';
+import { toPortableText } from '../addons/classroom/lessons/state/portable-text.ts';
 import {
   answerLessonQuestion,
   findLessonById,
@@ -24,6 +24,7 @@ import { editUserLesson } from '../addons/classroom/lessons/state/update-lesson.
 import { serveJobsInProcess } from '../runtime/jobs/testing.ts';
 import { initContentStore } from '../ui/state/content/content.ts';
 import { findUserLesson, useUserLessons } from '../ui/state/content/user-lessons.ts';
+import { useUpdatePrompt, type UpdateChoice } from '../ui/state/documents/update-prompt.ts';
 import { useRunState } from '../ui/state/engine/run-state.ts';
 import { resetBrowserProfile } from '../ui/state/persistence/storage-testing.ts';
 import { downloadText } from '../ui/state/sharing/download.ts';
@@ -46,13 +47,23 @@ const storedTexts = (): string[] => useUserLessons.getState().lessons.map(({ tex
 const next = () => act(() => moveInLesson(openLesson(), 'next'));
 
 /** Leaves the open lesson, and opens a file. `choice` is given if and only if the page must ask. */
-async function open(text: string, choice?: ConflictChoice, stop?: number): Promise<string> {
-  const ask = vi.fn(() => Promise.resolve(choice ?? 'cancel'));
+async function open(text: string, choice?: UpdateChoice, stop?: number): Promise<string> {
+  const ask = vi.fn(() => choice ?? 'cancel');
+  const unsubscribe = useUpdatePrompt.subscribe(({ question }) => question?.answer(ask()));
   act(leaveLesson);
-  await act(() => importLesson({ kind: 'text', name: 'a.md', text, stop }, ask));
+  await act(() => importLesson({ kind: 'text', name: 'a.md', text, stop }));
+  unsubscribe();
   expect(ask).toHaveBeenCalledTimes(choice === undefined ? 0 : 1);
   return openId();
 }
+
+const runNoticeAction = (label: string): void =>
+  act(() =>
+    useRunState
+      .getState()
+      .notices.findLast(({ action }) => action?.label === label)!
+      .action!.run(),
+  );
 
 async function answer(...options: number[]): Promise<void> {
   for (const option of options) {
@@ -117,20 +128,17 @@ it.each(['cancel', 'keep-both', 'update'] as const)('loses no answer to another 
   expect(storedTexts()).toHaveLength(choice === 'cancel' ? 1 : 2);
   expect(lessonProgressOf(openId()).answers).toEqual({});
   await open(TEXT);
-  expect(work()).toEqual({ ...finished, done: true, at: 2 });
+  if (choice === 'update') runNoticeAction('Open the earlier version');
+  await waitFor(() => expect(work()).toEqual({ ...finished, done: true, at: 2 }));
 });
 
-it('updates the namesake that has the most steps in common, and undoes that', async () => {
+it('updates the namesake that was used last, and undoes that', async () => {
   const id = await open(TEXT);
   await answer(1);
   await open(lessonOf('x', 'y'), 'keep-both');
+  await open(TEXT);
   expect(await open(TEXT.replace('Is a', 'Was a'), 'update')).toBe(id);
-  act(() =>
-    useRunState
-      .getState()
-      .notices.findLast(({ title }) => title === 'The lesson was updated')!
-      .action!.run(),
-  );
+  runNoticeAction('Undo');
   await waitFor(() => expect(work()).toEqual({ stop: 1, at: 1, answers: { 0: 1 }, done: false }));
   expect(storedTexts()).toEqual([TEXT, lessonOf('x', 'y')]);
 });

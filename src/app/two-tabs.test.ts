@@ -298,22 +298,6 @@ describe('user lessons', () => {
     expect((await reload(tab)).lessons()).toHaveLength(51);
   });
 
-  it('are identified by their content after a reload, and keep their answers in an update', async () => {
-    const text = '# A\n\n## One\n\n```scenario\ncluster 3\n```\n\n### Question: Chosen?\n\n- [x] Yes\n  > Right.\n- [ ] No\n';
-    const first = await openTab();
-    const id = first.addUserLesson({ name: 'a', text, imported: true });
-    const progress = { stop: 0, answers: { 0: 1 }, done: true };
-    const tab = await reload(first, () => first.contentStore.edit(`progress/${id}`, null, progress));
-    const { planLessonImport } = await import('../addons/classroom/lessons/state/lesson-identity.ts');
-    const { parseLesson } = await import('../addons/classroom/lessons/model/parse-lesson.ts');
-    const corrected = text.replace('No', 'Never');
-    const texts = [text.replaceAll('\n', '\r\n'), corrected, text.replace('# A', '# B'), 'No title'];
-    expect(texts.map((each) => planLessonImport(each, parseLesson(each).lesson).action)).toEqual(['open', 'ask', 'add', 'add']);
-    await tab.updateUserLesson(tab.findUserLesson(id)!, { name: 'a', text: corrected, imported: true });
-    const progressByText = Object.fromEntries(tab.lessons().map((own) => [own.text, tab.findItem('progress', own.id) ?? undefined]));
-    expect(progressByText).toEqual({ [text]: progress, [corrected]: { stop: 0, answers: {}, done: false } });
-  });
-
   it('keep their own answers when a backup has another lesson with the same ID', async () => {
     const profileWith = async (text: string, stop: number): Promise<Tab> => {
       await newProfile();

@@ -1,7 +1,7 @@
 // @module-tag slow
 import { afterEach, expect, it } from 'vitest';
 import type { Course, CourseItem } from '../../addons/classroom/learn/model/course.ts';
-import { originOf } from '../../addons/classroom/learn/state/course-origin.ts';
+import { setCopy } from '../../ui/state/documents/copies.ts';
 import { useUserLessons } from '../../ui/state/content/user-lessons.ts';
 import { listAuthoredEntries } from './authored-entries.ts';
 import { searchPalette } from './search-palette.ts';
@@ -72,7 +72,8 @@ it.each([
 it.each(['certainly', 'secret'])('does not find an answer by “%s”', (query) => expect(find(query)).toEqual([]));
 
 it('lists the student’s copy of a published lesson once, also if the course cannot be loaded', () => {
-  useUserLessons.setState({ lessons: [{ id: 'own-1', name: 'quorums', text: LESSON.text, origin: originOf(LESSON) }] });
+  setCopy('own-1', { purpose: 'received', item: { id: LESSON.id, checksum: '' } });
+  useUserLessons.setState({ lessons: [{ id: 'own-1', name: 'quorums', text: LESSON.text }] });
   expect([find('priests').length, find('priests', null).length]).toEqual([1, 1]);
 });
 

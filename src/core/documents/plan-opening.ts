@@ -8,6 +8,8 @@ export interface Received {
   readonly item?: string | undefined;
   /** Set if the user must see exactly this content, as for a submission. */
   readonly isExact?: boolean;
+  /** Set if people edit such a file in a text editor. That changes no revision, and usually leaves only a title as evidence. */
+  readonly isEditedByHand?: boolean;
 }
 
 export interface CopySummary {
@@ -32,7 +34,10 @@ export type OpeningPlan =
 const RELATIONS = ['same-item', 'same-version', 'later-version', 'same-document', 'same-subject'] as const;
 
 /** Returns null if the copy is of another document. */
-export function relate({ document, item, isExact }: Received, copy: CopySummary): (typeof RELATIONS)[number] | null {
+export function relate(
+  { document, item, isExact, isEditedByHand = false }: Received,
+  copy: CopySummary,
+): (typeof RELATIONS)[number] | null {
   const [theirs, ours] = [document.stamp, copy.document.stamp];
   // Work on an assignment carries the assignment's stamp, and so does the unstarted copy that a student passes on.
   const hasSameStamp = document.kind === 'assignment' && theirs !== undefined && sameJson(theirs, ours);
@@ -44,15 +49,15 @@ export function relate({ document, item, isExact }: Received, copy: CopySummary)
   if (isSameVersion) return 'same-version';
   const areStamped = theirs !== undefined && ours !== undefined;
   // Revisions take precedence over the copy's history, because a teacher can return to an earlier content.
-  const areOrdered = areStamped && theirs.id === ours.id && theirs.editor === ours.editor;
+  const areOrdered = areStamped && theirs.id === ours.id && theirs.editor === ours.editor && !(isEditedByHand && sameJson(theirs, ours));
   if (areOrdered ? theirs.revision < ours.revision : copy.replaced.includes(document.checksum)) return 'later-version';
   // Only its course changes the copy of an item.
   if (copy.item !== undefined) return null;
   // The student copy and the teacher copy of one revision are no versions of each other.
   if (areOrdered && theirs.revision === ours.revision && item === undefined) return null;
   if (areStamped) return theirs.id === ours.id ? 'same-document' : null;
-  // A title is weak evidence, so it is worth a question only if there is work to carry over.
-  return copy.hasWork && document.subject !== '' && document.subject === copy.document.subject ? 'same-subject' : null;
+  // A title is weak evidence, so it is worth a question only if there is work to carry over, or if each edit would add a copy.
+  return (copy.hasWork || isEditedByHand) && document.subject !== '' && document.subject === copy.document.subject ? 'same-subject' : null;
 }
 
 /** `copies` are ordered by their last use, so that the latest of several attempts continues. */

@@ -22,14 +22,10 @@ const SCHEMAS = {
     /** The ID declared in the lesson's text. It names the lesson's file, and does not identify the lesson. */
     name: v.string(),
     text: v.string(),
-    /** The text came from a file or link and has not been edited since. */
-    imported: v.optional(v.boolean()),
-    /** Set on a duplicate of a lesson: whether it came from an edit conflict, a backup, an imported file or an update. */
-    copy: v.optional(v.picklist(['conflict', 'backup', 'file', 'correction'])),
+    /** Tells a lesson from its namesake: whether it came from an edit conflict, a backup, or a file or link. */
+    copy: v.optional(v.picklist(['conflict', 'backup', 'file'])),
     /** Milliseconds since 1970. Orders the list of lessons. */
     created: v.optional(v.number()),
-    /** An edit removes the origin, so a correction never overwrites the user's text. */
-    origin: v.optional(CourseOriginSchema),
   }),
   /** Keyed by run. `trace` is the published text, which tells the student's work from the teacher's. */
   origin: v.object({ ...CourseOriginSchema.entries, trace: v.string() }),

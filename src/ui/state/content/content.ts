@@ -1,4 +1,6 @@
 // Connects the content store to the page: publishes its items, and reports failures.
+import { sameJson } from '../../../base/index.ts';
+import { fingerprintOfLesson } from '../../../core/documents/work.ts';
 import { showNotice } from '../page/notices.ts';
 import { standalonePageData } from '../sharing/standalone.ts';
 import { useUiState } from '../ui-state.ts';
@@ -70,7 +72,11 @@ function reportEdit(key: string, value: unknown): void {
   const editedKind = contentKindFromKey(key);
   const item = toRecordOrEmpty(value);
   // Merely opening a document stores its record, a lesson's text and position, and the list of a lecture's parts.
-  const isReceived = item['imported'] === true || (contentStore.items.has(`copy/${contentIdFromKey(key)}`) && editedKind === 'lecture');
+  const copy = selectItems(useContentItems.getState().index, 'copy')[contentIdFromKey(key)];
+  const isReceived =
+    editedKind === 'lesson'
+      ? sameJson(copy?.start.work, fingerprintOfLesson(String(item['text'])))
+      : editedKind === 'lecture' && copy !== undefined;
   const isOwnWork =
     editedKind === 'copy' ? Object.keys(toRecordOrEmpty(item['answers'])).length > 0 : editedKind !== 'position' && !isReceived;
   if (value !== null && isOwnWork) useStoragePersistence.setState({ editedKind });

@@ -1,20 +1,19 @@
 // Makes earlier work the student's copies of this course's items. Another site keeps its own copies, and no answer is overwritten.
 import { jsonChecksum } from '../../../../base/index.ts';
 import { runJob } from '../../../../runtime/jobs/run-job.ts';
-import { type ContentItem } from '../../../../ui/state/content/content-items.ts';
 import { editItem, findItem, getItems } from '../../../../ui/state/content/item-access.ts';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
 import { currentSite } from '../../../../ui/state/runs/tab-state.ts';
 import { leaveLesson, useUiState } from '../../../../ui/state/ui-state.ts';
 import { contentStore } from '../../../../ui/state/content/content.ts';
 import { findRunOrigin, setRunOrigin } from '../../lessons/state/run-origins.ts';
-import { findUserLesson, useUserLessons, type UserLesson } from '../../../../ui/state/content/user-lessons.ts';
-import { findItemOfCopy, type Course, type CourseItem } from '../model/course.ts';
-import { assignmentProgressId, listStoredLessons, originOf } from './course-origin.ts';
+import { findUserLesson, type UserLesson } from '../../../../ui/state/content/user-lessons.ts';
+import { findItemOfCopy, versionOf, type Course, type CourseItem } from '../model/course.ts';
+import { assignmentProgressId, findCourseOrigin, listStoredLessons } from './course-origin.ts';
 import { compareLessonTexts, isProgressDone, type CourseWork, type FoundLesson, type FoundRun } from './find-work.ts';
 import { copyLectureAnswers } from './lecture-answers.ts';
 import { markPathItemDone } from './path-progress.ts';
-import { editCopy, listCopies } from '../../../../ui/state/documents/copies.ts';
+import { editCopy, findCopy, listCopies, setCopy } from '../../../../ui/state/documents/copies.ts';
 
 /** Maps the ID that a run had on the work's site to its ID on this site. */
 type StoredRunIds = ReadonlyMap<string, string>;
@@ -54,17 +53,17 @@ async function detachUntouchedRuns(item: CourseItem): Promise<void> {
   if (untouched.length < runs.length) for (const run of untouched) setRunOrigin(run, null);
 }
 
-const changeLesson = ({ id, ...stored }: UserLesson, change: Partial<ContentItem<'lesson'>>): void =>
-  contentStore.edit(`lesson/${id}`, stored, { ...stored, ...change });
-
 async function attachLesson({ item, lesson }: FoundLesson, site: string): Promise<void> {
   const { id, ...stored } = lesson;
-  const origin = originOf({ ...item, text: lesson.text });
-  if (lesson.origin === undefined) changeLesson(lesson, { copy: undefined, origin: { ...origin, site } });
+  const courseItem = { id: item.id, checksum: versionOf(lesson) };
+  if (findCourseOrigin(id) === undefined) editCopy(id, (copy) => Object.assign(copy, { site, item: courseItem }));
   if (site === currentSite()) return;
   // With a derived ID, attaching the same work again adds no second copy.
   const copyId = `own-${jsonChecksum([currentSite(), id])}`;
-  if (findUserLesson(copyId) === undefined) contentStore.edit(`lesson/${copyId}`, null, { ...stored, copy: undefined, origin });
+  if (findUserLesson(copyId) === undefined) {
+    setCopy(copyId, { ...findCopy(id)!, item: courseItem, shared: undefined });
+    contentStore.edit(`lesson/${copyId}`, null, { ...stored, copy: undefined });
+  }
   if (findUserLesson(copyId)?.text === lesson.text) await copyLessonProgress(id, copyId);
 }
 
@@ -87,7 +86,7 @@ async function mergeLessonCopies(item: CourseItem): Promise<void> {
     const hasSameSteps = compareLessonTexts(kept.text, other.text) === 'content';
     if (hasSameSteps) await copyLessonProgress(id, kept.id);
     if (useUiState.getState().lesson === id) leaveLesson();
-    if (hasAnswers(other) && !hasSameSteps) changeLesson(other, { copy: 'correction' });
+    if (hasAnswers(other) && !hasSameSteps) editCopy(id, (copy) => Object.assign(copy, { purpose: 'earlier', item: undefined }));
     else contentStore.edit(`lesson/${id}`, stored, null);
   }
 }
@@ -95,23 +94,17 @@ async function mergeLessonCopies(item: CourseItem): Promise<void> {
 /** Lets each lesson resume in this site's copy of its run, unless the lesson belongs to another site. */
 function redirectLessonPositions(storedIds: StoredRunIds): void {
   for (const [lesson, { run, at }] of Object.entries(getItems('position'))) {
-    const site = findUserLesson(lesson)?.origin?.site ?? currentSite();
+    const site = findCourseOrigin(lesson)?.site ?? currentSite();
     if (site === currentSite()) editItem('position', lesson, () => ({ run: storedIds.get(run) ?? run, at }));
   }
 }
 
 /** Moves the work that this site has stored under an alias of an item to the item's ID. */
 export function moveWorkFromAliases(course: Course): void {
-  for (const lesson of useUserLessons.getState().lessons) {
-    const { origin } = lesson;
-    if (origin?.site !== currentSite()) continue;
-    const item = findItemOfCopy(course, 'lesson', origin)?.id ?? origin.item;
-    if (item !== origin.item) changeLesson(lesson, { origin: { ...origin, item } });
-  }
   for (const [id, { item: stored, document }] of listCopies()) {
     if (stored === undefined) continue;
     const origin = { item: stored.id, version: stored.checksum, documentId: document?.stamp?.id };
-    const item = findItemOfCopy(course, 'run', origin)?.id ?? origin.item;
+    const item = findItemOfCopy(course, document?.kind === 'lesson' ? 'lesson' : 'run', origin)?.id ?? origin.item;
     if (item === origin.item) continue;
     editCopy(id, (copy) => (copy.item = { ...stored, id: item }));
     if (isProgressDone(assignmentProgressId(origin.item))) markPathItemDone({ id: assignmentProgressId(item) });

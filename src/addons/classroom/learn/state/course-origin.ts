@@ -4,7 +4,7 @@ import type { CourseOrigin } from '../../../../ui/state/content/content-items.ts
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { currentSite } from '../../../../ui/state/runs/tab-state.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
-import { findUserLesson, useUserLessons, type UserLesson } from '../../../../ui/state/content/user-lessons.ts';
+import { useUserLessons, type UserLesson } from '../../../../ui/state/content/user-lessons.ts';
 import { versionOf, type Course, type CourseItem } from '../model/course.ts';
 import { useOpenCourseItem } from './open-item.ts';
 import { findCopy } from '../../../../ui/state/documents/copies.ts';
@@ -12,21 +12,28 @@ import { useContentItems } from '../../../../ui/state/content/published-items.ts
 
 export const originOf = ({ id, text }: CourseItem): CourseOrigin => ({ site: currentSite(), item: id, version: versionOf({ text }) });
 
-/** A second version, such as one from a backup, is the student's own lesson. */
-const originOfLesson = (lesson: UserLesson | undefined): CourseOrigin | null =>
-  lesson?.origin?.site === currentSite() && lesson.copy === undefined ? lesson.origin : null;
+/** `id` is that of a stored lesson or run, on any site. */
+export function findCourseOrigin(id: string | undefined): CourseOrigin | undefined {
+  const copy = findCopy(id);
+  return copy?.item && { site: copy.site, item: copy.item.id, version: copy.item.checksum };
+}
+
+function findOriginOnSite(id: string | undefined): CourseOrigin | null {
+  const origin = findCourseOrigin(id);
+  return origin?.site === currentSite() ? origin : null;
+}
 
 /** A restored backup can add a second copy. */
 export const listStoredLessons = ({ id }: CourseItem): readonly UserLesson[] =>
-  useUserLessons.getState().lessons.filter((lesson) => originOfLesson(lesson)?.item === id);
+  useUserLessons.getState().lessons.filter((lesson) => findOriginOnSite(lesson.id)?.item === id);
 
 /** Returns the student's copy of a lesson of the course, in any version. */
 export const findStoredLesson = (item: CourseItem): UserLesson | undefined => listStoredLessons(item)[0];
 
 /** Whether this course or another site's course lists the lesson. A withdrawn lesson stays with the student. */
 export const belongsToCourse = (lesson: UserLesson, course: Course | null): boolean =>
-  (lesson.origin !== undefined && lesson.origin.site !== currentSite()) ||
-  (course?.items.some((item) => item.kind === 'Lesson' && findStoredLesson(item) === lesson) ?? false);
+  (findCourseOrigin(lesson.id)?.site ?? currentSite()) !== currentSite() ||
+  (course?.items.some((item) => item.kind === 'Lesson' && findStoredLesson(item)?.id === lesson.id) ?? false);
 
 export const assignmentProgressId = (item: string, site = currentSite()): string => `course:${site}${item}`;
 
@@ -39,9 +46,7 @@ export const useEmbeddedItems = create<Readonly<Record<string, string>>>()(() =>
 
 export function findOpenOrigin(): CourseOrigin | null {
   const { lesson } = useUiState.getState();
-  if (lesson !== '') return originOfLesson(findUserLesson(lesson));
-  const { site, item } = findCopy(useRunState.getState().run?.id) ?? {};
-  return item === undefined ? null : { site: site!, item: item.id, version: item.checksum };
+  return findOriginOnSite(lesson === '' ? useRunState.getState().run?.id : lesson);
 }
 
 function updateOpenItem(): void {

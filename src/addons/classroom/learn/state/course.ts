@@ -21,7 +21,7 @@ import { findUserLesson } from '../../../../ui/state/content/user-lessons.ts';
 import { appBasePath, currentSite, listOtherSites } from '../../../../ui/state/runs/tab-state.ts';
 import { preferenceAutosave } from '../../../../ui/state/persistence/preferences.ts';
 import { showCoursePage, closeCoursePage } from './course-page.ts';
-import { findOpenOrigin, originOf } from './course-origin.ts';
+import { findCourseOrigin, findOpenOrigin, originOf } from './course-origin.ts';
 import type { RestoredBackup } from '../../../../ui/state/feature-registry.ts';
 import { moveWorkFromAliases } from './attach-work.ts';
 import { attachRestoredWork, COPIED_WORK_NOTICE_ID, listUnhandledPaths, offerWorkOfOtherPaths } from './earlier-work.ts';
@@ -162,8 +162,7 @@ async function correctOpenItem(): Promise<void> {
 /** The open lesson is a preference, which all sites of an origin share. */
 async function leaveLessonOfOtherSite(): Promise<void> {
   const { lesson: id } = useUiState.getState();
-  const lesson = findUserLesson(id);
-  if (lesson === undefined || lesson.origin?.site === currentSite() || listOtherSites().length === 0) return;
+  if (findUserLesson(id) === undefined || findCourseOrigin(id)?.site === currentSite() || listOtherSites().length === 0) return;
   if ((await engine.request('runs').catch(() => [])).some((run) => run.id === findItem('position', id)?.run)) return;
   preferenceAutosave.on = false;
   leaveLesson();

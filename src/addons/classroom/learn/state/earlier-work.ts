@@ -85,7 +85,7 @@ async function readBackupSource({ site, storedIds, items }: RestoredBackup): Pro
   const runs = [...storedIds].flatMap(([key, storedId]) => stored.filter(({ id }) => id === storedId).map((run) => [key, run] as const));
   const origins = [
     ...contentItemsOfKind(items, 'origin').map(([, origin]) => origin),
-    ...contentItemsOfKind(items, 'lesson').map(([, { origin }]) => origin),
+    ...contentItemsOfKind(items, 'copy').map(([, copy]) => copy.item && copy),
   ];
   return { site, storedAt: currentSite(), runs: new Map(runs), lacksOrigins: !origins.some((origin) => origin?.site === site) };
 }

@@ -1,6 +1,6 @@
 // Whether the student has finished an entry of the course, in its published version.
 import { useMemo } from 'react';
-import { useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
+import { useContentItems } from '../../../../ui/state/content/published-items.ts';
 import { useItem } from '../../../../ui/state/content/item-access.ts';
 import { parseLesson } from '../../lessons/model/parse-lesson.ts';
 import { carryProgress } from '../../lessons/state/carry-progress.ts';
@@ -10,8 +10,8 @@ import { findStoredLesson, progressIdOf } from './course-origin.ts';
 /** A correction reaches the student's copy only when it opens, but a lesson with a changed question must lose its mark before that. */
 export function useIsEntryDone(entry: CourseEntry): boolean {
   const item = isCourseItem(entry) ? entry : null;
-  const progressId = useUserLessons(() => (item === null ? '' : progressIdOf(item)));
-  const storedText = useUserLessons(() => (item?.kind === 'Lesson' ? findStoredLesson(item)?.text : undefined));
+  const progressId = useContentItems(() => (item === null ? '' : progressIdOf(item)));
+  const storedText = useContentItems(() => (item?.kind === 'Lesson' ? findStoredLesson(item)?.text : undefined));
   const progress = useItem('progress', progressId);
   return useMemo(() => {
     if (item === null || progress?.done !== true) return false;

@@ -8,7 +8,9 @@ import { parseShownLesson } from '../../lessons/model/student-lesson.ts';
 import { findRunOrigin } from '../../lessons/state/run-origins.ts';
 import { useUserLessons, type UserLesson } from '../../../../ui/state/content/user-lessons.ts';
 import { listCopiedItems, findItemOfCopy, versionOf, type Course, type CourseItem } from '../model/course.ts';
-import { assignmentProgressId } from './course-origin.ts';
+import { assignmentProgressId, findCourseOrigin } from './course-origin.ts';
+import { findCopy } from '../../../../ui/state/documents/copies.ts';
+import { isEdited } from '../../lessons/state/lesson-work.ts';
 
 export interface WorkSource {
   /** The site on which the student did the work. */
@@ -69,8 +71,9 @@ export function compareLessonTexts(first: string, second: string): 'content' | '
 
 function findLessonsByOrigin(course: Course, { site }: WorkSource): FoundLesson[] {
   return useUserLessons.getState().lessons.flatMap((lesson): FoundLesson[] => {
-    if (lesson.origin?.site !== site || lesson.copy !== undefined) return [];
-    const item = findItemOfCopy(course, 'lesson', lesson.origin);
+    const origin = findCourseOrigin(lesson.id);
+    if (origin?.site !== site) return [];
+    const item = findItemOfCopy(course, 'lesson', origin);
     return item === undefined ? [] : [{ item, lesson, matchedBy: compareLessonTexts(lesson.text, item.text) ?? 'id' }];
   });
 }
@@ -91,7 +94,9 @@ function findRunsByOrigin(course: Course, { runs }: WorkSource): FoundRun[] {
 function recognizeLessons(course: Course, { runs, isOnlySite = false }: WorkSource): FoundLesson[] {
   const candidates = useUserLessons
     .getState()
-    .lessons.filter(({ imported, origin, copy }) => imported === true && origin === undefined && copy !== 'correction')
+    .lessons.filter(
+      (lesson) => findCopy(lesson.id)?.purpose === 'received' && !isEdited(lesson) && findCourseOrigin(lesson.id) === undefined,
+    )
     .filter(({ id }) => isOnlySite || runs.has(findItem('position', id)?.run ?? ''));
   const found: FoundLesson[] = [];
   for (const matchedBy of ['content', 'title'] as const) {

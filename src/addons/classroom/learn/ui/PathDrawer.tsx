@@ -234,10 +234,12 @@ const COPY_LABELS = {
   conflict: 'Second version, from editing in two tabs',
   backup: 'Second version, from a backup',
   file: 'Another lesson with this title, from a file or link',
-  correction: 'Your work from before the lesson was updated',
+  earlier: 'Your work from before the lesson was updated',
 } as const;
 
-function UserLessonCard({ stored: { id, copy } }: { readonly stored: UserLesson }) {
+function UserLessonCard({ stored }: { readonly stored: UserLesson }) {
+  const { id } = stored;
+  const copy = useItem('copy', id)?.purpose === 'earlier' ? 'earlier' : stored.copy;
   const lesson = parseUserLesson(id)?.lesson ?? null;
   const title = lesson?.title ?? 'Lesson with errors';
   const progress = useItems('progress');
@@ -254,7 +256,7 @@ function UserLessonCard({ stored: { id, copy } }: { readonly stored: UserLesson 
     </div>
   );
   // A Done mark on an earlier version would look like the mark of the updated lesson.
-  const note = copy === 'correction' ? 'Earlier version' : undefined;
+  const note = copy === 'earlier' ? 'Earlier version' : undefined;
   if (lesson !== null)
     return (
       <PathCard item={lessonToPathItem(lesson)} note={note}>

@@ -10,8 +10,7 @@ import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { restartLesson, resumeLesson } from '../../lessons/state/player.ts';
 import { learnManifest } from '../feature.ts';
 import { CORE_ITEMS, PATH_ITEMS } from '../model/learning-path.ts';
-import { useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
-import { originOf } from '../state/course-origin.ts';
+import { setCopy } from '../../../../ui/state/documents/copies.ts';
 import { useCourse } from '../state/course.ts';
 import { continuePath, markPathItemDone } from '../state/path-progress.ts';
 import { CourseSection, PathDrawer } from './PathDrawer.tsx';
@@ -115,7 +114,8 @@ it.each([
 ])('marks a finished lesson of the course by its published version, in which %s has changed', (_, from, to, marks) => {
   const text = '# Votes\n\n## One\n\n### Question: Chosen?\n\n- [x] Yes\n- [ ] No\n';
   const item = { id: 'votes', kind: 'Lesson', title: 'Votes', description: '', text } as const;
-  useUserLessons.setState({ lessons: [{ id: 'own-1', name: 'votes', text, origin: originOf(item) }] });
+  replaceItems('lesson', { 'own-1': { name: 'votes', text } });
+  setCopy('own-1', { purpose: 'received', item: { id: item.id, checksum: '' } });
   replaceItems('progress', { 'own-1': { stop: 0, answers: { 0: 0 }, done: true } });
   useCourse.setState({ course: { title: 'Distributed systems', notation: '', items: [{ ...item, text: text.replace(from, to) }] } });
   render(<CourseSection />);

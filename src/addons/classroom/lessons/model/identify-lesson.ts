@@ -1,7 +1,6 @@
 // Tells which version of which document a lesson is. Browsers store the checksum, so it must never change.
 import { jsonChecksum } from '../../../../base/index.ts';
 import type { DocumentVersion } from '../../../../core/documents/copy.ts';
-import type { WorkFingerprint } from '../../../../core/documents/work.ts';
 import { splitLessonLines, type LessonBlock } from './lesson-blocks.ts';
 import { splitLessonStamp } from './lesson-stamp.ts';
 import { parseLesson } from './parse-lesson.ts';
@@ -28,6 +27,3 @@ function listContentKeys(block: LessonBlock): readonly string[] {
   if (block.kind !== 'scenario') return [blockKeyOf(block)];
   return ['scenario', ...block.text.split('\n').filter((line) => !/^\s*($|notation\b)/.test(line))];
 }
-
-/** `text` is the stored text. Any change to it is the user's work, even one that no student would see. */
-export const fingerprintOfLesson = (text: string): WorkFingerprint => ({ steps: jsonChecksum(text) });

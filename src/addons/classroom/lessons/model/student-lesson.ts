@@ -8,7 +8,15 @@ import { parseLesson, type LessonParseResult } from './parse-lesson.ts';
 import { blockKeyOf, printLessonBlocks, readShownBlocks } from './print-lesson.ts';
 
 /** Whether the text has a word that the lesson neither shows nor runs, such as a comment. */
-export const hasHiddenText = (text: string): boolean => !hasAllWordsOf(text, printLessonBlocks(readShownBlocks(text)));
+export const hasHiddenText = (text: string): boolean => !hasAllWordsOf(text, printShownWords(text));
+
+/** Whether `before` hides a word more often than `after` does. */
+export const losesHiddenText = (before: string, after: string): boolean =>
+  before !== after &&
+  hasHiddenText(before) &&
+  !hasAllWordsOf(`${before}\n${printShownWords(after)}`, `${after}\n${printShownWords(before)}`);
+
+const printShownWords = (text: string): string => printLessonBlocks(readShownBlocks(text));
 
 /** A lesson without hidden text is returned as it is. `findStudentCopyError` tells whether the copy can be shared. */
 export const toStudentLesson = (text: string): string => (hasHiddenText(text) ? printShownLesson(text) : text);

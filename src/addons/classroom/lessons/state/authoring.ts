@@ -9,14 +9,13 @@ import { withEngineVersionField } from '../model/engine-field.ts';
 import { extractExampleLesson, toExampleIn } from '../model/guide.ts';
 import { errorToDiagnostic } from '../model/lesson-scenarios.ts';
 import { titleToLessonId } from '../../../../base/index.ts';
-import type { Lesson } from '../model/lesson.ts';
 import { parseLesson } from '../model/parse-lesson.ts';
 import { keepDialogDuring } from '../../../../ui/state/runs/run-scope.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { formatLessonFragment } from './lesson-links.ts';
 import { saveSharedFile, type LinkedItem } from '../../../../ui/state/sharing/share.ts';
-import { addUserLesson } from './lesson-edits.ts';
-import { toPortableText } from './lesson-identity.ts';
+import { addUserLesson, lessonNameOf } from './lesson-edits.ts';
+import { toPortableText } from './portable-text.ts';
 import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import { parseUserLesson } from './parse-user-lesson.ts';
 import { findUserLesson, useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
@@ -44,8 +43,6 @@ export function createLessonFromExample(): string {
 }
 
 const defaultTitle = (n: number): string => (n === 1 ? 'My lesson' : `My lesson ${n}`);
-
-export const lessonNameOf = (lesson: Lesson | null): string => lesson?.id ?? 'without-a-title';
 
 export const lessonNameFromText = (text: string): string => lessonNameOf(parseLesson(text).lesson);
 

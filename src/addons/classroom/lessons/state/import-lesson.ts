@@ -2,47 +2,21 @@
 import { flushSync } from 'react-dom';
 import { pluralize } from '../../../../base/index.ts';
 import { findUserLesson, useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
+import type { ShownCopy } from '../../../../ui/state/documents/open-document.ts';
 import { showNotice } from '../../../../ui/state/page/notices.ts';
 import { standalonePageData } from '../../../../ui/state/sharing/standalone.ts';
 import { closeDrawer, useUiState } from '../../../../ui/state/ui-state.ts';
-import { findBuiltInLesson, type Lesson } from '../model/index.ts';
+import { findBuiltInLesson } from '../model/index.ts';
+import { splitLessonStamp } from '../model/lesson-stamp.ts';
 import { MAX_LESSON_LENGTH, parseLesson } from '../model/parse-lesson.ts';
-import { lessonNameOf, openLessonEditor } from './authoring.ts';
-import { addUserLesson } from './lesson-edits.ts';
-import { planLessonImport } from './lesson-identity.ts';
+import { openLessonEditor } from './authoring.ts';
+import { openReceivedLesson, playStoredLesson } from './lesson-opener.ts';
 import { parseUserLesson } from './parse-user-lesson.ts';
 import type { QueuedLessonImport } from './pending-lesson.ts';
-import { findLessonById, openLinkedLessonStop, resumeLesson } from './player.ts';
+import { openLinkedLessonStop } from './player.ts';
 import { keepProgressInSavedPage } from './saved-page-progress.ts';
-import { addWithWorkOf, replaceUserLesson, updateUserLesson } from './update-lesson.ts';
 
-export type ConflictChoice = 'cancel' | 'update' | 'keep-both';
-
-/** Asks what to do with the file or link named `source`, which has the title of the stored lesson `namesake`. */
-export type ResolveConflict = (source: string, namesake: Lesson) => Promise<ConflictChoice>;
-
-/** Stores the lesson and returns its ID, or null if the user canceled. */
-async function store(source: string, text: string, parsed: Lesson | null, resolveConflict: ResolveConflict): Promise<string | null> {
-  const lesson = { name: lessonNameOf(parsed), text, imported: true };
-  const plan = planLessonImport(text, parsed);
-  if (plan.action === 'add') return addWithWorkOf(plan.sameLesson, lesson);
-  const { action, stored } = plan;
-  if (action === 'add-comments') await updateUserLesson(stored, { ...lesson, created: stored.created, copy: stored.copy });
-  if (action !== 'ask') return stored.id;
-  const choice = await resolveConflict(source, findLessonById(stored.id)!);
-  if (choice === 'cancel') return null;
-  if (choice === 'keep-both') return addUserLesson({ ...lesson, copy: 'file' });
-  // Another tab may have changed the lesson while the dialog was open.
-  await replaceUserLesson(findUserLesson(stored.id) ?? stored, lesson.name, text, () => reopenIfShown(stored.id));
-  return stored.id;
-}
-
-function reopenIfShown(id: string): void {
-  const lesson = findLessonById(id);
-  if (lesson !== null && useUiState.getState().lesson === id) void resumeLesson(lesson);
-}
-
-export async function importLesson(pending: QueuedLessonImport, resolveConflict: ResolveConflict): Promise<void> {
+export async function importLesson(pending: QueuedLessonImport): Promise<void> {
   const { drawer } = useUiState.getState();
   // Closing the editor saves its last keystrokes and stops its preview.
   flushSync(closeDrawer);
@@ -54,23 +28,33 @@ export async function importLesson(pending: QueuedLessonImport, resolveConflict:
       `No lesson has the ID “${pending.id.slice(0, 60)}”. Learn > Learning path lists all lessons.`,
     );
   }
-  const { name, text } = pending;
-  const { lesson, errors, sharingErrors, warnings } = parseLesson(text);
-  if (text.length > MAX_LESSON_LENGTH) return showImportError(`${name} was not opened`, errors[0]!.message);
+  const { name, linked, stop } = pending;
+  const { text } = splitLessonStamp(pending.text);
+  if (text.length > MAX_LESSON_LENGTH) return showImportError(`${name} was not opened`, parseLesson(text).errors[0]!.message);
   const before = useUserLessons.getState().lessons;
-  const id = await store(name, text, lesson, resolveConflict);
-  if (id === null) return useUiState.setState({ drawer });
-  const isNewText = before.find((own) => own.id === id)?.text !== parseUserLesson(id)?.text;
-  if (errors.length > 0) {
-    openLessonEditor(id);
-    const details = `Line ${errors[0]!.line}: ${errors[0]!.message} The lesson is open in the editor.`;
-    return showImportError(`${name} has ${pluralize(errors.length, 'error')}`, details);
-  }
-  if (standalonePageData !== null && !before.some((own) => own.id === id)) keepProgressInSavedPage(id, text);
-  await openLinkedLessonStop(parseUserLesson(id)!.lesson!, pending.stop);
-  if (drawer === 'writing' && isNewText && !pending.linked) openLessonEditor(id);
-  // Hide warnings for a lesson opened from a link: they are meant for the author, and links are mostly opened by students.
-  const problems = pending.linked ? [] : [...sharingErrors, ...warnings];
+  const show = async (id: string): Promise<ShownCopy> => {
+    const [earlier, { errors }] = [before.find((own) => own.id === id), parseUserLesson(id)!];
+    if (errors.length > 0) {
+      openLessonEditor(id);
+      const details = `Line ${errors[0]!.line}: ${errors[0]!.message} The lesson is open in the editor.`;
+      showImportError(`${findUserLesson(id)!.text === text ? name : 'Your copy'} has ${pluralize(errors.length, 'error')}`, details);
+      return { ok: true, as: 'moved' };
+    }
+    if (standalonePageData !== null && earlier === undefined) keepProgressInSavedPage(id, text);
+    const shown = await playStoredLesson(id, stop);
+    // The editor and the warnings are for the author, and links are mostly opened by students.
+    if (linked) return shown;
+    if (drawer === 'writing' && earlier?.text !== findUserLesson(id)?.text) openLessonEditor(id);
+    showWarnings(name, id);
+    return shown;
+  };
+  const opened = await openReceivedLesson({ text: pending.text, route: linked ? 'link' : 'file', show });
+  if (!opened.ok) useUiState.setState({ drawer });
+}
+
+function showWarnings(name: string, id: string): void {
+  const { sharingErrors = [], warnings = [] } = parseUserLesson(id) ?? {};
+  const problems = [...sharingErrors, ...warnings];
   const [warning] = problems;
   if (warning !== undefined)
     showNotice({

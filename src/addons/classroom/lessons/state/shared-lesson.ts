@@ -1,6 +1,7 @@
 // The open lesson as an item of the Share dialog.
 import { formatFragment } from '../../../../base/index.ts';
 import { findUserLesson } from '../../../../ui/state/content/user-lessons.ts';
+import { findCopy } from '../../../../ui/state/documents/copies.ts';
 import type { LinkedItem } from '../../../../ui/state/sharing/share.ts';
 import { currentSite } from '../../../../ui/state/runs/tab-state.ts';
 import { toSharedLesson } from './authoring.ts';
@@ -13,7 +14,8 @@ export function findSharedLesson(id: string): { readonly title: string; readonly
   const own = findUserLesson(id);
   if (own !== undefined) {
     const item = toSharedLesson(id, own.text);
-    return { title, item: own.origin?.site === currentSite() ? toPublishedLesson(item, own.origin.item) : item };
+    const copy = findCopy(id);
+    return { title, item: copy?.item !== undefined && copy.site === currentSite() ? toPublishedLesson(item, copy.item.id) : item };
   }
   const description = 'Recipients get the lesson without your answers.';
   return { title, item: { subject: 'lesson', description, build: () => ({ title, fragment: formatFragment({ lesson: id }) }) } };

@@ -1,19 +1,22 @@
 // Replaces a stored lesson with another version, together with the student's answers and position.
 import { formatWordList, sameJson } from '../../../../base/index.ts';
+import { setVersion, type Copy, type CopyStart, type DocumentVersion } from '../../../../core/documents/copy.ts';
+import { fingerprintOfLesson } from '../../../../core/documents/work.ts';
 import { removeEngineDirective } from '../../../../core/scenario/engine-line.ts';
 import { listDirectiveLines } from '../../../../core/scenario/parse-scenario.ts';
 import type { ContentItem, LessonProgress } from '../../../../ui/state/content/content-items.ts';
 import { editItem, findItem } from '../../../../ui/state/content/item-access.ts';
-import { showNotice } from '../../../../ui/state/page/notices.ts';
-import { randomId } from '../../../../ui/state/content/content-store.ts';
-import { engine } from '../../../../ui/state/engine/engine-client.ts';
+import { editCopy, findCopy, setCopy } from '../../../../ui/state/documents/copies.ts';
+import { currentSite } from '../../../../ui/state/runs/tab-state.ts';
+import { losesHiddenText } from '../model/student-lesson.ts';
+import { isEdited } from './lesson-work.ts';
 import type { Lesson } from '../model/lesson.ts';
 import { parseLesson } from '../model/parse-lesson.ts';
 import { scenarioUpToLessonStop } from '../model/stop-scenario.ts';
 import { carryProgress, carryStop, matchStops, type CarriedProgress } from './carry-progress.ts';
 import { contentStore } from '../../../../ui/state/content/content.ts';
-import { findUserLesson, type UserLesson } from '../../../../ui/state/content/user-lessons.ts';
-import { addUserLesson } from './lesson-edits.ts';
+import { findUserLesson, useUserLessons, type UserLesson } from '../../../../ui/state/content/user-lessons.ts';
+import { addUserLesson, lessonNameOf, removeUserLesson } from './lesson-edits.ts';
 import { positionWithoutRun } from './progress.ts';
 
 /** The student's work on one version of a lesson. */
@@ -73,6 +76,9 @@ export function editUserLesson(edited: UserLesson, name: string, text: string): 
   const isInSeries = series !== undefined && isSameResult(series.latest, progress, findItem('position', id));
   const start = isInSeries ? series.start : readWork(findUserLesson(id) ?? edited);
   contentStore.edit(`lesson/${id}`, base, { name, text, created: base.created, copy: name === base.name ? base.copy : undefined });
+  // An edited lesson leaves its course, so that no correction replaces it. A renamed earlier version is a lesson of its own.
+  if (name !== base.name && findCopy(id)?.purpose === 'earlier') setCopy(id, null);
+  else editCopy(id, (copy) => delete copy.item);
   if (start === null) return;
   const { lesson } = parseLesson(text);
   const latest = lesson === null ? start : carryWork(start, lesson);
@@ -86,71 +92,88 @@ export function editUserLesson(edited: UserLesson, name: string, text: string): 
 const isSameResult = ({ progress, position }: LessonWork, stored: LessonProgress | null, storedPosition: LessonWork['position']): boolean =>
   sameJson([progress.answers, progress.done, position], [stored?.answers, stored?.done, storedPosition]);
 
+/** A received version of a lesson. Its text has no stamp. */
+export interface LessonVersion {
+  readonly text: string;
+  readonly document: DocumentVersion;
+  readonly item: Copy['item'];
+}
+
+const startOf = (text: string): CopyStart => ({ work: fingerprintOfLesson(text), trace: '' });
+
+const withoutRun = (work: LessonWork): LessonWork => ({ ...work, position: work.position && positionWithoutRun(work.position.at.stop) });
+
 /** Stores a new lesson and returns its ID. It starts with the answers and the step of `source`, which keeps its text and its run. */
-export function addWithWorkOf(source: UserLesson | undefined, added: Parameters<typeof addUserLesson>[0]): string {
-  const id = addUserLesson(added);
-  const [work, { lesson }] = [source === undefined ? null : readWork(source), parseLesson(added.text)];
-  if (work === null || lesson === null) return id;
-  const carried = carryWork(work, lesson);
-  storeWork(id, { ...carried, position: carried.position && positionWithoutRun(carried.position.at.stop) });
+export function addReceivedLesson({ text, document, item }: LessonVersion, source?: UserLesson): string {
+  const [work, { lesson }] = [source === undefined ? null : readWork(source), parseLesson(text)];
+  const name = lessonNameOf(lesson);
+  const hasNamesake = item === undefined && useUserLessons.getState().lessons.some((other) => other.name === name);
+  const id = addUserLesson(
+    { name, text, ...(hasNamesake && { copy: 'file' }) },
+    { purpose: 'received', document, item, start: startOf(text) },
+  );
+  if (work !== null && lesson !== null) storeWork(id, withoutRun(carryWork(work, lesson)));
   return id;
 }
 
 export interface LessonUpdate {
-  /** Sentences that tell the student about reopened questions, and where the earlier version is. */
+  readonly id: string;
+  /** Sentences that tell the student about reopened questions, and where the earlier work is. */
   readonly sentences: readonly string[];
   readonly hasReopenedQuestions: boolean;
   readonly undo: () => void;
 }
 
-/** If the update would lose an answer or an edit, the earlier version stays as a lesson of its own. */
-export async function updateUserLesson(stored: UserLesson, updated: ContentItem<'lesson'>): Promise<LessonUpdate> {
+/**
+ * If the update would lose an answer, an edit or hidden text, the earlier version stays as a lesson of its own. The function is
+ * synchronous, so that all its edits are one transaction.
+ */
+export function updateUserLesson(stored: UserLesson, { text, document, item }: LessonVersion): LessonUpdate {
   const { id, ...before } = stored;
-  const [work, { lesson }] = [readWork(stored), parseLesson(updated.text)];
-  const carried = work === null || lesson === null ? null : carryWork(work, lesson);
-  const losesWork = before.imported !== true || (work !== null && (carried?.hasDroppedAnswers ?? true));
-  const earlierId = losesWork ? addUserLesson({ ...before, origin: undefined, copy: 'correction' }) : null;
-  if (earlierId !== null && work !== null)
-    storeWork(earlierId, { ...work, position: work.position && positionWithoutRun(work.position.at.stop) });
+  const [record, work, { lesson }] = [findCopy(id) ?? { purpose: 'own' as const }, readWork(stored), parseLesson(text)];
+  const updated = { ...before, name: lessonNameOf(lesson), text };
+  const carried = work === null || lesson === null || text === before.text ? null : carryWork(work, lesson);
+  const lost = [
+    isEdited(stored) && 'edits',
+    // The hidden text of a course's copy is the teacher's.
+    findCopy(id)?.item === undefined && losesHiddenText(before.text, text) && 'comments',
+    work !== null && (carried?.hasDroppedAnswers ?? true) && 'answers',
+  ].filter((name) => name !== false);
+  const earlierId = lost.length > 0 && text !== before.text ? archiveLesson(stored, work) : null;
   editSeries.delete(id);
-  contentStore.edit(`lesson/${id}`, before, updated);
+  if (findCopy(id) === null) setCopy(id, record);
+  editCopy(id, (copy) => {
+    setVersion(copy, document);
+    Object.assign(copy, { purpose: 'received', site: currentSite(), item, start: startOf(text) } satisfies Partial<Copy>);
+  });
+  editItem('lesson', id, () => updated);
   if (carried !== null) storeWork(id, carried);
-  if (carried !== null && carried.lesson.title !== work?.lesson.title) await renameRun(carried);
   const undo = (): void => {
     const now = findUserLesson(id);
     const newWork = now === undefined ? null : readWork(now);
     const newAnswers = newWork !== null && work !== null ? carryWork(newWork, work.lesson).progress.answers : {};
-    const earlier = earlierId === null ? null : findItem('lesson', earlierId);
     editSeries.delete(id);
+    setCopy(id, { ...record, shared: findCopy(id)?.shared });
     contentStore.edit(`lesson/${id}`, updated, before);
     if (work !== null) storeWork(id, { ...work, progress: { ...work.progress, answers: { ...newAnswers, ...work.progress.answers } } });
-    if (earlier?.text === before.text) contentStore.edit(`lesson/${earlierId}`, earlier, null);
+    if (earlierId !== null && findUserLesson(earlierId)?.text === before.text) removeUserLesson(earlierId);
   };
   const reopenedStops = carried?.reopenedStops ?? [];
+  const hasOtherRun = carried !== null && reopenedStops.length === 0 && (carried.position?.run ?? '') !== (work?.position?.run ?? '');
   const sentences = [
     reopenedStops.length > 0 && `${nameSteps(reopenedStops)} a new or changed question to answer.`,
-    losesWork &&
-      `The earlier version, with all your ${before.imported === true ? 'answers' : 'edits and answers'}, is under “My lessons” in Learn > Learning path.`,
+    earlierId !== null && `The earlier version, with all your ${formatWordList(lost)}, is under “My lessons” in Learn > Learning path.`,
+    hasOtherRun && 'The lesson’s run has changed. If you acted in the earlier run, it is in My runs.',
   ].filter((sentence) => sentence !== false);
-  return { sentences, hasReopenedQuestions: reopenedStops.length > 0, undo };
+  return { id, sentences, hasReopenedQuestions: reopenedStops.length > 0, undo };
+}
+
+function archiveLesson({ id, name, text }: UserLesson, work: LessonWork | null): string {
+  const copy = findCopy(id);
+  const earlierId = addUserLesson({ name, text }, { purpose: 'earlier', ...(copy && { document: copy.document, start: copy.start }) });
+  if (work !== null) storeWork(earlierId, withoutRun(work));
+  return earlierId;
 }
 
 const nameSteps = (stops: readonly number[]): string =>
   stops.length === 1 ? `Step ${stops[0]! + 1} has` : `Steps ${formatWordList(stops.map((stop) => String(stop + 1)))} each have`;
-
-/** The player takes a run with another title for one that the student has renamed, and keeps it. */
-async function renameRun({ lesson, position }: LessonWork): Promise<void> {
-  if (position?.at.place) await engine.request('rename-run', { run: position.run, title: lesson.title }).catch(() => null);
-}
-
-/** Updates a lesson with the text of a file or link, and offers to undo that. `reopen` shows the restored version. */
-export async function replaceUserLesson(stored: UserLesson, name: string, text: string, reopen: () => void): Promise<void> {
-  const { sentences, hasReopenedQuestions, undo } = await updateUserLesson(stored, { name, text, imported: true, created: stored.created });
-  showNotice({
-    id: `replaced:${randomId()}`,
-    tone: hasReopenedQuestions ? 'warning' : 'info',
-    title: 'The lesson was updated',
-    text: sentences.join(' ') || 'Your progress is kept.',
-    action: { label: 'Undo', run: () => (undo(), reopen()) },
-  });
-}
