@@ -2,7 +2,7 @@
 import '../../src/protocols/register/all.ts';
 import { REFERENCE_FUNCTIONS } from '../../src/core/rule-code/reference.ts';
 import { startingSource } from '../../src/addons/build-paxos/model/ladder/levels.ts';
-import { reloadPage } from '../support/lab.ts';
+import { LabPage, reloadPage, type DownloadedFile } from '../support/lab.ts';
 import { dropFiles } from '../support/drop-files.ts';
 import { expect, test } from '../support/new-user.ts';
 
@@ -35,7 +35,11 @@ test('levels go from the assignment link to the grades', { tag: '@ci' }, async (
   await expect(panel.getByText('applyThrough: The level’s scenario fails.')).toBeVisible();
   await reloadPage(student.page);
   await expect(panel.getByText('1 of 2 levels passed.')).toBeVisible();
-  const { name, text } = await student.download(() => panel.getByRole('button', { name: 'Save submission' }).click());
+  const readOnlyTab = new LabPage(await student.page.context().newPage());
+  await readOnlyTab.open();
+  const submit = (tab: LabPage): Promise<DownloadedFile> => tab.download(() => tab.button('Save submission').click());
+  const { name, text } = await submit(readOnlyTab);
+  expect(await submit(student)).toMatchObject({ name, text });
   expect(text).toContain(JSON.stringify(startingSource(['gap', 'retry']) + REPAIR));
 
   const endless = text.replace('Ada Lovelace', 'Ben Okri').replace('// Repaired by Ada', 'function isDuplicate() { for (;;); }');

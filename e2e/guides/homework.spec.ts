@@ -77,7 +77,7 @@ async function submitAsStudent(lab: LabPage, { name, answer, id, solve }: Studen
   await expect(sheet.getByRole('alert')).toContainText('Enter your name');
   await sheet.getByLabel('Your name').fill(name);
   const file = await lab.download(() => sheet.getByRole('button', { name: 'Save submission' }).click());
-  expect(file.name).toBe(`${name} - Mend the gap.synod.json`);
+  expect(file.name).toBe(`${name} (${id.toLowerCase()}) - Mend the gap.synod.json`);
   return file.text;
 }
 

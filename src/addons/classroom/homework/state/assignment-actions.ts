@@ -1,7 +1,8 @@
 // Creates, shares and submits assignments. The engine produces the trace; this module downloads, links to or opens that trace.
-import { pluralize, replaceUnsafeFileNameCharacters } from '../../../../base/index.ts';
+import { pluralize } from '../../../../base/index.ts';
 import { cleanTypedLine } from '../../../../core/scenario/typed-text.ts';
 import type { BookmarkViewModel, EngineReplies } from '../../../../runtime/host/protocol.ts';
+import { unwrapOrReject } from '../../../../runtime/host/rejected-error.ts';
 import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import { requestOrShowError, showBranchEvent } from '../../../../ui/state/controls/actions.ts';
 import { downloadText } from '../../../../ui/state/sharing/download.ts';
@@ -12,6 +13,7 @@ import { buildTraceLink } from '../../../../ui/state/sharing/share-link.ts';
 import type { LinkedItem } from '../../../../ui/state/sharing/share.ts';
 import type { SubmittedBranch } from '../job/best-branch.ts';
 import { formatPoints } from '../model/describe-goal.ts';
+import { submissionFileNameOf } from '../model/submission-file-name.ts';
 import {
   discardAssignmentDraft,
   markDraftShared,
@@ -108,14 +110,18 @@ export async function downloadSubmission(assigned: BookmarkViewModel, author: st
   await pausePlayback();
   let run = useRunState.getState().run!;
   const saved = await requestOrShowError('The submission was not saved', async (): Promise<SubmittedBranch> => {
-    if (submittedCode !== undefined) await engine.request('submit-code', { submittedCode });
+    if (submittedCode !== undefined && !run.readOnly) await engine.request('submit-code', { submittedCode });
     const { text } = await engine.request('save');
     // A read-only tab has now loaded the other tab's work.
     run = useRunState.getState().run!;
-    return submittedCode === undefined && run.branches.length > 1 ? runJob('chooseSubmittedBranch', text) : { trace: text, other: null };
+    if (run.readOnly && run.author.trim() === '') throw new Error('The assignment is open in another tab. Enter your name there.');
+    if (submittedCode === undefined) return run.branches.length > 1 ? runJob('chooseSubmittedBranch', text) : { trace: text, other: null };
+    // All tabs share the code, but only the tab that owns the run can store it there.
+    const { withSubmittedCode } = await import('../model/submitted-code.ts');
+    return { trace: unwrapOrReject(withSubmittedCode(text, submittedCode)), other: null };
   });
   if (saved === null) return;
-  const name = `${sanitizeFileName(run.readOnly ? run.author : author)} - ${sanitizeFileName(assigned.title)}.synod.json`;
+  const name = submissionFileNameOf(run.readOnly ? run.author : author, run.student, assigned.title);
   downloadText(name, await stampRun(run.id, saved.trace));
   const { other } = saved;
   if (other === null)
@@ -135,10 +141,3 @@ export async function downloadSubmission(assigned: BookmarkViewModel, author: st
     action: isStillOpen ? { label: 'Show that branch', run: () => void showBranchEvent(other.branch, tipEvent) } : undefined,
   });
 }
-
-/** Reduces text to characters that are valid in file names on every system. */
-const sanitizeFileName = (text: string): string =>
-  replaceUnsafeFileNameCharacters(text)
-    .replace(/\s+/g, ' ')
-    .replace(/^[ .-]+|[ .-]+$/g, '')
-    .slice(0, 60) || 'run';

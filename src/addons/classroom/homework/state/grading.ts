@@ -1,14 +1,13 @@
 // Page state for grading a class. Submissions are graded in a worker and can be opened one at a time. The state exists only in this tab.
 import { create } from 'zustand';
-import { groupBy, jsonChecksum, type Result } from '../../../../base/index.ts';
-import { pickBookmarkFields } from '../../../../core/history/run-annotations.ts';
+import { groupBy, type Result } from '../../../../base/index.ts';
+import { findCopy } from '../../../../ui/state/documents/copies.ts';
 import { openTraceFile } from '../../../../ui/state/runs/open-file.ts';
 import type { GradedSubmission, GradingCriteria, GradingUpdate } from '../job/grading.ts';
 import { withEncoding, type LoadedCsvFile } from '../gradebook/csv-document.ts';
 import type { FillChoices } from '../gradebook/fill-gradebook.ts';
 import { readGradebook, type Gradebook } from '../gradebook/read-gradebook.ts';
 import type { LegacyEncoding } from '../gradebook/legacy-encodings.ts';
-import type { RunViewModel } from '../../../../runtime/host/protocol.ts';
 import { seekToEvent } from '../../../../ui/state/controls/actions.ts';
 import { readAnswersFile, type LessonAnswersFile } from '../../lessons/state/answers.ts';
 import { closeDialog, openDialog } from '../../../../ui/state/ui-state.ts';
@@ -24,7 +23,7 @@ import { discardRun } from '../../../../ui/state/runs/discard-run.ts';
 
 /** The teacher's corrections of how Synod reads and writes the open file. `GradebookDecisions` has those that outlast it. */
 interface GradebookChoices extends Omit<FillChoices, 'maxGrade'> {
-  readonly columnIndex?: number;
+  readonly columnIndex?: number | undefined;
   readonly encoding?: LegacyEncoding | undefined;
   readonly nameFields?: readonly string[] | undefined;
 }
@@ -51,8 +50,8 @@ export interface GradingState {
   /** Fraction of the current submission that has been replayed, from 0 to 1. */
   readonly progress: number;
   readonly error: string;
-  /** The open submission, the ID of its run, and a fingerprint of that run when it was opened. */
-  readonly open: { readonly id: number; readonly run: string; readonly contents: string } | null;
+  /** The submission that the teacher has opened last, and the ID of its run. */
+  readonly open: { readonly id: number; readonly run: string } | null;
   /** The view of the dialog from which the teacher opened that submission. */
   readonly openedFrom: 'table' | 'answers';
 }
@@ -177,6 +176,8 @@ function add(added: readonly SubmissionFile[], teacherFile = useGrading.getState
   const submissionFiles = mergeSubmissions(before.submissionFiles, studentFiles);
   const openId = before.open === null ? -1 : submissionFiles.indexOf(before.submissionFiles[before.open.id]!);
   const open = openId < 0 ? null : { ...before.open!, id: openId };
+  // The stored decision restores the column if the new file sets the same task.
+  if (teacherFile !== before.teacherFile) updateGradebookChoices({ columnIndex: undefined, feedbackIndex: undefined });
   useGrading.setState({ teacherFile, submissionFiles, answers: answersIn(submissionFiles), open, openedFrom: 'table' });
   startGrading();
 }
@@ -268,23 +269,17 @@ function fail(error: string): void {
   useGrading.setState({ stage: 'failed', error });
 }
 
-/** Changes when the user acts in the run, renames it or a branch, or edits its notes or bookmarks. */
-const fingerprintContents = ({ acts, title, author, notes, bookmarks, branches }: RunViewModel): string =>
-  jsonChecksum([acts, title, author, notes, bookmarks.map(pickBookmarkFields), branches.map(({ id, name }) => [id, name])]);
-
 /** Opens a submission at `event`, or at its end if null. Deletes the previous submission's run unless the user changed that run. */
 export async function openSubmission(id: number, event: number | null, openedFrom = useGrading.getState().openedFrom): Promise<void> {
-  const { submissionFiles, open: before } = useGrading.getState();
-  const { text, path } = submissionFiles[id]!;
+  const { text, path } = useGrading.getState().submissionFiles[id]!;
   if (text === null) return;
-  const previousRun = useRunState.getState().run;
-  if (!(await openTraceFile({ name: fileNameOf(path), text })).ok) return;
+  const previous = useRunState.getState().run?.id;
+  if (!(await openTraceFile({ name: fileNameOf(path), text }, { copy: { purpose: 'graded' } })).ok) return;
   // Wait for a reply from the engine worker, which guarantees that the page has received the new run.
   const { event: tip } = await engine.request('digest');
   await seekToEvent(event ?? tip);
-  const now = useRunState.getState().run;
-  useGrading.setState({ open: now === null ? null : { id, run: now.id, contents: fingerprintContents(now) }, openedFrom });
+  const run = useRunState.getState().run?.id;
+  useGrading.setState({ open: run === undefined ? null : { id, run }, openedFrom });
   closeDialog();
-  if (before !== null && previousRun?.id === before.run && fingerprintContents(previousRun) === before.contents)
-    void discardRun(before.run);
+  if (previous !== undefined && findCopy(previous)?.purpose === 'graded') await discardRun(previous);
 }

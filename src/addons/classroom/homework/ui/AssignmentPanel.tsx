@@ -1,7 +1,7 @@
 // Student's panel for an assignment: question, goals, written answer and submit button. The engine evaluates goals exactly as it does when
 // grading. The answer and name are saved with the run as they are typed.
 import { useEffect, useLayoutEffect, useRef, useState, type SyntheticEvent } from 'react';
-import { ClipboardList, FileCheck, RotateCcw, X, ChevronLeft, ChevronRight, Table2, Check, Flag, Lightbulb } from 'lucide-react';
+import { ClipboardList, FileCheck, RotateCcw, X, Check, Flag, Lightbulb } from 'lucide-react';
 import { FeatureSlot } from '../../../../ui/kit/FeatureSlot.tsx';
 import { isOnCurrentBranchPath } from '../../../../ui/state/lecture/bookmark-queries.ts';
 import { setSequenceGuide } from '../../../../ui/state/playback/sequence-guide.ts';
@@ -12,7 +12,7 @@ import { setAssignmentPanelOpen, useAssignmentBookmark } from '../state/active-a
 import { downloadSubmission } from '../state/assignment-actions.ts';
 import { useRunState, isOldRun } from '../../../../ui/state/engine/run-state.ts';
 import { goToBookmark, moveInSequence } from '../../../../ui/state/playback/step-playback.ts';
-import { useGrading, openSubmission } from '../state/grading.ts';
+import { useItem } from '../../../../ui/state/content/item-access.ts';
 import type { BookmarkViewModel, RunViewModel } from '../../../../runtime/host/protocol.ts';
 import { Button, IconButton } from '../../../../ui/kit/Button.tsx';
 import { TextArea, TextField } from '../../../../ui/kit/Field.tsx';
@@ -23,9 +23,8 @@ import { useRunMetadataForm } from '../../../../features/bookmarks/ui/use-run-me
 import { EditAssignmentButton } from './EditAssignmentButton.tsx';
 import { StudentIdForm } from './StudentIdForm.tsx';
 import { formatPoints, describeGoal } from '../model/describe-goal.ts';
-import { openDialog, selectPhoneTab } from '../../../../ui/state/ui-state.ts';
+import { selectPhoneTab } from '../../../../ui/state/ui-state.ts';
 import { seekToEvent } from '../../../../ui/state/controls/actions.ts';
-import { buildGradeRows } from './grade-rows.ts';
 import { STORAGE_WARNINGS, useStorageStatus } from '../../../../ui/state/persistence/storage-status.ts';
 import { hasLevelGoals } from '../../../../core/scenario/level-goal.ts';
 import { findLevelGoalError } from '../model/level-goals.ts';
@@ -37,37 +36,13 @@ import { assignmentProseInNotation } from '../model/assignment-prose.ts';
 import { useAssignmentDraft } from '../state/assignment-draft.ts';
 import { AttemptBar } from './AttemptBar.tsx';
 import { PreviewBar } from './PreviewBar.tsx';
+import { ReviewBar } from './ReviewBar.tsx';
 import { TimeLeft } from './TimeLeft.tsx';
 import { describeTimeLimit } from '../model/time-limit.ts';
 import './homework.css';
 
 // The shell loads it with this panel, so that the first load names no further file.
 export { TimeLeft };
-
-function SubmissionNavBar() {
-  const grading = useGrading();
-  const run = useRunState((s) => s.run?.id);
-  const { open } = grading;
-  if (open === null || open.run !== run) return null;
-  const rows = buildGradeRows(grading).filter((r) => r.graded !== null);
-  const index = rows.findIndex((r) => r.id === open.id);
-  const navButtonProps = (step: 1 | -1) => {
-    const to = rows[index + step];
-    return { disabled: to === undefined, onClick: () => to !== undefined && void openSubmission(to.id, null) };
-  };
-  return (
-    <div className="kit-row-wrap assignment-bar" role="group" aria-label="Submission">
-      <span>
-        Submission by <b>{rows[index]?.name ?? '?'}</b>, {index + 1} of {rows.length}
-      </span>
-      <IconButton icon={ChevronLeft} label="Previous submission" variant="quiet" size="sm" {...navButtonProps(-1)} />
-      <IconButton icon={ChevronRight} label="Next submission" variant="quiet" size="sm" {...navButtonProps(1)} />
-      <Button size="sm" icon={Table2} onClick={() => openDialog('grades')}>
-        Back to grades
-      </Button>
-    </div>
-  );
-}
 
 export function AssignmentPanel() {
   const bookmark = useAssignmentBookmark();
@@ -99,7 +74,7 @@ function LevelAssignment(props: AssignmentProps) {
   return <OpenAssignment {...props} progress={progress} code={code} />;
 }
 
-const useIsReviewing = (run: RunViewModel): boolean => useGrading((g) => g.open?.run === run.id);
+const useIsReviewing = (run: RunViewModel): boolean => useItem('copy', run.id)?.purpose === 'graded';
 
 interface OpenAssignmentProps extends AssignmentProps {
   readonly progress: ReachedGoals;
@@ -157,7 +132,7 @@ function OpenAssignment(props: OpenAssignmentProps) {
         />
       </header>
       <TimeLeft />
-      <SubmissionNavBar />
+      {isReviewing && <ReviewBar run={run} />}
       {isPreview && <PreviewBar />}
       {goalError === null ? (
         <AssignmentForm {...props} />
@@ -186,13 +161,14 @@ function AssignmentForm(props: OpenAssignmentProps) {
   // Grading derives the variants of an old assignment from its continuation, so the student continues first.
   const isOld = isOldRun({ run });
   const [asksForId, setAsksForId] = useState(needsVariant && run.acts === 0 && !isOld);
-  if (asksForId)
+  if (asksForId && !isReviewing)
     return (
       <StudentIdForm title={bookmark.title} kind={assignment.studentIdKind} current={run.student} onCancel={() => setAsksForId(false)} />
     );
   const submit = async (event: SyntheticEvent): Promise<void> => {
     event.preventDefault();
-    if (author.trim() === '') return setNameError('Enter your name. It is saved in the submission.');
+    // A read-only tab cannot enter the name, and may not show the one that the other tab has stored.
+    if (!run.readOnly && author.trim() === '') return setNameError('Enter your name. It is saved in the submission.');
     await commit();
     await downloadSubmission(bookmark, author, code);
   };
