@@ -1,4 +1,4 @@
-// Banners for disabled protocol rules, a short timeout, a violation, a halted engine and a read-only run.
+// Banners for disabled protocol rules, a short timeout, a violation, a halted engine, a read-only run and a student copy.
 import { History, Lock, OctagonAlert } from 'lucide-react';
 import { violatedInvariantName } from '../../core/view/labels.ts';
 import { NoticeBoundary } from '../../ui/kit/Boundaries.tsx';
@@ -16,19 +16,23 @@ import { goToViolation } from '../../ui/state/playback/step-playback.ts';
 import { useBannerPlace } from './banner-place.ts';
 import { isElectionTimeoutTooShort } from '../../core/sim/config/election-time.ts';
 import { CONTINUE_OLD_RUN, OLD_RUN_EXPLANATION, OLD_RUN_TITLE } from '../../ui/state/runs/old-run.ts';
+import { useContentItems } from '../../ui/state/content/published-items.ts';
 
 // These banners need the settings table and the help texts, which the first step does not.
 const RuleOffBanner = lazyComponent(async () => (await import('./RuleOffBanner.tsx')).RuleOffBanner);
 const RuleCodeBanner = lazyComponent(async () => (await import('./RuleCodeBanner.tsx')).RuleCodeBanner);
 const TimeoutBanner = lazyComponent(async () => (await import('./TimeoutBanner.tsx')).TimeoutBanner);
+const StudentCopyBanner = lazyComponent(async () => (await import('./StudentCopyBanner.tsx')).StudentCopyBanner);
 
 export function StatusBanners() {
+  const hasShared = useContentItems(({ index }) => Object.values(index.copy ?? {}).some(({ shared }) => shared));
   const hasOriginalRun = useRunState((s) => selectOriginalRun(s)?.open !== undefined);
   const isUnsafe = useRunState((s) => s.frame !== null && isBrokenOnPurpose(s.frame.config));
   const hasCode = useRunState((s) => s.frame?.config.rules !== undefined);
   const isTimeoutTooShort = useRunState((s) => s.frame !== null && isElectionTimeoutTooShort(s.frame));
   return (
     <div role="region" aria-label="Run status" data-part="bands">
+      <NoticeBoundary>{hasShared && <StudentCopyBanner />}</NoticeBoundary>
       <NoticeBoundary>{(isUnsafe || hasOriginalRun) && <RuleOffBanner />}</NoticeBoundary>
       <NoticeBoundary>{isTimeoutTooShort && <TimeoutBanner />}</NoticeBoundary>
       <NoticeBoundary>{hasCode && <RuleCodeBanner />}</NoticeBoundary>

@@ -50,6 +50,8 @@ interface ReplyValues {
   /** Null if the run cannot be read. */
   'identify-work': { readonly session: string; readonly work: WorkFingerprint; readonly student: string | undefined } | null;
   'reserve-run': string;
+  /** The IDs of the deleted runs. */
+  'evict-runs': readonly string[];
   /** `position` is where the run should reopen. */
   'rewrite-run': { readonly isRewritten: boolean; readonly position: LastViewedPosition | null };
   'store-trace': Pick<StoredRunSummary, 'id'> & ReplyValues['open-trace'];
@@ -135,8 +137,11 @@ export interface StoredRunSummary {
   readonly at: Micros;
   /** Approximate size in browser storage. */
   readonly bytes: number;
-  /** True if the user has acted in the run or annotated it. `false` may be stale, so recheck the run before evicting it. */
+  /** Whether the run has anybody's work beyond its scenario. `false` may be stale, so recheck the run before evicting it. */
   readonly touched: boolean;
+  /** It is as stale as `touched`. Entries that releases up to 0.6.0 wrote lack this field and the next. */
+  readonly work?: WorkFingerprint | undefined;
+  readonly hasPrivateNotes?: boolean;
   /** True unless the run is an unchanged built-in scenario. Custom runs are never evicted. */
   readonly custom?: boolean;
   /** Set if the run has an assignment. `student` is the name or the ID that the student has entered, or ''. */
@@ -252,6 +257,9 @@ export interface RunViewModel {
   readonly isStory: boolean;
   /** Number of user actions on all branches, excluding scripted inputs. */
   readonly acts: number;
+  readonly work: WorkFingerprint;
+  /** Whether the run has anybody's work beyond its scenario. */
+  readonly touched: boolean;
   /** The error message, if the engine halted on an internal bug or on `ruleFailure`. */
   readonly halted: string | null;
   readonly ruleFailure?: RuleFailure;

@@ -20,6 +20,7 @@ import { describeDivergence, formatBranchName } from './queries/branch-names.ts'
 import { findOpeningCaption, loadIntroductionWording, needsIntroductionWording, wordIntroduction } from './runs/introduction.ts';
 import { describePosition } from './runs/position.ts';
 import { toBookmarkViewModel } from './queries/bookmark-view-model.ts';
+import { summarizeWork } from '../storage/summarize-content.ts';
 
 /** Summarizes a timeline branch for the page: its fork point, its last event and the input that made it diverge. */
 const summarizeBranchForUi = (t: Timeline, b: Branch): BranchViewModel => ({
@@ -271,6 +272,7 @@ function runFrame(run: LiveRun): RunViewModel {
     ...(t.header.subject && { subject: t.header.subject }),
     isStory,
     acts: run.userInputCount,
+    ...summarizeWork(t.run()),
     halted: t.current.halt === null ? null : t.stopped(),
     ...(t.current.halt?.ruleFailure && { ruleFailure: t.current.halt.ruleFailure }),
   };

@@ -4,10 +4,10 @@ import type { RunWithoutDisks } from './run-content.ts';
 import type { OpenedStore, OpenStoreOptions } from './open-store.ts';
 import type { StoredRunSummary } from '../host/protocol.ts';
 import { sameJson } from '../../base/index.ts';
-import { findAssignment } from '../../core/scenario/find-assignment.ts';
 import { loadProtocols } from '../engines/load-protocols.ts';
 import { tryOrWarn } from './failure.ts';
-import { withoutPlaybackInputs, type Run } from '../../core/history/run.ts';
+import { withoutPlaybackInputs } from '../../core/history/run.ts';
+import { summarizeContent, summarizeWork } from './summarize-content.ts';
 
 export type StoredRunEntry = StoredRunSummary;
 
@@ -130,40 +130,46 @@ export class RunLibrary {
 
   /** Like `all`, but entries that look evictable are first checked against their stored runs, since a closed tab leaves a stale entry. */
   async reviewed(openElsewhere: string | null = null): Promise<readonly StoredRunEntry[]> {
-    for (const entry of await this.listed()) await this.confirmEvictable(entry);
+    const unwritten = new Map<string, StoredRunEntry>();
+    for (const entry of await this.listed()) await this.confirmEvictable(entry, unwritten);
     // Read the list again, because runs may have been added, renamed or deleted during the checks.
-    const entries = await this.all();
+    const entries = (await this.all()).map((entry) => unwritten.get(entry.id) ?? entry);
     // The owner of a run updates its entry only when it lists or leaves the run.
     const run = openElsewhere === null ? null : await tryOrDefault(() => this.read(openElsewhere), null);
     return entries.map((entry) => (run !== null && entry.id === openElsewhere ? { ...entry, ...summaryOf(run) } : entry));
   }
 
-  /** Evicts the oldest runs of unchanged built-in scenarios, except those in `keep` and those open in other tabs. */
-  async tidy(keep: readonly string[]): Promise<void> {
+  /** Evicts the oldest runs of unchanged built-in scenarios, except those in `keep` and those open in other tabs. Returns their IDs. */
+  async tidy(keep: readonly string[]): Promise<readonly string[]> {
     const surplus = (entries: readonly StoredRunEntry[]): readonly StoredRunEntry[] =>
       entries.filter((e) => looksEvictable(e) && !keep.includes(e.id)).slice(MAX_RECREATABLE);
-    if (surplus(await this.all()).length === 0) return;
+    if (surplus(await this.all()).length === 0) return [];
+    const evicted: string[] = [];
     for (const entry of surplus(await this.reviewed()))
       await tryOrDefault(async () => {
         // The run may change while checking whether another tab has it open, so read it again afterwards.
-        if (!(await this.isInUse(entry.id)) && (await this.confirmEvictable(entry))) await this.remove(entry.id);
+        if ((await this.isInUse(entry.id)) || !(await this.confirmEvictable(entry))) return;
+        await this.remove(entry.id);
+        evicted.push(entry.id);
       }, undefined);
+    return evicted;
   }
 
   private listed(): Promise<readonly StoredRunEntry[]> {
     return tryOrDefault(() => this.platform.list.all(), []);
   }
 
-  /** Whether the run is an unchanged built-in scenario. Corrects an entry that wrongly says so. */
-  private async confirmEvictable(entry: StoredRunEntry): Promise<boolean> {
+  /** Whether the run is an unchanged built-in scenario. Corrects an entry that wrongly says so, or adds the correction to `unwritten`. */
+  private async confirmEvictable(entry: StoredRunEntry, unwritten?: Map<string, StoredRunEntry>): Promise<boolean> {
     if (!looksEvictable(entry)) return false;
     const run = await tryOrDefault(() => this.read(entry.id), null);
     if (run !== null && (await isRecreatable(run))) return true;
     const corrected = { ...entry, ...(run && summaryOf(run)), custom: true };
     const correctIfUnchanged = (current?: StoredRunEntry): StoredRunEntry | undefined => (sameJson(current, entry) ? corrected : current);
-    const stored = await tryOrDefault(() => this.platform.list.update(entry.id, correctIfUnchanged), undefined);
+    const stored = await tryOrDefault(() => this.platform.list.update(entry.id, correctIfUnchanged), null);
+    if (stored === null) unwritten?.set(entry.id, corrected);
     // If the entry has changed meanwhile, `run` may be outdated too, so the check is repeated.
-    return stored !== undefined && this.confirmEvictable(stored);
+    return stored !== null && stored !== undefined && this.confirmEvictable(stored, unwritten);
   }
 }
 
@@ -172,16 +178,11 @@ const isRecreatable = (run: RunWithoutDisks): Promise<boolean> => tryOrDefault((
 
 const looksEvictable = (entry: StoredRunEntry): boolean => !entry.touched && entry.custom !== true;
 
-const summaryOf = (run: RunWithoutDisks): Pick<StoredRunEntry, 'title' | 'events' | 'at' | 'touched' | 'attempt'> => ({
-  title: run.title,
+const summaryOf = (run: RunWithoutDisks): Omit<StoredRunEntry, 'id' | 'begun' | 'used' | 'bytes'> => ({
+  ...summarizeContent(run),
   events: run.cut.event,
   at: run.cut.at,
-  touched: hasUserChanges(run),
-  attempt: findAttempt(run),
 });
-
-export const findAttempt = ({ author, bookmarks, header }: Pick<Run, 'author' | 'bookmarks' | 'header'>): StoredRunEntry['attempt'] =>
-  bookmarks.some(({ text }) => findAssignment(text) !== null) ? { student: author || (header.student ?? '') } : undefined;
 
 /** Placeholder entry for a store that is missing from the run list. */
 const unknownRun = (id: string): StoredRunEntry => ({ id, title: '', begun: 0, used: 0, events: 0, at: 0, bytes: 0, touched: true });
@@ -203,23 +204,9 @@ export function makeMemoryRunList(): RunList {
   };
 }
 
-/** Whether the run has actions, branches, notes or bookmarks beyond those of its scenario. */
-function hasUserChanges(run: RunWithoutDisks): boolean {
-  const { author, notes, privateNotes, bookmarks, branches, journal, header } = withoutPlaybackInputs(run);
-  const inputs = [...journal.values()].reduce((sum, entries) => sum + entries.length, 0);
-  return (
-    author !== '' ||
-    notes !== '' ||
-    privateNotes !== undefined ||
-    bookmarks.length > 0 ||
-    branches.length > 1 ||
-    inputs > (header.scripted ?? 0)
-  );
-}
-
 /** Whether opening a built-in scenario and playing it reproduces exactly this run. */
 async function isUnmodifiedBuiltInRun(run: RunWithoutDisks): Promise<boolean> {
-  if (hasUserChanges(run)) return false;
+  if (summarizeWork(run).touched) return false;
   const [{ hasBuiltInSetup }] = await Promise.all([import('./built-in-setup.ts'), loadProtocols()]);
   return hasBuiltInSetup(withoutPlaybackInputs(run));
 }

@@ -13,6 +13,7 @@ import {
   resumeStoredRun,
   storeAndActivateRun,
   storeRun,
+  summarizeLiveRun,
   timelineFromHeader,
   updateRunListEntry,
   type TimelineToOpen,
@@ -74,8 +75,12 @@ export const openHandlers = {
 
   runs: async (context) => {
     await updateRunListEntry(context);
-    const { recorder } = context.run ?? {};
-    return libraryOf(context).reviewed(recorder?.readOnly === true ? recorder.id : null);
+    const { run } = context;
+    if (run === null || run.recorder.readOnly) return libraryOf(context).reviewed(run?.recorder.id);
+    // With full storage, neither the stored run nor its entry has the latest changes.
+    return (await libraryOf(context).reviewed()).map((entry) =>
+      entry.id === run.recorder.id ? { ...entry, ...summarizeLiveRun(run) } : entry,
+    );
   },
 
   'open-run': (context, { run: runId, shown = null }) =>

@@ -5,18 +5,19 @@ import { loadOldRuns } from '../../engines/load-old-runs.ts';
 import { assert, ok, type Result } from '../../../base/index.ts';
 import { restoreTimeline } from '../../../core/history/restore.ts';
 import { makeRunAnnotations, type RunAnnotations } from '../../../core/history/run-annotations.ts';
-import { withoutPlaybackInputs, type Run } from '../../../core/history/run.ts';
+import type { Run } from '../../../core/history/run.ts';
 import { Timeline } from '../../../core/history/timeline.ts';
 import type { InputJournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
 import { loadCodeForRun, loadCodeForStoredRun } from '../../engines/load-protocols.ts';
 import { KeyframeStore } from '../../storage/keyframe-store.ts';
-import { findAttempt, type RunLibrary } from '../../storage/library.ts';
+import type { RunLibrary } from '../../storage/library.ts';
+import { summarizeContent } from '../../storage/summarize-content.ts';
 import type { OpenedStore, OpenStoreOptions, StoreReplayFunction } from '../../storage/open-store.ts';
 import { durableDiskRows } from '../persistence/disk-mirror.ts';
 import { RunPersister } from '../persistence/recorder.ts';
 import type { HandlerContext, RequestHandler } from '../handler-context.ts';
 import { LiveRun, makeTimelineOptions, RunObserver, type TimelineWithObserver } from '../live-run.ts';
-import type { CompiledStory, FallbackRun, LastViewedPosition, RunLoadProgress, RunStartOptions } from '../protocol.ts';
+import type { CompiledStory, FallbackRun, LastViewedPosition, RunLoadProgress, RunStartOptions, StoredRunSummary } from '../protocol.ts';
 import { unwrapOrReject, UserFacingError } from '../rejected-error.ts';
 import { resumeScript } from '../actions/apply-action.ts';
 import { setUpStory } from '../../../core/scripts/plan-script.ts';
@@ -135,15 +136,15 @@ const commonRunStoreOptions = (context: HandlerContext): Omit<OpenStoreOptions, 
   lost: () => context.deps.post({ type: 'taken' }),
 });
 
+export const summarizeLiveRun = ({ timeline, recorder }: LiveRun): Omit<StoredRunSummary, 'id' | 'begun' | 'used'> => ({
+  ...summarizeContent(timeline.run()),
+  events: timeline.tipEvent,
+  at: timeline.live.at,
+  bytes: recorder.store.bytes(),
+});
+
 export async function updateRunListEntry({ run, library }: Pick<HandlerContext, 'run' | 'library'>): Promise<void> {
-  if (run === null || run.recorder.readOnly) return;
-  const { timeline: t, recorder } = run;
-  const { title, author, notes, privateNotes, bookmarks } = t.annotations.toAnnotations();
-  const hasOwnBranch = t.branches.size > 1 && withoutPlaybackInputs(t.run()).branches.length > 1;
-  const touched =
-    run.userInputCount > 0 || hasOwnBranch || author !== '' || notes !== '' || privateNotes !== undefined || bookmarks.length > 0;
-  const attempt = findAttempt({ author, bookmarks, header: t.header });
-  await library?.note(recorder.id, { title, events: t.tipEvent, at: t.live.at, bytes: recorder.store.bytes(), touched, attempt });
+  if (run !== null && !run.recorder.readOnly) await library?.note(run.recorder.id, summarizeLiveRun(run));
 }
 
 function setActiveRun(context: HandlerContext, run: LiveRun, at: number): void {

@@ -10,11 +10,15 @@ interface OtherTabsState {
   readonly openRuns: readonly OpenRun[];
   /** Latest ownership change: another tab took over the run with this ID, was closed, or deleted the run. */
   readonly lastOwnershipChange: { readonly run: string; readonly how: 'taken' | 'left' | 'deleted' } | null;
+  /** Increases whenever this tab or another one calls `announceRunChange`. */
+  readonly runChangeCount: number;
 }
 
 type OpenRun = Pick<RunViewModel, 'id' | 'readOnly'>;
 
-export const useOtherTabs = create<OtherTabsState>()(() => ({ openRuns: [], lastOwnershipChange: null }));
+export const useOtherTabs = create<OtherTabsState>()(() => ({ openRuns: [], lastOwnershipChange: null, runChangeCount: 0 }));
+
+const countRunChange = (): void => useOtherTabs.setState(({ runChangeCount }) => ({ runChangeCount: runChangeCount + 1 }));
 
 /** Broadcast between tabs: `who` asks which runs are open, `has` replies with a run ID, and `changed` invalidates earlier replies. */
 type TabMessage = { readonly who: true } | { readonly has: string; readonly readOnly?: boolean } | { readonly changed: true };
@@ -57,6 +61,7 @@ function listen(): void {
     if ('has' in data) {
       useOtherTabs.setState(({ openRuns }) => ({ openRuns: [...openRuns, { id: data.has, readOnly: data.readOnly === true }] }));
     } else if ('changed' in data) {
+      countRunChange();
       queryOtherTabs();
       void checkDeletion();
     } else if (run !== null) tabs.channel?.postMessage({ has: run.id, readOnly: run.readOnly } satisfies TabMessage);
@@ -68,8 +73,11 @@ export function queryOtherTabs(): void {
   tabs.channel?.postMessage({ who: true } satisfies TabMessage);
 }
 
-/** Tells the other tabs that this tab has opened, left, deleted or restored a run. */
-export const announceRunChange = (): void => tabs.channel?.postMessage({ changed: true } satisfies TabMessage);
+/** Tells all tabs that this tab has opened, left, added, updated or deleted a run. */
+export function announceRunChange(): void {
+  countRunChange();
+  tabs.channel?.postMessage({ changed: true } satisfies TabMessage);
+}
 
 /** Resolves to whether this tab shows a read-only run that is no longer stored, and records the result. */
 async function checkDeletion(): Promise<boolean> {

@@ -1,0 +1,53 @@
+// Tells a teacher who has opened their own file or link that this is not their original, and leads back to it.
+import { Copy } from 'lucide-react';
+import type { StoredRunSummary } from '../../runtime/host/protocol.ts';
+import { useItems } from '../../ui/state/content/item-access.ts';
+import { findOriginal, type Original } from '../../ui/state/documents/originals.ts';
+import { engine } from '../../ui/state/engine/engine-client.ts';
+import { useRunState } from '../../ui/state/engine/run-state.ts';
+import { useLatestReply } from '../../ui/state/engine/use-reply.ts';
+import { selectStoredLecture } from '../../ui/state/lecture/follow-stored-lecture.ts';
+import { useOpenPart } from '../../ui/state/lecture/open-lecture.ts';
+import { showPart } from '../../ui/state/lecture/show-part.ts';
+import { findStoredLecture } from '../../ui/state/lecture/stored-lectures.ts';
+import { usePermission } from '../../ui/state/page/permissions.ts';
+import { openStoredRun } from '../../ui/state/runs/open-run.ts';
+import { useOtherTabs } from '../../ui/state/runs/other-tabs.ts';
+import { useUiState } from '../../ui/state/ui-state.ts';
+import { Banner } from './Banner.tsx';
+import { findCopy } from '../../ui/state/documents/copies.ts';
+
+export function StudentCopyBanner() {
+  const [run, lesson, lecture] = [useRunState((s) => s.run?.id), useUiState((ui) => ui.lesson), useOpenPart()?.lecture.storedId];
+  const keepsCopies = usePermission('keepsCopies');
+  useItems('copy');
+  // The lecture counts if its part has no original.
+  const ids = (lesson === '' ? [run, lecture] : [lesson]).filter((id) => findCopy(id)?.document?.stamp !== undefined);
+  return keepsCopies && ids.length > 0 && <BannerOfCopies ids={ids} />;
+}
+
+function BannerOfCopies({ ids }: { readonly ids: readonly (string | undefined)[] }) {
+  const changeCount = useOtherTabs((tabs) => tabs.runChangeCount);
+  const { reply: runs } = useLatestReply(changeCount, () => engine.request('runs'));
+  const original = runs && ids.map((id) => findOriginal(id, runs)).find((each) => each !== null);
+  if (!runs || !original) return null;
+  const contents = ids.flatMap((id) => findStoredLecture(id)?.parts ?? id);
+  const name = runs.some(({ id, hasPrivateNotes }) => hasPrivateNotes && contents.includes(id)) ? 'Copy' : 'Student copy';
+  const action = { label: 'Open the original', run: () => void openOriginal(original, runs) };
+  return (
+    <Banner tone="warn" icon={Copy} title={`${name}.`} shortTitle={name} action={action}>
+      Changes here do not reach your original.
+    </Banner>
+  );
+}
+
+async function openOriginal({ id, kind }: Original, runs: readonly StoredRunSummary[]): Promise<unknown> {
+  if (kind === 'lesson') {
+    const { findLessonById, resumeLesson } = await import('../../addons/classroom/lessons/state/player.ts');
+    const lesson = findLessonById(id);
+    return lesson === null ? useUiState.setState({ writing: id, drawer: 'writing' }) : resumeLesson(lesson);
+  }
+  if (kind !== 'lecture') return openStoredRun(id, runs.find((run) => run.id === id)!.title);
+  selectStoredLecture(id);
+  return showPart(0);
+}
