@@ -6,6 +6,7 @@ import type { RunViewModel } from '../runtime/host/protocol.ts';
 // After a restart, the host would import a new copy of this module, which registers its handlers with another host.
 import '../runtime/host/second-stage.ts';
 import { openBrowserRunLibrary } from '../runtime/storage/browser.ts';
+import { mayHaveStoredRuns } from '../runtime/storage/store-names.ts';
 import { openNewTab } from '../ui/state/persistence/storage-testing.ts';
 import type * as Router from './router.ts';
 import type * as UrlSync from './url-sync.ts';
@@ -122,7 +123,7 @@ export async function restartBrowser(): Promise<Browser> {
     ...(await import('../ui/state/ui-state.ts')),
   };
   const { engine, useRunState, contentStore } = modules;
-  await (await import('./features.ts')).startFeatures();
+  await (await import('./features.ts')).startFeatures(mayHaveStoredRuns());
   await modules.connectEngine(makeWorker, { title: 'First visit', scenario: 'cluster 3' });
   await engine.request('digest');
   const run = (): RunViewModel => useRunState.getState().run!;

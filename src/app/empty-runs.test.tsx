@@ -36,7 +36,7 @@ const listAddedRuns = async (): Promise<string[]> =>
   (await engine.request('runs')).map(({ id }) => id).filter((id) => !earlierRuns.has(id));
 
 beforeAll(async () => {
-  await initContentStore();
+  await initContentStore(Promise.resolve(false));
   await renderPage('cluster 3 clients=0');
 });
 afterAll(closePage);

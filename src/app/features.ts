@@ -82,6 +82,6 @@ registerFeatures([{ commands: BUILT_IN_COMMANDS }, ...FEATURES]);
 const storedDrawer = useUiState.getState().drawer;
 if (storedDrawer !== null) useUiState.setState({ drawer: findDrawer(storedDrawer) });
 
-export async function startFeatures(): Promise<void> {
-  await Promise.all(listFeatureHooks('start').map(async (start) => start()));
+export async function startFeatures(mayHaveStoredRuns = Promise.resolve(true)): Promise<void> {
+  await Promise.all(listFeatureHooks('start').map(async (start) => start(mayHaveStoredRuns)));
 }

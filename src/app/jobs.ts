@@ -79,10 +79,11 @@ export const STORAGE_JOB_LOADERS = {
   rescueRun: async () => (await import('../features/runs/job/rescue.ts')).exportStoredRunTrace,
   exportRuns: async () => (await import('../features/runs/job/rescue.ts')).exportRunRecords,
   importRuns: async () => (await import('../features/runs/job/rescue.ts')).importRunRecords,
+  convertRuns: async () => (await import('../features/runs/job/convert-runs.ts')).convertReleasedRuns,
   listSiteRuns: async () => (await import('../addons/classroom/learn/job/site-runs.ts')).listSiteRuns,
   copySiteRuns: async () => (await import('../addons/classroom/learn/job/site-runs.ts')).copySiteRuns,
-  findCourseCopies: async () =>
-    withRunCode((await import('../addons/classroom/learn/job/find-copies.ts')).findCourseCopies, ({ items }) =>
+  findUnrecordedCopies: async () =>
+    withRunCode((await import('../addons/classroom/learn/job/find-unrecorded-copies.ts')).findUnrecordedCopies, ({ items }) =>
       items.map(({ text }) => text),
     ),
   matchAttempts: async () =>

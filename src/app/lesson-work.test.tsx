@@ -75,7 +75,7 @@ async function answer(...options: number[]): Promise<void> {
 beforeAll(async () => {
   resetBrowserProfile();
   serveJobsInProcess(WORKER_JOB_LOADERS);
-  await initContentStore();
+  await initContentStore(Promise.resolve(false));
   useUiState.setState({ view: 'guided' });
   await renderPage('cluster 3 clients=0');
 });

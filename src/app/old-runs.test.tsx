@@ -39,7 +39,7 @@ async function continueFromBanner(): Promise<void> {
 }
 
 beforeAll(async () => {
-  await initContentStore();
+  await initContentStore(Promise.resolve(false));
   await renderPage('cluster 3 clients=0');
 });
 afterAll(closePage);

@@ -8,6 +8,7 @@ import { readTrace, writeTrace } from '../core/trace/trace-file.ts';
 import { unwrapOrReject } from '../runtime/host/rejected-error.ts';
 import { resetBrowserProfile } from '../ui/state/persistence/storage-testing.ts';
 import { quitBrowser, restartBrowser, type Browser } from './browser-testing.ts';
+import { loadReleasedProfile } from './released-profile-testing.ts';
 import { questionKeyOf } from '../core/documents/question-key.ts';
 
 /** `e2e/releases/record-release.spec.ts` has recorded these folders, and did the work that the tests expect. */
@@ -25,7 +26,9 @@ function saveAgain(trace: string): string {
   return writeTrace(run, digests);
 }
 
-describe.each(RELEASES)('after restoring the backup of release %s', (release) => {
+const CASES = RELEASES.flatMap((release) => [[release, 'backup'] as const, [release, 'profile'] as const]);
+
+describe.each(CASES)('with the work of release %s from its %s', (release, source) => {
   const read = (name: string): string => readFileSync(`${RECORDS_FOLDER}/${release}/${name}`, 'utf8');
   const course = JSON.parse(read('course.json')) as CourseJson;
   const publish = (published: CourseJson): void => void vi.stubGlobal('fetch', async () => Response.json(published));
@@ -33,10 +36,11 @@ describe.each(RELEASES)('after restoring the backup of release %s', (release) =>
 
   beforeAll(async () => {
     resetBrowserProfile();
+    if (source === 'profile') await loadReleasedProfile(release);
     document.head.innerHTML = `<meta name="synod-course" content="Course" data-id="${course.id}">`;
     publish(course);
     browser = await restartBrowser();
-    await browser.openFile(readFileSync(`src/features/runs/state/testdata/backup-${release}.json`, 'utf8'));
+    if (source === 'backup') await browser.openFile(readFileSync(`src/features/runs/state/testdata/backup-${release}.json`, 'utf8'));
   });
 
   afterAll(async () => {

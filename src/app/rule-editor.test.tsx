@@ -63,7 +63,7 @@ beforeAll(async () => {
   serveJobsInProcess(WORKER_JOB_LOADERS);
   await renderPage(CLUSTER);
   startBoardRequests();
-  await initContentStore();
+  await initContentStore(Promise.resolve(false));
 });
 beforeEach(async () => {
   await act(() => openScenarioPaused('The original', CLUSTER));

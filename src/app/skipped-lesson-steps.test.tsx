@@ -26,7 +26,7 @@ async function stepTo(stop: number): Promise<void> {
 }
 
 beforeAll(async () => {
-  await initContentStore();
+  await initContentStore(Promise.resolve(false));
   await renderPage('cluster 3 clients=0');
 });
 afterAll(closePage);

@@ -62,7 +62,7 @@ async function openTab(start: RunStartOptions = { fresh: true }) {
   };
   const { engine, useRunState, useUserLessons, contentStore } = modules;
   vi.stubGlobal('window', events);
-  await modules.initContentStore();
+  await modules.initContentStore(Promise.resolve(false));
   const listener: EngineListener = {
     onMessage: (message) => void (message.type === 'run' && useRunState.setState({ run: message.run })),
     onUnavailable: () => undefined,

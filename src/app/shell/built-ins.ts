@@ -6,7 +6,7 @@ export const shellManifest: Feature<{
   dialogs: 'keys' | 'legend' | 'until' | 'rules' | 'disk' | 'appearance' | 'comparisons' | 'presenting' | 'homework' | 'propose';
   drawers: 'worlds' | 'cluster' | 'network' | 'disks' | 'clients' | 'break-rule' | 'checks' | 'numbers' | 'help';
 }> = {
-  start: async () => (await import('../../ui/state/content/content.ts')).initContentStore(),
+  start: async (mayHaveStoredRuns) => (await import('../../ui/state/content/content.ts')).initContentStore(mayHaveStoredRuns),
   dialogs: {
     keys: lazyComponent(async () => (await import('./KeysDialog.tsx')).KeysDialog),
     legend: lazyComponent(async () => (await import('./LegendDialog.tsx')).LegendDialog),

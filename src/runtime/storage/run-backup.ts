@@ -110,7 +110,7 @@ async function extendRun(library: RunLibrary, id: string, backup: RunWithoutDisk
   return merged !== null;
 }
 
-function parseRecord(found: unknown): RunRecord {
+export function parseRecord(found: unknown): RunRecord {
   if (v.is(v.object({ head: v.object({ engine: v.number() }) }), found) && !KNOWN_ENGINES.includes(found.head.engine))
     throw new Error('The run needs a newer version of Synod.');
   const record = validateWithSchema(recordSchema, 'The run', found);
@@ -138,7 +138,7 @@ function toRecord({ id, begun, used, bytes }: StoredRunEntry, run: RunWithoutDis
   return { id, begun, used, bytes, head: toStoredHeader(run), about: annotations, branches: [...run.branches], journals, cut: run.cut };
 }
 
-function toContent({ head, about, branches, journals, cut }: RunRecord): RunWithoutDisks {
+export function toContent({ head, about, branches, journals, cut }: RunRecord): RunWithoutDisks {
   const journal = new Map(branches.map((b, i) => [b.id, journals[i]!]));
   return { session: head.session, header: toRunHeader({ head, branches, journal }), ...about, branches, journal, cut };
 }

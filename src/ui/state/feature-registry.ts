@@ -7,6 +7,7 @@ import type { EngineListener } from './engine/engine-client.ts';
 import type { OpenRunResult } from './runs/open-run.ts';
 import type { AnyRuleSwitch } from '../../core/sim/protocol/protocol-registry.ts';
 import type { Capability } from '../../core/sim/protocol/mode.ts';
+import type { Migration } from './documents/migrations/migration.ts';
 import type { ContentItemMap } from './content/content-items.ts';
 
 export interface RestoredBackup {
@@ -142,7 +143,9 @@ export interface FinishedWork {
 /** The optional fields of a manifest, through which the rest of the page calls the feature. */
 export interface FeatureHooks {
   /** Runs while the engine starts. The router handles the page's URL only after the returned promise resolves. */
-  readonly start?: () => void | Promise<void>;
+  readonly start?: (mayHaveStoredRuns: Promise<boolean>) => void | Promise<void>;
+  /** Loads the migrations that need the feature's code. */
+  readonly loadMigrations?: () => Promise<readonly Migration[]>;
   /** URL parameters whose handlers open a run themselves. If one is present, `trace`, `world` and `event` are ignored. */
   readonly routesWithOwnRun?: readonly string[];
   readonly onEngineMessage?: EngineListener['onMessage'];

@@ -46,6 +46,7 @@ export const learnManifest: Feature<{
   onBackupRestored: async (backup) => {
     if (announcedCourse !== null) await (await import('./state/course.ts')).attachBackupToCourse(backup);
   },
+  loadMigrations: async () => (await import('./migrations/classroom-migrations.ts')).CLASSROOM_MIGRATIONS,
   routesWithOwnRun: ['course'],
   BoardHint: GettingStartedHint,
   PathItemEnd: lazyComponent(async () => (await import('./ui/PathItemEnd.tsx')).PathItemEnd),

@@ -14,6 +14,7 @@ import { takeOutPart } from '../../../ui/state/lecture/edit-lecture.ts';
 import { setPartTitles } from '../../../ui/state/lecture/follow-stored-lecture.ts';
 import { listLecturesWithRun } from '../../../ui/state/lecture/stored-lectures.ts';
 import { stampRun } from '../../../ui/state/documents/stamps.ts';
+import { contentStore } from '../../../ui/state/content/content.ts';
 import { findCopy, mayHaveWork, setCopy } from '../../../ui/state/documents/copies.ts';
 
 interface StoredRunsState {
@@ -33,6 +34,8 @@ export async function refreshStoredRuns(): Promise<void> {
   queryOtherTabs();
   const runs = await requestOrShowError('The list of runs cannot be read', () => engine.request('runs'));
   if (runs === null) return;
+  // The page may still be migrating the runs' records.
+  await contentStore.sync();
   setPartTitles(runs);
   useStoredRuns.setState({ runs, unchanged: await findUnchangedCopies(runs), fetchedAt: Date.now() });
 }

@@ -96,14 +96,6 @@ export type LessonProgress = ContentItem<'progress'>;
 export type RecallQuizResults = Record<string, ContentItem<'recall'>>;
 export type ContentItemMap = ReadonlyMap<string, unknown>;
 
-/** The field of the preferences in which release 5eccacf kept each kind of item. */
-export const CONTENT_STATE_FIELDS = [
-  ['progress', 'lessons'],
-  ['position', 'lessonRuns'],
-  ['recall', 'recalled'],
-  ['practice', 'practised'],
-] as const;
-
 export const contentKindFromKey = (key: string): string => key.slice(0, key.indexOf('/'));
 export const contentIdFromKey = (key: string): string => key.slice(key.indexOf('/') + 1);
 
@@ -198,17 +190,8 @@ export function applyContentImport(items: Map<string, unknown>, key: string, val
   }
 }
 
-/** Changes the text of every lesson that has the text `before`. The keys stay, and so the progress does. */
-export function replaceLessonText(items: Map<string, unknown>, before: string, after: string): void {
-  for (const [id, lesson] of contentItemsOfKind(items, 'lesson'))
-    if (lesson.text === before) items.set(`lesson/${id}`, { ...lesson, text: after });
-}
-
 /** `lecture` is a site followed by the ID of its published item. */
 export const lectureAnswersKey = (lecture: string): string => `progress/lecture:${lecture}`;
-
-/** The answers to a lecture's questions are stored like those of a lesson, so they merge in the same way. */
-export const toLectureProgress = (answers: unknown): unknown => ({ ...NO_PROGRESS, answers });
 
 /** The key of a version of a draft that an edit conflict, a backup or a reset would otherwise lose. */
 export const codeVersionKey = (key: string, source: unknown): string => `${key}~${jsonChecksum(source)}`;

@@ -1,5 +1,4 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { jsonChecksum } from '../../../base/index.ts';
 import { contentItemsOfKind } from './content-items.ts';
 import { ContentStore } from './content-store.ts';
 import { resetBrowserProfile } from '../persistence/storage-testing.ts';
@@ -10,7 +9,7 @@ afterEach(() => void vi.restoreAllMocks());
 const synced = vi.fn();
 async function openTab(persistent = true): Promise<ContentStore> {
   const store = new ContentStore({ changed: () => undefined, synced }, persistent);
-  await store.load();
+  await store.sync();
   return store;
 }
 
@@ -20,7 +19,6 @@ const textsIn = ({ items }: ContentStore): string[] =>
   contentItemsOfKind(items, 'lesson')
     .map(([, { text }]) => text)
     .sort();
-const storeLegacy = (key: string, state: object): void => localStorage.setItem(key, JSON.stringify({ state, version: 0 }));
 const full = (): never => {
   throw new DOMException('Full', 'QuotaExceededError');
 };
@@ -77,78 +75,33 @@ describe('concurrent changes', () => {
   });
 });
 
-describe('migration from localStorage', () => {
-  const onEngine4 = (text: string): string => `---\nEngine: 4\n---\n\n${text}`;
+describe('a replacement', () => {
+  const rows = (text: string): Map<string, unknown> => new Map([KEY, 'lesson/own-2'].map((key) => [key, lesson(text)]));
 
-  it('imports every valid item, regardless of its size or invalid neighbors', async () => {
-    const lessons = Array.from({ length: 60 }, (_, i) => ({ id: `own-${i}`, ...lesson('x'.repeat(i === 0 ? 1_100_000 : i)) }));
-    storeLegacy('synod.lessons', { lessons: [null, { id: 'own-99' }, ...lessons], writing: '' });
-    const progress = { stop: 2, answers: { 0: 1 }, done: false };
-    const position = { run: 'r', at: { stop: 2, place: null, left: null } };
-    const [recall, practice] = [
-      { right: false, at: 1 },
-      { right: 2, wrong: 1 },
-    ];
-    storeLegacy('synod.choices', {
-      lessons: { gaps: progress, bad: 7 },
-      lessonRuns: { gaps: position },
-      recalled: { 'gaps/0': recall },
-      practised: { A1: practice },
-    });
-    await openTab();
-    for (const key of Object.keys(localStorage)) localStorage.removeItem(key);
+  it('changes no row if another tab has changed one of them', async () => {
+    const [a, b] = [await openTab(), await openTab()];
+    b.edit(KEY, null, lesson('edited'));
+    await b.sync();
+    await a.runExclusively(async (replace) => void (await replace(a.items, rows('replaced'))));
+    expect(textsIn(a)).toEqual(['edited']);
+  });
+
+  it('is shown while the storage is full, and is stored before the edits that follow it', async () => {
     const tab = await openTab();
-    expect(textsIn(tab)).toHaveLength(60);
-    const keys = ['progress/gaps', 'position/gaps', 'recall/gaps/0', 'practice/A1', 'progress/bad'];
-    expect(keys.map((key) => tab.items.get(key))).toEqual([progress, position, recall, practice, undefined]);
+    vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(full);
+    expect(await tab.runExclusively(async (replace) => void (await replace(tab.items, rows('a'))))).toBe(false);
+    tab.edit(KEY, lesson('a'), lesson('b'));
+    expect([await tab.sync(), textsIn(tab)]).toEqual([false, ['a', 'b']]);
+    vi.restoreAllMocks();
+    expect([await tab.sync(), textsIn(await openTab())]).toEqual([true, ['a', 'b']]);
   });
 
-  it('does not bring back a deleted lesson, but takes later edits by the earlier release', async () => {
-    storeLegacy('synod.lessons', { lessons: [{ id: 'own-1', ...lesson('old') }] });
-    const [tab] = await Promise.all([openTab(), openTab()]);
-    expect(textsIn(tab)).toEqual([onEngine4('old')]);
-    tab.edit(KEY, tab.items.get(KEY), null);
-    expect(textsIn(await openTab())).toEqual([]);
-    storeLegacy('synod.lessons', { lessons: [{ id: 'own-1', ...lesson('newer') }] });
-    expect(textsIn(await openTab())).toEqual([onEngine4('newer')]);
-  });
-
-  it('names the engine in the unedited lessons that a later release has imported, and keeps their progress', async () => {
-    const legacy = { 'own-1': lesson('unedited'), 'own-2': lesson('edited'), 'own-3': lesson('deleted'), 'own-4': lesson('copied') };
-    const progress = { stop: 1, answers: { 0: 1 }, done: false };
-    // The rows that releases up to 0.5.0 leave behind.
-    await (
-      await openTab()
-    ).import([
-      [KEY, lesson('unedited')],
-      ['progress/own-1', progress],
-      ['lesson/own-2', lesson('edited later')],
-      ['lesson/own-a', { ...lesson('copied'), copy: 'backup' }],
-      ...Object.entries(legacy).map(([id, item]) => [`applied/legacy-${jsonChecksum([`lesson/${id}`, item])}`, 1] as const),
-    ]);
-    storeLegacy('synod.lessons', { lessons: Object.entries(legacy).map(([id, item]) => ({ id, ...item })) });
-    const { items } = await openTab();
-    expect(Object.fromEntries(contentItemsOfKind(items, 'lesson'))).toEqual({
-      'own-1': lesson(onEngine4('unedited')),
-      'own-2': lesson('edited later'),
-      'own-a': { ...lesson(onEngine4('copied')), copy: 'backup' },
-    });
-    expect(items.get('progress/own-1')).toEqual(progress);
-  });
-
-  it('makes the answers to a lecture an item, which backups include', async () => {
-    localStorage.setItem('synod.answers./ds/failover', '{"a question":1}');
-    expect(contentItemsOfKind((await openTab()).items, 'progress')).toEqual([
-      ['lecture:/ds/failover', { stop: 0, answers: { 'a question': 1 }, done: false }],
-    ]);
-  });
-
-  it('does not name the engine again after the user has removed it', async () => {
-    storeLegacy('synod.lessons', { lessons: [{ id: 'own-1', ...lesson('old') }] });
+  it('ends before a later sync does', async () => {
     const tab = await openTab();
-    tab.edit(KEY, tab.items.get(KEY), lesson('old'));
+    void tab.sync();
+    void tab.runExclusively(async (replace) => void (await replace(tab.items, rows('a'))));
     await tab.sync();
-    expect(textsIn(await openTab())).toEqual(['old']);
+    expect(textsIn(tab)).toEqual(['a', 'a']);
   });
 });
 
@@ -165,8 +118,9 @@ describe('failing storage', () => {
   });
 
   it('loses nothing when the browser discards IndexedDB', async () => {
-    storeLegacy('synod.lessons', { lessons: [{ id: 'own-1', ...lesson('deleted') }] });
     const tab = await openTab();
+    tab.edit(KEY, null, lesson('deleted'));
+    await tab.sync();
     tab.edit(KEY, tab.items.get(KEY), null);
     tab.edit('lesson/own-2', null, lesson('kept'));
     await tab.sync();

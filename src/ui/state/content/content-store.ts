@@ -4,29 +4,9 @@
 // transaction that applies an edit also records its sequence number, so every edit takes effect exactly once.
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
 import * as v from 'valibot';
-import { jsonChecksum } from '../../../base/index.ts';
-import {
-  applyContentEdit,
-  applyContentImport,
-  contentKindFromKey,
-  isValidContentItem,
-  lectureAnswersKey,
-  replaceLessonText,
-  toLectureProgress,
-  CONTENT_STATE_FIELDS,
-  type ContentItem,
-  type ContentItemMap,
-} from './content-items.ts';
-import { PREFERENCES_KEY, LEGACY_LESSONS_KEY } from '../persistence/preferences.ts';
-import {
-  listLocalKeys,
-  localItemLength,
-  readLocalJson,
-  readPersistedStoreState,
-  removeLocalItem,
-  toRecordOrEmpty,
-  writeLocalJson,
-} from '../persistence/local-storage.ts';
+import { jsonChecksum, sameJson } from '../../../base/index.ts';
+import { applyContentEdit, applyContentImport, isValidContentItem, type ContentItemMap } from './content-items.ts';
+import { listLocalKeys, localItemLength, readLocalJson, removeLocalItem, writeLocalJson } from '../persistence/local-storage.ts';
 
 // A backup copy of the content rows in localStorage. Chromium may discard a site's IndexedDB after a crash, and this copy then refills it.
 const BACKUP_PREFIX = 'synod.mirror.';
@@ -57,29 +37,8 @@ function writeUserContentBackup(rows: readonly UserContentRow[]): boolean {
   return complete;
 }
 
-/** Releases up to 0.5.0 kept the answers to a published lecture under this prefix. */
-const LEGACY_ANSWERS_PREFIX = 'synod.answers.';
-
-/** Reads the user content that earlier releases kept in localStorage. An invalid item does not affect the others. */
-function readLegacyUserContent(): readonly (readonly [key: string, value: unknown])[] {
-  const lessons = Object.values(toRecordOrEmpty(readPersistedStoreState(LEGACY_LESSONS_KEY)['lessons']))
-    .map(toRecordOrEmpty)
-    .map(({ id, name, text }) => [`lesson/${String(id)}`, { name, text }] as const);
-  const choices = readPersistedStoreState(PREFERENCES_KEY);
-  const progress = CONTENT_STATE_FIELDS.flatMap(([kind, field]) =>
-    Object.entries(toRecordOrEmpty(choices[field])).map(([id, value]) => [`${kind}/${id}`, value] as const),
-  );
-  const lectures = listLocalKeys(LEGACY_ANSWERS_PREFIX).map(
-    (key) => [lectureAnswersKey(key.slice(LEGACY_ANSWERS_PREFIX.length)), toLectureProgress(readLocalJson(key))] as const,
-  );
-  return [...lessons, ...progress, ...lectures].filter(([key, value]) => isValidContentItem(key, value));
-}
-
-/**
- * Only release 5eccacf used `LEGACY_LESSONS_KEY`. Its lessons ran on engine 4, and could not name an engine. Front matter fits before any of
- * its texts, so they need no parsing here.
- */
-const LEGACY_LESSON_FRONT_MATTER = '---\nEngine: 4\n---\n\n';
+/** The keys of the rows that say what has been migrated start with this. They are no items, so backups omit them. */
+export const MIGRATED_PREFIX = 'migrated/';
 
 const DATABASE = 'synod.content';
 const LOG_PREFIX = 'synod.pending.';
@@ -87,7 +46,7 @@ const LOG_PREFIX = 'synod.pending.';
 const TIMEOUT_MS = 5_000;
 
 const ChangeSchema = v.object({
-  type: v.picklist(['edit', 'import', 'replace-text']),
+  type: v.picklist(['edit', 'import']),
   writer: v.string(),
   /** Increases with each change by the same tab. Based on the clock, so it also orders changes by different tabs. */
   sequence: v.number(),
@@ -95,7 +54,19 @@ const ChangeSchema = v.object({
   before: v.unknown(),
   after: v.unknown(),
 });
-type Change = v.InferOutput<typeof ChangeSchema>;
+type ItemChange = v.InferOutput<typeof ChangeSchema>;
+
+/** Sets all rows of `after`, or none if one of them no longer has its value in `before`. */
+interface Replacement extends Pick<ItemChange, 'writer' | 'sequence'> {
+  readonly type: 'replace';
+  readonly before: ContentItemMap;
+  readonly after: ContentItemMap;
+}
+
+type Change = ItemChange | Replacement;
+
+/** Applies a `Replacement` in one transaction. If that fails, this tab shows the new rows, and each sync tries again. */
+export type ReplaceRows = (before: ContentItemMap, after: ContentItemMap) => Promise<unknown>;
 
 interface Tables extends DBSchema {
   items: { key: string; value: UserContentRow; indexes: { revision: number } };
@@ -114,6 +85,8 @@ export const randomId = (): string => jsonChecksum([...crypto.getRandomValues(ne
 export class ContentStore {
   /** The stored items with the pending changes applied. */
   items: ContentItemMap = new Map();
+  /** False until the database has been read. Until then, a missing item may exist. */
+  isLoaded = false;
   private stored: ContentItemMap = new Map();
   private revision = 0;
   /** Changes that may not be in IndexedDB yet, indexed by their write-ahead log key. */
@@ -124,6 +97,7 @@ export class ContentStore {
   private sequence = 0;
   private queue: Promise<boolean> = Promise.resolve(true);
   private mirrorChecked = false;
+  private isMirrorComplete = true;
   private syncQueued = false;
   private readonly listener: ContentListener;
   private readonly persistent: boolean;
@@ -136,19 +110,6 @@ export class ContentStore {
   /** Whether closing the tab now would lose an edit. */
   get hasUnsavedEdits(): boolean {
     return this.unlogged.size > 0;
-  }
-
-  /** Called once, when the page starts. Loads the user content, and migrates each item stored by an earlier release exactly once. */
-  load(): Promise<boolean> {
-    for (const [key, after] of readLegacyUserContent()) {
-      const writer = `legacy-${jsonChecksum([key, after])}`;
-      this.enqueue({ type: 'import', writer, sequence: 1, key, before: null, after });
-      if (contentKindFromKey(key) !== 'lesson') continue;
-      // A separate change, because releases up to 0.5.0 may have applied the import already.
-      const { text } = after as ContentItem<'lesson'>;
-      this.enqueue({ type: 'replace-text', writer, sequence: 2, key, before: text, after: LEGACY_LESSON_FRONT_MATTER + text });
-    }
-    return this.sync();
   }
 
   /** Changes an item from `before` to `after`. Null means "no item". */
@@ -173,17 +134,33 @@ export class ContentStore {
   sync(): Promise<boolean> {
     if (this.syncQueued) return this.queue;
     this.syncQueued = true;
-    this.queue = this.queue.then(async () => {
+    this.queue = this.queue.then(() => {
       this.syncQueued = false;
-      const error = await withTimeout(this.flush()).then(
-        () => null,
-        (thrown: unknown) => (thrown instanceof Error ? thrown : new Error(String(thrown))),
-      );
-      this.publish();
-      this.listener.synced(error);
-      return error === null;
+      return this.syncNow();
     });
     return this.queue;
+  }
+
+  /** Runs a task after the earlier syncs. Later syncs wait for it, so it must neither reject nor wait for one. */
+  runExclusively(task: (replace: ReplaceRows) => Promise<void>): Promise<boolean> {
+    this.queue = this.queue.then(async (isSynced) => {
+      await task(async (before, after) => {
+        this.enqueue({ type: 'replace', writer: `${this.writer}-replace`, sequence: this.nextSequence(), before, after });
+        isSynced = await this.syncNow();
+      });
+      return isSynced;
+    });
+    return this.queue;
+  }
+
+  private async syncNow(): Promise<boolean> {
+    const error = await withTimeout(this.flush()).then(
+      () => null,
+      (thrown: unknown) => (thrown instanceof Error ? thrown : new Error(String(thrown))),
+    );
+    this.publish();
+    this.listener.synced(error);
+    return error === null;
   }
 
   private async flush(): Promise<void> {
@@ -213,6 +190,7 @@ export class ContentStore {
       const read = await tx.store.index('revision').getAll(IDBKeyRange.lowerBound(this.revision, true));
       // The rows stay readable if the write fails, as it does on a full disk.
       this.remember(read);
+      this.isLoaded = true;
       const { stored } = this;
       const revision = Math.max(this.revision + 1, Date.now());
       const next = applyChanges(new Map([...mirrored.map(toEntry), ...stored]), batch);
@@ -228,9 +206,11 @@ export class ContentStore {
     const [rows] = await Promise.all([exchange(), tx.done]);
     this.remember(rows);
     this.mirrorChecked = true;
-    // Back up the "already migrated" flags to localStorage only if the migrated items were backed up too.
-    if (writeUserContentBackup(rows.filter(({ key }) => !key.startsWith('applied/'))))
-      writeUserContentBackup(rows.filter(({ key }) => key.startsWith('applied/legacy-')));
+    const isMigrationRow = ({ key }: UserContentRow): boolean => key.startsWith(MIGRATED_PREFIX);
+    if (!writeUserContentBackup(rows.filter((row) => !row.key.startsWith('applied/') && !isMigrationRow(row))))
+      this.isMirrorComplete = false;
+    // If the database is discarded and the results of a migration are lost, the migration must run again.
+    if (this.isMirrorComplete) writeUserContentBackup(rows.filter(isMigrationRow));
   }
 
   /** `rows` must be sorted by ascending revision. */
@@ -258,19 +238,24 @@ export class ContentStore {
 
 const toEntry = ({ key, value }: UserContentRow): readonly [string, unknown] => [key, value];
 
-const isChange = (found: unknown): found is Change =>
+const isChange = (found: unknown): found is ItemChange =>
   v.is(ChangeSchema, found) && [found.before, found.after].every((value) => value === null || isValidContentItem(found.key, value));
 
 function applyChanges(items: ContentItemMap, changes: ReadonlyMap<string, Change>): ContentItemMap {
   const next = new Map(items);
-  for (const { type, writer, sequence, key, before, after } of [...changes.values()].sort((a, b) => a.sequence - b.sequence)) {
-    if (sequence <= Number(next.get(`applied/${writer}`) ?? 0)) continue;
-    if (type === 'edit') applyContentEdit(next, key, before, after);
-    else if (type === 'import') applyContentImport(next, key, after);
-    else replaceLessonText(next, before as string, after as string);
-    next.set(`applied/${writer}`, sequence);
+  for (const change of [...changes.values()].sort((a, b) => a.sequence - b.sequence)) {
+    if (change.sequence <= Number(next.get(`applied/${change.writer}`) ?? 0)) continue;
+    if (change.type === 'replace') applyReplacement(next, change);
+    else if (change.type === 'edit') applyContentEdit(next, change.key, change.before, change.after);
+    else applyContentImport(next, change.key, change.after);
+    next.set(`applied/${change.writer}`, change.sequence);
   }
   return next;
+}
+
+function applyReplacement(items: Map<string, unknown>, { before, after }: Replacement): void {
+  if ([...after.keys()].every((key) => sameJson(items.get(key) ?? null, before.get(key) ?? null)))
+    for (const [key, value] of after) items.set(key, value);
 }
 
 function withTimeout(work: Promise<void>): Promise<void> {

@@ -7,14 +7,9 @@ import { useUiState } from '../ui-state.ts';
 import { contentIdFromKey, contentKindFromKey, type ContentItemMap } from './content-items.ts';
 import { ContentStore } from './content-store.ts';
 import { selectItems, updateItemIndex, type ItemsById } from './item-index.ts';
-import {
-  PREFERENCES_KEY,
-  preferenceAutosave,
-  LEGACY_LESSONS_KEY,
-  readPreferences,
-  pickCrossTabPreferences,
-} from '../persistence/preferences.ts';
-import { readPersistedStoreState, toRecordOrEmpty } from '../persistence/local-storage.ts';
+import { PREFERENCES_KEY, preferenceAutosave, readPreferences, pickCrossTabPreferences } from '../persistence/preferences.ts';
+import { toRecordOrEmpty } from '../persistence/local-storage.ts';
+import { migrateProfile, syncAndMigrate } from '../documents/migrations/migrate-profile.ts';
 import { findUserLesson, useUserLessons } from './user-lessons.ts';
 import { watchAnnotationDrafts } from '../runs/run-drafts.ts';
 import { useContentFailure } from '../persistence/storage-failure.ts';
@@ -26,8 +21,8 @@ export const contentStore = new ContentStore({ changed: showItems, edited: repor
 // Modules that import this one subscribe later, so they see the current list of lessons.
 useContentItems.subscribe(({ index }, before) => index.lesson !== before.index.lesson && showUserLessons(selectItems(index, 'lesson')));
 
-/** Resolves when the content is loaded, or has failed to load. */
-export async function initContentStore(): Promise<void> {
+/** Resolves when the content is loaded and migrated, or has failed to load. */
+export async function initContentStore(mayHaveStoredRuns: Promise<boolean>): Promise<void> {
   window.addEventListener('storage', ({ key }) => {
     if (key === PREFERENCES_KEY) showPreferences();
     else if (key?.startsWith('synod.') === true) void contentStore.sync();
@@ -38,11 +33,12 @@ export async function initContentStore(): Promise<void> {
     if (contentStore.hasUnsavedEdits) event.preventDefault();
   });
   watchAnnotationDrafts();
-  const { writing } = readPersistedStoreState(LEGACY_LESSONS_KEY);
-  if (readPreferences().writing === undefined && typeof writing === 'string') useUiState.setState({ writing });
-  await contentStore.load();
+  await migrateProfile(contentStore, mayHaveStoredRuns);
   useUserLessons.setState({ loaded: true });
 }
+
+/** Like `contentStore.sync`, but also repeats a migration that has failed. */
+export const syncMigratedContent = (): Promise<boolean> => syncAndMigrate(contentStore);
 
 function showPreferences(): void {
   preferenceAutosave.on = false;

@@ -23,6 +23,13 @@ export const setCopy = (id: string, copy: NewCopy | null): void =>
 export const editCopy = (id: string, edit: (copy: Draft<Copy>) => void): void =>
   editItem('copy', id, (copy) => copy && produce(copy, (draft) => void edit(draft)));
 
+/** Only a received copy stores an answer. The author of a question answers it to try it out. */
+export async function storeAnswer(run: string, question: string, answer: number): Promise<void> {
+  // The page may still be loading or migrating the record.
+  if (findCopy(run) === null) await contentStore.sync();
+  if (findCopy(run)?.document !== undefined) editCopy(run, ({ answers }) => (answers[question] = answer));
+}
+
 /**
  * Stores the record first, and then calls `store`, which must store a run under the given ID. A run is thus never without its record, even if
  * the browser is killed. `store` resolves to a note if it has stored only a part of its trace, which is then no copy of the document.

@@ -2,7 +2,7 @@
 import { errorMessageOf } from '../../../base/index.ts';
 import type { DocumentVersion } from '../../../core/documents/copy.ts';
 import { planOpening, type CopySummary, type Received } from '../../../core/documents/plan-opening.ts';
-import { contentStore } from '../content/content.ts';
+import { syncMigratedContent } from '../content/content.ts';
 import type { NoticeAction } from '../engine/run-state.ts';
 import { showNotice } from '../page/notices.ts';
 import { getPermissions } from '../page/permissions.ts';
@@ -50,7 +50,7 @@ async function planAndOpen(opener: Opener): Promise<OpenRunResult> {
   const { document, item } = opener.received;
   const noun = nounOf(document.kind, item !== undefined);
   // Another tab may have stored or updated a copy.
-  await contentStore.sync();
+  await syncMigratedContent();
   const plan = planOpening(opener.received, await opener.listCopies());
   if (plan.action === 'new') return opener.create();
   const { copy } = plan;

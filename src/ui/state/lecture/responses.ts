@@ -28,11 +28,9 @@ export function useBookmarkResponses(): BookmarkResponses {
   return { ...(usePermission('keepsAnswers') && stored), ...useGivenResponses((given) => given[run]) };
 }
 
-/** Only a received copy stores an answer. The author of a question answers it to try it out. */
 export function respondToBookmark(bookmark: Bookmark, response: BookmarkResponse | undefined): void {
   const [run, key] = [selectRunId(), questionKeyOf(bookmark)];
   useGivenResponses.setState((given) => ({ [run]: { ...given[run], [key]: response } }));
-  if (typeof response !== 'number' || !getPermissions().keepsAnswers) return;
-  if (useContentItems.getState().index.copy?.[run]?.document !== undefined)
-    void import('../documents/copies.ts').then(({ editCopy }) => editCopy(run, ({ answers }) => (answers[key] = response)));
+  if (typeof response === 'number' && getPermissions().keepsAnswers)
+    void import('../documents/copies.ts').then(({ storeAnswer }) => storeAnswer(run, key, response));
 }

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { HostTestPage } from '../../../../runtime/host/testing.ts';
 import { correctRun, findTask, readCourseTrace, startingTraceOf } from './correct-run.ts';
-import { matchCopies } from './find-copies.ts';
+import { matchCopies } from './find-unrecorded-copies.ts';
 import { findBuiltInScenario } from '../../../../core/scenario/built-in-scenarios.ts';
 import { correctRunOfAnyEngine } from './match-engines.ts';
 import { drainGenerator } from '../../../../core/history/searching.ts';

@@ -6,14 +6,19 @@ import { containsPoint } from '../model/merge-run.ts';
 import { findTask, readCourseTrace, startingTraceOf } from './correct-run.ts';
 import { nullIfRejected } from '../../homework/job/load-assignment.ts';
 
-/** `published` is the run from which this student starts. */
-export function isAttemptAt(run: Omit<Run, 'current'>, published: Run): boolean {
+type StoredRun = Omit<Run, 'current'>;
+
+/** Ignores the title. `published` is the run from which this student starts. */
+export function hasSameTask(run: StoredRun, published: Run): boolean {
   const [own, task] = [findTask(run), findTask(published)];
   if (own === null || task === null) return false;
   // The use of a solver is recorded in the student's bookmark.
   const [ownText, text] = [own, task].map(({ solversUsed: _solversUsed, ...assignment }) => printAssignment(assignment));
-  return ownText === text && own.bookmark.title === task.bookmark.title && containsPoint(published, run, own.bookmark);
+  return ownText === text && containsPoint(published, run, own.bookmark);
 }
+
+const isAttemptAt = (run: StoredRun, published: Run): boolean =>
+  hasSameTask(run, published) && findTask(run)!.bookmark.title === findTask(published)!.bookmark.title;
 
 interface AttemptSearch {
   readonly home: string;

@@ -62,13 +62,6 @@ function listOwnBranches(copy: Run, base: Run): readonly RunBranch[] {
   });
 }
 
-/** Whether the student has added anything to the published run `base`. */
-export const hasOwnWork = (copy: Run, base: Run): boolean =>
-  copy.notes !== base.notes ||
-  copy.privateNotes !== base.privateNotes ||
-  copy.author !== base.author ||
-  listOwnBookmarks(copy, base).length + listOwnBranches(copy, base).length > 0;
-
 function collectDigests(file: TraceFile, id: number, until: EventNumber): readonly TraceDigest[] {
   const { parent, forkEvent } = file.run.branches.find((branch) => branch.id === id)!;
   const inherited = parent === null ? [] : collectDigests(file, parent, forkEvent);

@@ -1,6 +1,5 @@
 // Makes earlier work the student's copies of this course's items. Another site keeps its own copies, and no answer is overwritten.
 import { jsonChecksum } from '../../../../base/index.ts';
-import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import { editItem, findItem, getItems } from '../../../../ui/state/content/item-access.ts';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
 import { currentSite } from '../../../../ui/state/runs/tab-state.ts';
@@ -13,7 +12,7 @@ import { assignmentProgressId, findCourseOrigin, listStoredLessons } from './cou
 import { compareLessonTexts, isProgressDone, type CourseWork, type FoundLesson, type FoundRun } from './find-work.ts';
 import { copyLectureAnswers } from './lecture-answers.ts';
 import { markPathItemDone } from './path-progress.ts';
-import { editCopy, findCopy, listCopies, setCopy } from '../../../../ui/state/documents/copies.ts';
+import { editCopy, findCopy, listCopies, mayHaveWork, setCopy } from '../../../../ui/state/documents/copies.ts';
 
 /** Maps the ID that a run had on the work's site to its ID on this site. */
 type StoredRunIds = ReadonlyMap<string, string>;
@@ -45,11 +44,7 @@ async function detachUntouchedRuns(item: CourseItem): Promise<void> {
   const runs = stored.map(({ id }) => id).filter((id) => findRunOrigin(id)?.item === item.id);
   if (runs.length < 2) return;
   const untouched: string[] = [];
-  for (const run of runs) {
-    // A copy of another version may not be recognized, and may have work.
-    const [copy] = await runJob('findCourseCopies', { home: currentSite(), runs: [run], items: [item] });
-    if (copy?.hasWork === false) untouched.push(run);
-  }
+  for (const run of runs) if (!(await mayHaveWork(run))) untouched.push(run);
   if (untouched.length < runs.length) for (const run of untouched) setRunOrigin(run, null);
 }
 

@@ -18,18 +18,15 @@ import { openCourseRun } from './course-runs.ts';
 import { isCourseMigrated, migrateCourseWork } from './migrate-course.ts';
 import { findLinkedStop } from '../../lessons/state/lesson-links.ts';
 import { findUserLesson } from '../../../../ui/state/content/user-lessons.ts';
-import { appBasePath, currentSite, listOtherSites } from '../../../../ui/state/runs/tab-state.ts';
+import { currentSite, listOtherSites } from '../../../../ui/state/runs/tab-state.ts';
 import { preferenceAutosave } from '../../../../ui/state/persistence/preferences.ts';
 import { showCoursePage, closeCoursePage } from './course-page.ts';
 import { findCourseOrigin, findOpenOrigin, originOf } from './course-origin.ts';
 import type { RestoredBackup } from '../../../../ui/state/feature-registry.ts';
 import { moveWorkFromAliases } from './attach-work.ts';
 import { attachRestoredWork, COPIED_WORK_NOTICE_ID, listUnhandledPaths, offerWorkOfOtherPaths } from './earlier-work.ts';
-import { fetchCourse } from './fetch-course.ts';
+import { fetchOwnCourse } from './fetch-course.ts';
 import { findCopy } from '../../../../ui/state/documents/copies.ts';
-
-/** After this time, the browser's cached copy is used. */
-const SERVER_TIMEOUT_MS = 10_000;
 
 export const useCourse = create<{ readonly course: Course | null; readonly error: string }>()(() => ({ course: null, error: '' }));
 
@@ -41,9 +38,7 @@ useRunState.subscribe((now, before) => now.run?.id !== before.run?.id && followC
 export async function loadCourse(): Promise<Course | null> {
   dismissNotice('course-copy');
   try {
-    const course = await fetchCourse(appBasePath(), { cache: 'no-cache', signal: AbortSignal.timeout(SERVER_TIMEOUT_MS) }).catch(
-      fetchCachedCourse,
-    );
+    const course = await fetchOwnCourse(warnOfCachedCourse);
     if (course !== null) {
       applyCourseNotation(course.notation);
       moveWorkFromAliases(course);
@@ -55,11 +50,9 @@ export async function loadCourse(): Promise<Course | null> {
   return useCourse.getState().course;
 }
 
-async function fetchCachedCourse(): Promise<Course | null> {
-  const course = await fetchCourse(appBasePath(), { cache: 'force-cache' });
+function warnOfCachedCourse(): void {
   const text = 'The server did not answer, so this is the copy from your last visit.';
   showNotice({ id: 'course-copy', tone: 'warning', title: 'The course may be out of date', text });
-  return course;
 }
 
 async function loadAndMigrateCourse(): Promise<Course | null> {

@@ -1,6 +1,5 @@
 // Offers the work that another path or a backup has for this course. Only the student knows whether a similar course is the same one.
 import { errorMessageOf, formatWordList } from '../../../../base/index.ts';
-import { contentItemsOfKind } from '../../../../ui/state/content/content-items.ts';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
 import type { RestoredBackup } from '../../../../ui/state/feature-registry.ts';
 import { showNotice } from '../../../../ui/state/page/notices.ts';
@@ -80,14 +79,10 @@ export async function attachRestoredWork(course: Course, backup: RestoredBackup,
   else showOffer(work, { accept: () => void acceptOffer(transfer, openItem), decline: () => undefined });
 }
 
-async function readBackupSource({ site, storedIds, items }: RestoredBackup): Promise<WorkSource> {
+async function readBackupSource({ site, storedIds }: RestoredBackup): Promise<WorkSource> {
   const stored = await engine.request('runs').catch(() => []);
   const runs = [...storedIds].flatMap(([key, storedId]) => stored.filter(({ id }) => id === storedId).map((run) => [key, run] as const));
-  const origins = [
-    ...contentItemsOfKind(items, 'origin').map(([, origin]) => origin),
-    ...contentItemsOfKind(items, 'copy').map(([, copy]) => copy.item && copy),
-  ];
-  return { site, storedAt: currentSite(), runs: new Map(runs), lacksOrigins: !origins.some((origin) => origin?.site === site) };
+  return { site, storedAt: currentSite(), runs: new Map(runs) };
 }
 
 function showOffer(work: CourseWork, { accept, decline }: Readonly<Record<'accept' | 'decline', () => void>>): void {

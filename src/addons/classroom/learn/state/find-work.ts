@@ -1,16 +1,13 @@
 // Finds the stored lessons and runs of a site that are copies of this course's items. Nothing is changed.
 import { sameJson } from '../../../../base/index.ts';
 import type { StoredRunSummary } from '../../../../runtime/host/protocol.ts';
-import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import type { ContentItem } from '../../../../ui/state/content/content-items.ts';
 import { findItem } from '../../../../ui/state/content/item-access.ts';
 import { parseShownLesson } from '../../lessons/model/student-lesson.ts';
 import { findRunOrigin } from '../../lessons/state/run-origins.ts';
 import { useUserLessons, type UserLesson } from '../../../../ui/state/content/user-lessons.ts';
-import { listCopiedItems, findItemOfCopy, versionOf, type Course, type CourseItem } from '../model/course.ts';
+import { findItemOfCopy, versionOf, type Course, type CourseItem } from '../model/course.ts';
 import { assignmentProgressId, findCourseOrigin } from './course-origin.ts';
-import { findCopy } from '../../../../ui/state/documents/copies.ts';
-import { isEdited } from '../../lessons/state/lesson-work.ts';
 
 export interface WorkSource {
   /** The site on which the student did the work. */
@@ -19,10 +16,6 @@ export interface WorkSource {
   readonly storedAt: string;
   /** Keyed by the ID that a run had on `site`, to which origins and lessons refer. */
   readonly runs: ReadonlyMap<string, StoredRunSummary>;
-  /** True if the work may be from release 0.2.0, which recorded no origins. Its copies are recognized by their title or content. */
-  readonly lacksOrigins: boolean;
-  /** True if this browser has used no other site, so that all work without an origin is from this one. */
-  readonly isOnlySite?: boolean;
 }
 
 interface FoundWork {
@@ -52,14 +45,10 @@ export const listFoundWork = ({ lessons, runs }: CourseWork): readonly FoundWork
 
 export const isProgressDone = (progressId: string): boolean => findItem('progress', progressId)?.done === true;
 
-export async function findCourseWork(course: Course, source: WorkSource): Promise<CourseWork> {
+export function findCourseWork(course: Course, source: WorkSource): Promise<CourseWork> {
   const lessons = findLessonsByOrigin(course, source);
   const runs = findRunsByOrigin(course, source);
-  if (source.lacksOrigins) {
-    lessons.push(...recognizeLessons(course, source));
-    runs.push(...(await recognizeRuns(course, source)));
-  }
-  return { site: source.site, lessons, runs };
+  return Promise.resolve({ site: source.site, lessons, runs });
 }
 
 export function compareLessonTexts(first: string, second: string): 'content' | 'title' | null {
@@ -89,40 +78,3 @@ function findRunsByOrigin(course: Course, { runs }: WorkSource): FoundRun[] {
     return [{ item, run, origin, matchedBy, isDone: isProgressDone(assignmentProgressId(origin.item, origin.site)) }];
   });
 }
-
-/** All sites shared their lessons, but each had its own runs. A lesson's run therefore identifies its site. */
-function recognizeLessons(course: Course, { runs, isOnlySite = false }: WorkSource): FoundLesson[] {
-  const candidates = useUserLessons
-    .getState()
-    .lessons.filter(
-      (lesson) => findCopy(lesson.id)?.purpose === 'received' && !isEdited(lesson) && findCourseOrigin(lesson.id) === undefined,
-    )
-    .filter(({ id }) => isOnlySite || runs.has(findItem('position', id)?.run ?? ''));
-  const found: FoundLesson[] = [];
-  for (const matchedBy of ['content', 'title'] as const) {
-    for (const item of course.items) {
-      if (item.kind !== 'Lesson' || found.some((each) => each.item === item)) continue;
-      const unmatched = candidates.filter((lesson) => !found.some((each) => each.lesson === lesson));
-      const lesson = unmatched.findLast(({ text }) => compareLessonTexts(text, item.text) === matchedBy);
-      if (lesson !== undefined) found.push({ item, lesson, matchedBy });
-    }
-  }
-  return found;
-}
-
-async function recognizeRuns(course: Course, { site, storedAt, runs }: WorkSource): Promise<FoundRun[]> {
-  const keysByStoredId = new Map([...runs].filter(([key]) => findRunOrigin(key) === null).map(([key, { id }]) => [id, key]));
-  if (keysByStoredId.size === 0) return [];
-  const items = listCopiedItems(course).filter(({ kind }) => kind !== 'Lesson');
-  const copies = await runJob('findCourseCopies', { home: storedAt, runs: [...keysByStoredId.keys()], items });
-  return copies.map(({ run, item, hasWork, matchedBy }) => ({
-    item: items.find(({ id }) => id === item)!,
-    run: keysByStoredId.get(run)!,
-    origin: { site, item, version: '', trace: '' },
-    matchedBy,
-    isDone: hasWork && wasDoneWithoutOrigin(item),
-  }));
-}
-
-/** Release 0.2.0 stored an assignment's progress without its site. */
-export const wasDoneWithoutOrigin = (item: string): boolean => isProgressDone(assignmentProgressId(item, ''));

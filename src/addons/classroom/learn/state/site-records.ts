@@ -5,11 +5,6 @@ import { currentSite } from '../../../../ui/state/runs/tab-state.ts';
 
 const keyOf = (site: string, name: string): string => `synod ${site} ${name}`;
 
-/** Whether the work that release 0.2.0 stored on a site has been given its origins. */
-export const isSiteMigrated = (site: string): boolean => readLocalJson(keyOf(site, 'course-migrated')) === true;
-
-export const markSiteMigrated = (): void => void writeLocalJson(keyOf(currentSite(), 'course-migrated'), true);
-
 const OwnerSchema = v.fallback(v.nullable(v.string()), null);
 
 /** Returns the site of the first course with an ID that was opened at a path. The work stored under the path belongs to that course. */
