@@ -8,7 +8,7 @@ import { isLecturePart } from '../lecture/stored-lectures.ts';
 import { dismissNotice, showNotice } from '../page/notices.ts';
 import { discardRun } from '../runs/discard-run.ts';
 import type { OpenRunResult } from '../runs/open-run.ts';
-import { storeRunWithCopy } from './copies.ts';
+import { findCopy, storeRunWithCopy } from './copies.ts';
 import { summarizeRuns } from './summarize-runs.ts';
 
 export interface ReceivedLecture extends LectureFile {
@@ -43,8 +43,8 @@ export const verifyPart = ({ parts }: ReceivedLecture, index: number): Promise<u
 const PROGRESS_NOTICE = 'lecture-progress';
 
 /**
- * Returns a run for each part, and stores those that `known` lacks. An untouched copy outside any lecture is used again, unless it is
- * `taken`, so an interrupted opening doubles nothing. A failure or Cancel deletes the added runs.
+ * Returns a run for each part, and stores those that `known` lacks. An untouched copy outside any lecture or course is used again, unless it
+ * is `taken`, so an interrupted opening doubles nothing. A failure or Cancel deletes the added runs.
  */
 export async function storeParts(
   { name, parts, identities }: ReceivedLecture,
@@ -54,14 +54,15 @@ export async function storeParts(
   const [runs, added, warnings]: [string[], string[], string[]] = [[], [], []];
   const cancellation = new AbortController();
   const action = { label: 'Cancel', run: (): void => cancellation.abort(new Error('Opening was canceled.')) };
-  const stored = (await engine.request('runs')).filter(({ id }) => !isLecturePart(id) && !taken.includes(id));
+  const isFree = (run: string): boolean => !isLecturePart(run) && findCopy(run)?.item === undefined && !taken.includes(run);
+  const stored = (await engine.request('runs')).filter(({ id }) => isFree(id));
 
   async function findOrStore(index: number): Promise<string> {
     const [{ document, start }, text] = [identities[index]!, parts[index]!];
     const received = { document, isExact: true };
     const unused = stored.filter(({ id }) => !runs.includes(id));
     const plan = planOpening(received, await summarizeRuns(received, text, unused));
-    if (plan.action !== 'new' && plan.copy.item === undefined) return plan.copy.id;
+    if (plan.action !== 'new') return plan.copy.id;
     const { id, note } = await storeRunWithCopy({ purpose: 'received', document, start }, (id) =>
       engine.request('store-trace', { name: TRACE_NAME, text, run: id }).catch(blamePart(index)),
     );
