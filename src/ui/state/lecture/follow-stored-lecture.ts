@@ -26,6 +26,11 @@ export function selectStoredLecture(id: string): void {
   if (stored === undefined) return;
   followStoredLectures();
   for (const area of STORAGE_AREAS) writeLocalJson(SELECTED_KEY, id, area);
+  showStoredLecture(stored);
+}
+
+/** Writes nothing, because another tab would react to the write, and might have selected another lecture. */
+function showStoredLecture(stored: StoredLecture): void {
   const lecture = toOpenLecture(stored);
   const describe = (open: OpenLecture | null): unknown => open && [open.storedId, open.title, open.parts];
   if (!sameJson(describe(lecture), describe(useOpenLecture.getState().lecture))) useOpenLecture.setState({ lecture });
@@ -83,7 +88,8 @@ export function followStoredLectures(): void {
 
 function updateOpenLecture(): void {
   const id = useOpenLecture.getState().lecture?.storedId;
-  if (id !== undefined && findStoredLecture(id) !== undefined) return selectStoredLecture(id);
+  const stored = findStoredLecture(id);
+  if (stored !== undefined) return showStoredLecture(stored);
   if (id !== undefined) useOpenLecture.setState({ lecture: null });
   selectLectureOfOpenRun();
 }
