@@ -90,7 +90,7 @@ test('a URL that names a stored run opens it, and an unknown name shows a notice
   await expect.poll(async () => (await tab.run()).title).toBe('A calm cluster');
   await expect.poll(async () => (await tab.digest()).event).toBe(event - 3);
   await tab.page.evaluate(() => (location.hash = '#world=homework-of-last-year&event=12'));
-  await expect(tab.notice('The run “homework of last year” is not stored in this browser')).toBeVisible();
+  await expect(tab.notice('The linked run is not stored in this browser')).toBeVisible();
   expect((await tab.run()).title).toBe('A calm cluster');
 });
 

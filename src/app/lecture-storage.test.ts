@@ -248,7 +248,7 @@ it('My runs counts a received run as unchanged until the user changes it', async
   const student = await restartBrowser();
   const isUnchanged = async (): Promise<boolean> => {
     await student.refreshStoredRuns();
-    return student.useStoredRuns.getState().unchanged.has(student.run().id);
+    return !student.isModified(student.useStoredRuns.getState().runs!.find(({ id }) => id === student.run().id)!);
   };
   for (let i = 0; i < 2; i++) await student.openFile(makeMarkedLecture());
   expect([await student.titles(), await isUnchanged()]).toEqual([['Lecture'], true]);

@@ -19,7 +19,7 @@ import { isWebKit } from '../ui/state/persistence/storage-status.ts';
 import { wasTabReloaded } from '../ui/state/runs/tab-state.ts';
 import { leaveLesson, setEmbedMode, useUiState } from '../ui/state/ui-state.ts';
 import './features.ts';
-import { isSameRunOrLesson, type HistoryEntry } from './history-entry.ts';
+import { isSameRunOrLesson, parseHistoryEntry, type HistoryEntry } from './history-entry.ts';
 import { hideRunDuring } from './opening-link.ts';
 import { currentPlace, startPageHistory, wasWrittenByThisPage } from './page-history.ts';
 import { findAddressedPart, runAddressKeyOf } from './url-sync.ts';
@@ -222,19 +222,19 @@ async function openNamedRun(slug: string, params: FragmentParams): Promise<'run'
   const stored = runs.find(({ id, title }) => (key === undefined ? titleToUrlSlug(title) === slug : runAddressKeyOf(id) === key));
   if (stored !== undefined) return (await openStoredRun(stored.id, stored.title)).ok ? 'run' : 'failed';
   const opened = await openBuiltInRun(slug, params.has('assignment'));
-  if (opened === 'unknown') notifyRunNotFound(slug);
+  if (opened === 'unknown') notifyRunNotFound(key);
   return opened === 'unknown' ? 'failed' : opened === 'scenario' ? 'run' : opened;
 }
 
-function notifyRunNotFound(slug: string): void {
+/** The notice names no title, because the address has only its slug. */
+function notifyRunNotFound(key: string | undefined): void {
+  const advice = 'If you saved the run as a file, open that file.';
+  if (key === runAddressKeyOf(parseHistoryEntry(history.state)?.place.run ?? ''))
+    return showNotice({ id: 'address', title: 'That run has been deleted', text: advice });
   const reason = isWebKit()
     ? WEBKIT_EVICTION_WARNING
     : 'The run may have been created in another browser, or deleted with this site’s data.';
-  showNotice({
-    id: 'address',
-    title: `${slug === '' ? 'The linked run' : `The run “${slug.replaceAll('-', ' ')}”`} is not stored in this browser`,
-    text: `${reason} If you saved the run as a file, open that file.`,
-  });
+  showNotice({ id: 'address', title: 'The linked run is not stored in this browser', text: `${reason} ${advice}` });
 }
 
 function notifyEventOutOfRange(requestedEvent: number, tip: number): void {

@@ -24,7 +24,7 @@ import { saveRunAsFile } from '../ui/state/runs/save-run.ts';
 import { saveAsWebPage } from '../ui/state/sharing/share-actions.ts';
 import { closeShareDialog, copyShareLink } from '../ui/state/sharing/share.ts';
 import { closeDialog, useUiState } from '../ui/state/ui-state.ts';
-import { describeUnsavedChanges, useReplaceRunPrompt } from '../ui/state/runs/unsaved-changes.ts';
+import { hasUnsavedWork, useReplaceRunPrompt } from '../ui/state/runs/unsaved-changes.ts';
 import { OPENED_FILES_MESSAGE } from '../runtime/files/opened-files.ts';
 import { importDroppedFiles } from './drop-and-paste.ts';
 import { makeMarkedSubmission, WORK_MARKERS } from '../addons/classroom/homework/job/marked-submission-testing.ts';
@@ -53,7 +53,7 @@ const LECTURE = makeMarkedLecture();
 
 const click = async (name: string | RegExp, role = 'button'): Promise<boolean> => fireEvent.click(await screen.findByRole(role, { name }));
 const markersOf = async (file: File): Promise<string[]> => findMarkers(new Uint8Array(await file.arrayBuffer()));
-const isSaved = (): boolean => describeUnsavedChanges(useRunState.getState().run, useReplaceRunPrompt.getState().savedFingerprint) === '';
+const isSaved = (): boolean => !hasUnsavedWork();
 const lastNotice = (): string | undefined => useRunState.getState().notices.at(-1)?.text;
 
 async function takeOutput(): Promise<File> {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { beforeAll, expect, it, vi } from 'vitest';
 import { HANDOUT_FORMATS } from '../addons/classroom/handouts/model/handouts.ts';
 import { makeMarkedSubmission, WORK_MARKERS } from '../addons/classroom/homework/job/marked-submission-testing.ts';
-import { toStudentTrace } from '../core/scenario/student-copy.ts';
+import { toStudentTrace } from '../core/documents/student-copy.ts';
 import { findMarkers, makeMarkedLecture, MARKED_CHALLENGE, MARKED_LESSON, RUN_MARKERS } from '../runtime/traces/marker-testing.ts';
 import { CLI_EXPORT_FORMAT_IDS } from './commands.ts';
 import { runCli, setUpTempFolder } from './testing.ts';

@@ -1,6 +1,6 @@
 // Decides how much of a run the CLI gives to students. The page asks the user, but a command has only the file.
 import { makeStudentCopy } from '../addons/classroom/homework/job/student-copy.ts';
-import { listPrivateContent, type CopyExtent, type PrivateContent } from '../core/scenario/student-copy.ts';
+import { listPrivateContent, type CopyExtent, type PrivateContent } from '../core/documents/student-copy.ts';
 import { parseJsonLines } from '../core/trace/read-lines.ts';
 import { isTraceText } from '../runtime/engines/trace-engine.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';

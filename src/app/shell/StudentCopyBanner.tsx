@@ -2,14 +2,13 @@
 import { Copy } from 'lucide-react';
 import type { StoredRunSummary } from '../../runtime/host/protocol.ts';
 import { useItems } from '../../ui/state/content/item-access.ts';
-import { findOriginal, type Original } from '../../ui/state/documents/originals.ts';
+import { findOriginal, nameOwnCopy, type Original } from '../../ui/state/documents/originals.ts';
 import { engine } from '../../ui/state/engine/engine-client.ts';
 import { useRunState } from '../../ui/state/engine/run-state.ts';
 import { useLatestReply } from '../../ui/state/engine/use-reply.ts';
 import { selectStoredLecture } from '../../ui/state/lecture/follow-stored-lecture.ts';
 import { useOpenPart } from '../../ui/state/lecture/open-lecture.ts';
 import { showPart } from '../../ui/state/lecture/show-part.ts';
-import { findStoredLecture } from '../../ui/state/lecture/stored-lectures.ts';
 import { usePermission } from '../../ui/state/page/permissions.ts';
 import { openStoredRun } from '../../ui/state/runs/open-run.ts';
 import { useOtherTabs } from '../../ui/state/runs/other-tabs.ts';
@@ -22,17 +21,16 @@ export function StudentCopyBanner() {
   const keepsCopies = usePermission('keepsCopies');
   useItems('copy');
   // The lecture counts if its part has no original.
-  const ids = (lesson === '' ? [run, lecture] : [lesson]).filter((id) => findCopy(id)?.document?.stamp !== undefined);
-  return keepsCopies && ids.length > 0 && <BannerOfCopies ids={ids} />;
+  const ids = (lesson === '' ? [run, lecture] : [lesson]).filter((id) => id !== undefined);
+  return keepsCopies && ids.some((id) => findCopy(id)?.document?.stamp !== undefined) && <BannerOfCopies ids={ids} />;
 }
 
-function BannerOfCopies({ ids }: { readonly ids: readonly (string | undefined)[] }) {
+function BannerOfCopies({ ids }: { readonly ids: readonly string[] }) {
   const changeCount = useOtherTabs((tabs) => tabs.runChangeCount);
   const { reply: runs } = useLatestReply(changeCount, () => engine.request('runs'));
   const original = runs && ids.map((id) => findOriginal(id, runs)).find((each) => each !== null);
   if (!runs || !original) return null;
-  const contents = ids.flatMap((id) => findStoredLecture(id)?.parts ?? id);
-  const name = runs.some(({ id, hasPrivateNotes }) => hasPrivateNotes && contents.includes(id)) ? 'Copy' : 'Student copy';
+  const name = nameOwnCopy(ids, runs);
   const action = { label: 'Open the original', run: () => void openOriginal(original, runs) };
   return (
     <Banner tone="warn" icon={Copy} title={`${name}.`} shortTitle={name} action={action}>

@@ -24,3 +24,13 @@ export function fingerprintOfStart(run: AssignmentRun, task: Bookmark): WorkFing
 
 export const listWorkOnAssignment = (run: AssignmentRun, task: Bookmark): WorkKind[] =>
   listWork(fingerprintOf(run), fingerprintOfStart(run, task));
+
+/**
+ * Whether the run is an assignment as a teacher keeps it, perhaps with private notes and other bookmarks. Even an event without an action
+ * starts it, because it shows what follows the start.
+ */
+export function isUnstartedAssignment({ privateNotes: _privateNotes, ...run }: AssignmentRun): boolean {
+  const task = run.bookmarks.find(({ text }) => parseAssignment(text) !== null);
+  if (task === undefined || run.branches.length > 1 || run.branches[0]!.tip > task.event) return false;
+  return listWorkOnAssignment({ ...run, bookmarks: [task] }, task).length === 0;
+}

@@ -41,6 +41,8 @@ export const CopySchema = v.object({
    * - `scratch`: Synod has made it for a step of a lesson, a control or a tool.
    */
   purpose: v.picklist(['own', 'received', 'earlier', 'graded', 'scratch']),
+  /** What has made a `scratch` run, and may replace it. A control's run has Synod's default settings, or inherits those of the previous run. */
+  maker: v.optional(v.picklist(['lesson', 'rule-editor', 'default-control', 'inherited-control'])),
   /** The latest version that the copy has received. */
   document: v.optional(DocumentVersionSchema),
   /** The checksums of the versions that updates have replaced. */

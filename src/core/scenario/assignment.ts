@@ -2,7 +2,6 @@
 // options), so it travels with the run in files, links and browser storage.
 import { currentNotation, parseNodeName, spellNode, type Micros } from '../../base/index.ts';
 import { printMicros, readMicros } from '../syntax/token-reader.ts';
-import type { TraceFile } from '../trace/version.ts';
 import { ALLOW_WORDS } from './allowed-actions.ts';
 import { parseCondition } from './condition.ts';
 import { levelIdOf } from './level-goal.ts';
@@ -105,13 +104,6 @@ export function parseAssignment(text: string): HomeworkAssignment | null {
   if (goals.length === 0) return null;
   return { question: question.join('\n').trim(), goals, by, ...options, ...(solversUsed.size > 0 && { solversUsed: [...solversUsed] }) };
 }
-
-/** Whether the trace file is a homework assignment as the teacher saved it, with no student work. */
-export const isUnstartedHomework = ({ run }: TraceFile): boolean =>
-  run.author === '' &&
-  run.notes === '' &&
-  run.branches.length === 1 &&
-  run.bookmarks.some((b) => b.event === run.branches[0]!.tip && parseAssignment(b.text) !== null);
 
 export function printAssignment(assignment: HomeworkAssignment): string {
   const { question, goals, by, answerPoints = 0, hints = [], allowed, variants, studentIdKind, solversUsed = [] } = assignment;

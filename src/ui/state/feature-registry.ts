@@ -136,7 +136,7 @@ export interface DroppedFiles {
 
 export interface FinishedWork {
   readonly kind: 'Lesson' | 'Ladder' | 'Exercise' | 'Assignment';
-  /** The ID of a lesson, of the ladder or of an exercise's level, or the title of an assignment, whose file has no ID. */
+  /** The ID of a lesson, of the ladder or of an exercise's level, or the title of the open assignment. */
   readonly name: string;
 }
 

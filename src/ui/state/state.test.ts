@@ -3,7 +3,7 @@ import type { RunViewModel } from '../../runtime/host/protocol.ts';
 import { parsePreferences } from './persistence/preferences.ts';
 import { coalesceCalls } from './page/throttle.ts';
 import { useRunState } from './engine/run-state.ts';
-import { describeUnsavedChanges, markRunSaved, useReplaceRunPrompt } from './runs/unsaved-changes.ts';
+import { hasUnsavedWork, markRunSaved } from './runs/unsaved-changes.ts';
 
 describe('stored preferences', () => {
   it('keeps valid fields and drops invalid ones independently', () => {
@@ -42,37 +42,22 @@ describe('coalesceCalls', () => {
   });
 });
 
-describe('unsaved changes', () => {
-  const first = { id: 1, name: 'First run' };
-  const about = { title: 'Calm', author: '', notes: '', bookmarks: [] };
-  const run = { session: 's', tipEvent: 1561, acts: 0, readOnly: false, branches: [first], ...about } as unknown as RunViewModel;
-  const saved = (of: RunViewModel): string => {
-    useRunState.setState({ run: of });
-    markRunSaved();
-    return useReplaceRunPrompt.getState().savedFingerprint;
+describe('unsaved work', () => {
+  const played = { session: 's', tipEvent: 1561, readOnly: false, work: { title: 'a' }, touched: false } as RunViewModel;
+  const acted = { ...played, work: { title: 'a', actions: 'b' }, touched: true };
+  const isUnsaved = (run: RunViewModel | null): boolean => {
+    useRunState.setState({ run });
+    return hasUnsavedWork();
   };
-  it('are empty for a run that was only played, and for a saved run that played further', () => {
-    expect(describeUnsavedChanges(run, '')).toBe('');
-    const acted = { ...run, acts: 2 };
-    expect(describeUnsavedChanges(acted, saved(acted))).toBe('');
-    expect(describeUnsavedChanges({ ...acted, tipEvent: 9000 }, saved(acted))).toBe('');
-    expect(describeUnsavedChanges(null, '')).toBe('');
+
+  it('exists only in a run of this tab that has work', () => {
+    expect([null, played, { ...acted, readOnly: true }, acted].map(isUnsaved)).toEqual([false, false, false, true]);
   });
-  it('are described for a modified run', () => {
-    expect(describeUnsavedChanges({ ...run, acts: 1 }, '')).toBe('1,561 events and your actions');
-    const acted = { ...run, acts: 2 };
-    for (const since of [{ acts: 3 }, { branches: [{ ...first, name: 'Renamed' }] as never }, { notes: 'Look at slot 7.' }])
-      expect(describeUnsavedChanges({ ...acted, ...since }, saved(acted))).not.toBe('');
-    expect(describeUnsavedChanges({ ...run, notes: 'Look at slot 7.' }, '')).toBe('1,561 events and your notes and lecture steps');
-    expect(describeUnsavedChanges({ ...run, acts: 1, branches: [first, { id: 2, name: 'Crash n1' }] as never }, saved(run))).toBe(
-      '1,561 events, your actions and 2 branches',
-    );
-  });
-  it('are empty for a run just opened from a file', () => {
-    const opened = { ...run, session: 't', acts: 4 };
-    useRunState.setState({ run: opened });
+
+  it('ends with saving, and starts again with further work or another run', () => {
+    useRunState.setState({ run: acted });
     markRunSaved();
-    expect(describeUnsavedChanges(opened, useReplaceRunPrompt.getState().savedFingerprint)).toBe('');
-    expect(describeUnsavedChanges({ ...opened, acts: 5 }, useReplaceRunPrompt.getState().savedFingerprint)).not.toBe('');
+    const later = [{ tipEvent: 9000 }, { work: { ...acted.work, code: 'c' } }, { session: 't' }];
+    expect(later.map((change) => isUnsaved({ ...acted, ...change }))).toEqual([false, true, true]);
   });
 });

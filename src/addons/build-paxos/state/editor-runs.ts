@@ -10,7 +10,7 @@ import { useRunState } from '../../../ui/state/engine/run-state.ts';
 import { goToBookmark } from '../../../ui/state/playback/step-playback.ts';
 import { afterTransitions, runTransition } from '../../../ui/state/playback/transitions.ts';
 import { selectPhoneTab } from '../../../ui/state/ui-state.ts';
-import { describeUnsavedChanges } from '../../../ui/state/runs/unsaved-changes.ts';
+import { findCopy, listWorkOn } from '../../../ui/state/documents/copies.ts';
 import type { CheckedRun } from '../job/check-draft.ts';
 import type { RunEvidence } from '../model/run-evidence.ts';
 import { useEditorNavigation } from './editor-navigation.ts';
@@ -18,7 +18,7 @@ import { currentDocument, editorScope, sourceOf, useEditor, type RunPositions } 
 import { modeOf } from '../../../core/sim/protocol/protocol-catalog.ts';
 import type { ModeId } from '../../../core/sim/protocol/mode.ts';
 import { toStopPosition } from '../../../core/view/board/sequence.ts';
-import { discardRun } from '../../../ui/state/runs/discard-run.ts';
+import { discardRun, recordScratchRun } from '../../../ui/state/runs/discard-run.ts';
 
 const CLUSTERS: Readonly<Record<ModeId, string>> = {
   log: 'cluster 3\ntimeout n1',
@@ -28,11 +28,10 @@ const CLUSTERS: Readonly<Record<ModeId, string>> = {
 /** Calls `open`, and then deletes the run that it replaced, if the editor had opened that run and the user has not changed it. */
 export async function replaceOwnRun(open: () => Promise<{ readonly ok: boolean }>): Promise<boolean> {
   const { run } = useRunState.getState();
-  const isDisposable =
-    run?.id === useEditor.getState().ownRun && run.id !== currentDocument().origin?.id && describeUnsavedChanges(run, '') === '';
-  if (isDisposable) useEditorNavigation.setState({ replacedRun: run.id });
+  const isOwn = run?.id === useEditor.getState().ownRun && run.id !== currentDocument().origin?.id;
+  if (isOwn && listWorkOn(run).length === 0) useEditorNavigation.setState({ replacedRun: run.id });
   const { ok } = await editorScope.keepDuring(open);
-  if (ok && isDisposable) await discardRun(run.id);
+  if (ok && isOwn && findCopy(run.id)?.maker === 'rule-editor') await discardRun(run.id);
   return ok;
 }
 
@@ -40,6 +39,7 @@ export async function replaceOwnRun(open: () => Promise<{ readonly ok: boolean }
 function openOwnRun(title: string, scenario: string, afterOpening?: () => Promise<void>): Promise<boolean> {
   return replaceOwnRun(() =>
     openScenario(title, scenario, async () => {
+      recordScratchRun('rule-editor');
       await engine.request('pause');
       useEditor.setState({ ownRun: useRunState.getState().run!.id, positions: null });
       await afterOpening?.();

@@ -1,6 +1,6 @@
 // Input, progress and result of the export job.
 import type { EventNumber, Micros } from '../../../base/index.ts';
-import type { Audience } from '../../../core/scenario/student-copy.ts';
+import type { Audience } from '../../../core/documents/student-copy.ts';
 import type { ExportId } from '../../../core/trace/exports/formats.ts';
 import type { LectureFile } from '../../../core/trace/lecture-file.ts';
 import type { BoardView, Bookmark } from '../../../core/history/run-annotations.ts';

@@ -1,6 +1,6 @@
 // Reads the positions at which slides or a video pause from a run: its steps, its bookmarks, or both.
 import { pluralize } from '../../../base/index.ts';
-import type { Audience } from '../../../core/scenario/student-copy.ts';
+import type { Audience } from '../../../core/documents/student-copy.ts';
 import type { BoardView, Bookmark } from '../../../core/history/run-annotations.ts';
 import { isSteppedStep, wordBesideChart, type Step } from '../../../core/view/board/step.ts';
 import type { Frame } from '../../../core/view/frame.ts';

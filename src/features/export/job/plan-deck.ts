@@ -3,7 +3,7 @@ import { notationOf, pluralize, withNotation, type Notation } from '../../../bas
 import { findFirstQuestion, findLecture, findRunStart, isPlainRun } from '../../../core/history/lecture.ts';
 import { formatRunTitle } from '../../../core/history/run-annotations.ts';
 import type { Run } from '../../../core/history/run.ts';
-import { findAssignmentBookmark, toStudentTrace } from '../../../core/scenario/student-copy.ts';
+import { findAssignmentBookmark, toStudentTrace } from '../../../core/documents/student-copy.ts';
 import { SUBJECT_VIEWS } from '../../../core/sim/story-id.ts';
 import { listLectureSteps, positionOfStop } from '../../../core/view/board/sequence.ts';
 import { compareStepPositions, LAST_STEP_INDEX, type StepPosition } from '../../../core/view/board/step.ts';

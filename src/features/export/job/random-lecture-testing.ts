@@ -5,7 +5,7 @@ import { makeRandomStream, pickRandom, randomBelow, shuffled, type RandomStream 
 import { formatBallot } from '../../../consensus/index.ts';
 import { compareBookmarkPositions, type Bookmark } from '../../../core/history/run-annotations.ts';
 import type { Run } from '../../../core/history/run.ts';
-import { toStudentTrace } from '../../../core/scenario/student-copy.ts';
+import { toStudentTrace } from '../../../core/documents/student-copy.ts';
 import { writeTrace } from '../../../core/trace/trace-file.ts';
 import { compareStepPositions, isSteppedStep, type Step } from '../../../core/view/board/step.ts';
 import { makeRunCursor } from '../../../runtime/traces/run-walker.ts';

@@ -9,7 +9,7 @@ import { eachByTier } from '../../../base/tier-testing.ts';
 import { collectBranchInputs } from '../../../core/history/run.ts';
 import { drainGenerator } from '../../../core/history/searching.ts';
 import { printAssignment } from '../../../core/scenario/assignment.ts';
-import { listPrivateContent, toStudentTrace } from '../../../core/scenario/student-copy.ts';
+import { listPrivateContent, toStudentTrace } from '../../../core/documents/student-copy.ts';
 import { deflateText, inflateText } from '../../../core/trace/compression.ts';
 import { buildStandalonePage, findEmbeddedTrace } from '../../../core/trace/standalone-page.ts';
 import type { StepMarker } from '../../../core/view/board/board-frame.ts';

@@ -1,6 +1,6 @@
 // A deck of slides, independent of its file format. The slides are produced one at a time, because each needs a replay of its run.
 import { currentNotation, setCurrentNotation, type Notation } from '../../../base/index.ts';
-import { hasPrivateNote, type Audience } from '../../../core/scenario/student-copy.ts';
+import { hasPrivateNote, type Audience } from '../../../core/documents/student-copy.ts';
 import { drawLectureSlide, type LectureSlideContent, type LectureSlideOptions } from '../../../core/view/board/draw-slide.ts';
 import { drawTitleSlide, type TitleSlideContent } from '../../../core/view/board/draw-title-slide.ts';
 import type { SlideFooter } from '../../../core/view/board/slide-text.ts';

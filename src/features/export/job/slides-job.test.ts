@@ -2,7 +2,7 @@
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { eachByTier } from '../../../base/tier-testing.ts';
-import type { Audience } from '../../../core/scenario/student-copy.ts';
+import type { Audience } from '../../../core/documents/student-copy.ts';
 import { ANNOTATION_LIMITS, BOARD_VIEWS, type Bookmark } from '../../../core/history/run-annotations.ts';
 import { findTextCollisions, textsOf } from '../../../core/print/figure-testing.ts';
 import { flattenShapes } from '../../../core/print/flatten-shapes.ts';

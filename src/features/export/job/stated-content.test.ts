@@ -9,7 +9,7 @@ import { scenarioUpToLessonStop } from '../../../addons/classroom/lessons/model/
 import { eachByTier } from '../../../base/tier-testing.ts';
 import { findLecture } from '../../../core/history/lecture.ts';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
-import { toStudentTrace, type Audience } from '../../../core/scenario/student-copy.ts';
+import { toStudentTrace, type Audience } from '../../../core/documents/student-copy.ts';
 import { SCRIPT_IDS, type ScriptId } from '../../../core/sim/script-mark.ts';
 import { FOUR_PHASES } from '../../../core/steps/load/load-testing.ts';
 import { describeLectureCounts, type StepRange } from '../../../core/view/board/shared-steps.ts';

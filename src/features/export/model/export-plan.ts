@@ -1,7 +1,7 @@
 // What slides, a video or a lesson will contain. The dialog lists, previews and describes it before the job runs.
 import { pluralize } from '../../../base/index.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
-import type { Audience } from '../../../core/scenario/student-copy.ts';
+import type { Audience } from '../../../core/documents/student-copy.ts';
 import { positionOfStop, type SequenceItem } from '../../../core/view/board/sequence.ts';
 import { countQuestions, isInRange, nameAnswers, type StepRange } from '../../../core/view/board/shared-steps.ts';
 import type { StepPosition } from '../../../core/view/board/step.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Audience } from '../../../core/scenario/student-copy.ts';
+import type { Audience } from '../../../core/documents/student-copy.ts';
 import type { Step } from '../../../core/view/board/step.ts';
 import { listLecturePauses } from './lecture-slides.ts';
 

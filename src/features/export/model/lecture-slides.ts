@@ -1,5 +1,5 @@
 // Decides which slides the items of a sequence become, in a presentation and in a student copy.
-import type { Audience } from '../../../core/scenario/student-copy.ts';
+import type { Audience } from '../../../core/documents/student-copy.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import type { StepMarker } from '../../../core/view/board/board-frame.ts';
 import { composeSlide, type LectureSlideContent } from '../../../core/view/board/draw-slide.ts';

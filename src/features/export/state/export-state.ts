@@ -7,7 +7,7 @@ import type { ExportId } from '../../../core/trace/exports/formats.ts';
 import { downloadFile } from '../../../ui/state/sharing/download.ts';
 import { preferredBoardViewOf } from '../../../ui/state/page/board-view.ts';
 import { dismissNotice, showNotice } from '../../../ui/state/page/notices.ts';
-import type { Audience } from '../../../core/scenario/student-copy.ts';
+import type { Audience } from '../../../core/documents/student-copy.ts';
 import { describeCopy, fileNameOfCopy, traceForAudience, type SharedCopy } from '../../../ui/state/sharing/shared-copy.ts';
 import type { VideoFormat } from '../model/video-timing.ts';
 import type { ExportJob, ExportProgress, ExportResult, ImageFileFormat, SlidesFormat } from '../job/export-types.ts';

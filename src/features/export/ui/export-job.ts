@@ -9,7 +9,7 @@ import { describeUnaskedQuestions } from '../model/lesson-questions.ts';
 import { MAX_EXPORTED_STEPS, TOO_MANY_STEPS_MESSAGE } from '../model/video-timing.ts';
 import type { ExportedRun } from './use-exported-run.ts';
 import { omitsWork, type SharedCopy } from '../../../ui/state/sharing/shared-copy.ts';
-import { hasPrivateNote, type Audience, type PrivateContent } from '../../../core/scenario/student-copy.ts';
+import { hasPrivateNote, type Audience, type PrivateContent } from '../../../core/documents/student-copy.ts';
 import type { ExportDialogOptions } from '../state/export-state.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import type { LogViewport } from '../../../core/view/project-log.ts';

@@ -1,6 +1,6 @@
 // The export of a whole lecture with several parts as one deck of slides.
 import { pluralize } from '../../../base/index.ts';
-import type { PrivateContent } from '../../../core/scenario/student-copy.ts';
+import type { PrivateContent } from '../../../core/documents/student-copy.ts';
 import { nameAnswers } from '../../../core/view/board/shared-steps.ts';
 import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
 import { useLatestReply } from '../../../ui/state/engine/use-reply.ts';

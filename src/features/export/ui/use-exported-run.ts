@@ -1,7 +1,7 @@
 // Loads the run that the export dialog exports: its trace, its selected steps and the steps from which a range is chosen.
 import { useMemo } from 'react';
 import { pickBookmarkFields, type Bookmark } from '../../../core/history/run-annotations.ts';
-import type { PrivateContent } from '../../../core/scenario/student-copy.ts';
+import type { PrivateContent } from '../../../core/documents/student-copy.ts';
 import type { ShareScope } from '../../../runtime/host/protocol.ts';
 import { listStopsOfBranch } from '../../../ui/state/lecture/bookmark-queries.ts';
 import { engine } from '../../../ui/state/engine/engine-client.ts';

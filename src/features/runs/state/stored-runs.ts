@@ -15,36 +15,44 @@ import { setPartTitles } from '../../../ui/state/lecture/follow-stored-lecture.t
 import { listLecturesWithRun } from '../../../ui/state/lecture/stored-lectures.ts';
 import { stampRun } from '../../../ui/state/documents/stamps.ts';
 import { contentStore } from '../../../ui/state/content/content.ts';
-import { findCopy, mayHaveWork, setCopy } from '../../../ui/state/documents/copies.ts';
+import { findCopy, listWorkOn, setCopy } from '../../../ui/state/documents/copies.ts';
 
 interface StoredRunsState {
   /** Null until the list of stored runs has been loaded for the first time. */
   readonly runs: readonly StoredRunSummary[] | null;
-  /** The IDs of the runs that still equal the file or link from which they came. */
-  readonly unchanged: ReadonlySet<string>;
   /** Time of the last fetch, in ms since the Unix epoch. */
   readonly fetchedAt: number;
   /** ID of the run with an operation in progress. */
   readonly busy: string | null;
 }
 
-export const useStoredRuns = create<StoredRunsState>()(() => ({ runs: null, unchanged: new Set(), fetchedAt: 0, busy: null }));
+export const useStoredRuns = create<StoredRunsState>()(() => ({ runs: null, fetchedAt: 0, busy: null }));
+
+let refreshCount = 0;
 
 export async function refreshStoredRuns(): Promise<void> {
+  const number = ++refreshCount;
   queryOtherTabs();
-  const runs = await requestOrShowError('The list of runs cannot be read', () => engine.request('runs'));
-  if (runs === null) return;
+  const listed = await requestOrShowError('The list of runs cannot be read', () => engine.request('runs'));
+  if (listed === null) return;
   // The page may still be migrating the runs' records.
   await contentStore.sync();
-  setPartTitles(runs);
-  useStoredRuns.setState({ runs, unchanged: await findUnchangedCopies(runs), fetchedAt: Date.now() });
+  setPartTitles(listed);
+  const runs: StoredRunSummary[] = [];
+  // A later refresh may finish first, and must not be overwritten.
+  for (const run of listed) if (number === refreshCount) runs.push(await withCurrentWork(run));
+  if (number === refreshCount) useStoredRuns.setState({ runs, fetchedAt: Date.now() });
 }
 
-async function findUnchangedCopies(runs: readonly StoredRunSummary[]): Promise<ReadonlySet<string>> {
-  const unchanged = new Set<string>();
-  for (const { id, touched } of runs) if (touched && findCopy(id) !== null && !(await mayHaveWork(id))) unchanged.add(id);
-  return unchanged;
+/** A closed tab leaves a stale entry, so a copy is read before it counts as unmodified. The library does that for built-in scenarios. */
+async function withCurrentWork(run: StoredRunSummary): Promise<StoredRunSummary> {
+  if (!run.touched || findCopy(run.id) === null || (run.work !== undefined && isModified(run))) return run;
+  return { ...run, work: (await engine.request('identify-work', { run: run.id }).catch(() => null))?.work };
 }
+
+/** Without a fingerprint, all work in the run counts as the user's. */
+export const isModified = ({ id, touched, work }: StoredRunSummary, copy = findCopy(id)): boolean =>
+  (work === undefined && touched) || listWorkOn({ id, work: work ?? copy?.start.work ?? {} }, copy).length > 0;
 
 async function withRunBusy<T>({ id }: StoredRunSummary, operation: () => Promise<T>): Promise<T> {
   useStoredRuns.setState({ busy: id });

@@ -7,9 +7,10 @@ import { selectStoredLecture } from '../../../ui/state/lecture/follow-stored-lec
 import { useOpenPart } from '../../../ui/state/lecture/open-lecture.ts';
 import { showPart } from '../../../ui/state/lecture/show-part.ts';
 import { formatLectureTitle, type StoredLecture } from '../../../ui/state/lecture/stored-lectures.ts';
-import { formatRelativeDay } from './describe-stored-run.ts';
+import { describeCopy, formatRelativeDay } from './describe-stored-run.ts';
 import { useStoredRuns } from '../state/stored-runs.ts';
 import { findCopy } from '../../../ui/state/documents/copies.ts';
+import type { StoredRunSummary } from '../../../runtime/host/protocol.ts';
 
 async function openLecture({ id, parts }: StoredLecture): Promise<void> {
   selectStoredLecture(id);
@@ -17,7 +18,12 @@ async function openLecture({ id, parts }: StoredLecture): Promise<void> {
   openDrawerAndFocus('notes');
 }
 
-export function LectureList({ lectures }: { readonly lectures: readonly StoredLecture[] }): ReactNode {
+interface LectureListProps {
+  readonly lectures: readonly StoredLecture[];
+  readonly runs: readonly StoredRunSummary[];
+}
+
+export function LectureList({ lectures, runs }: LectureListProps): ReactNode {
   const openId = useOpenPart()?.lecture.storedId;
   const now = useStoredRuns(({ fetchedAt }) => fetchedAt);
   return (
@@ -26,7 +32,7 @@ export function LectureList({ lectures }: { readonly lectures: readonly StoredLe
         <ListCard
           key={lecture.id}
           title={formatLectureTitle(lecture)}
-          description={`Lecture with ${pluralize(lecture.parts.length, 'part')} · ${findCopy(lecture.id)?.purpose === 'received' ? 'received' : 'created'} ${formatRelativeDay(lecture.created, now)}`}
+          description={`${describeCopy(lecture.id, runs) || 'Lecture'} with ${pluralize(lecture.parts.length, 'part')} · ${findCopy(lecture.id)?.purpose === 'received' ? 'received' : 'created'} ${formatRelativeDay(lecture.created, now)}`}
           status={lecture.id === openId && <span className="kit-current-badge">open</span>}
           isCurrent={lecture.id === openId}
           onOpen={() => void openLecture(lecture)}

@@ -12,6 +12,7 @@ import {
   useStoredRuns,
   deleteRunWithUndo,
   downloadRunFromList,
+  isModified,
   openRunFromList,
   renameStoredRun,
 } from '../state/stored-runs.ts';
@@ -23,10 +24,9 @@ import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
 import { RenameField } from '../../../ui/panels/timeline/RenameField.tsx';
-import { capitalize } from '../../../base/index.ts';
 import { formatRunTitle } from '../../../core/history/run-annotations.ts';
 import { formatLectureTitle, listLecturesWithRun, listStoredLectures } from '../../../ui/state/lecture/stored-lectures.ts';
-import { describeAmongNamesakes, describeParts, describeRunDates, describeRunRetention, describeRunSize } from './describe-stored-run.ts';
+import { describeAmongOthers, describeParts, describeRunDates, describeRunSize, describeRunStatus } from './describe-stored-run.ts';
 import { LectureList } from './LectureList.tsx';
 import './runs.css';
 import { useContentItems } from '../../../ui/state/content/published-items.ts';
@@ -47,7 +47,7 @@ function DeleteRunDialog({ run, onDone }: { readonly run: StoredRunSummary; read
     <Dialog
       onClose={onDone}
       title={`Delete “${formatRunTitle(run.title)}”?`}
-      text={`${parts && `This run is ${parts}. Deleting it removes that part. `}${run.touched ? 'Your changes are deleted with the run. ' : ''}You can undo this right after deleting. To open the run again later, save it as a file.`}
+      text={`${parts && `This run is ${parts}. Deleting it removes that part. `}${isModified(run) ? 'Your changes are deleted with the run. ' : ''}You can undo this right after deleting. To open the run again later, save it as a file.`}
       actions={
         <>
           <Button onClick={onDone}>Cancel</Button>
@@ -74,13 +74,20 @@ export function RunsDrawer() {
   const persistence = useStoragePersistence((p) => p.persisted);
   const storageStatus = useStorageStatus();
   const busy = useBackupStatus((b) => b.busy);
+  const changeCount = useOtherTabs((o) => o.runChangeCount);
   const [search, setSearch] = useState('');
   const [deleting, setDeleting] = useState<StoredRunSummary | null>(null);
   useEffect(() => {
     if (ready && !busy) void refreshStoredRuns();
-  }, [ready, busy, open?.id, open?.title, open?.acts]);
-  // For the open run, use the live title and length, which are newer than the stored values.
-  const runs = (storedRuns ?? []).map((r) => (r.id === open?.id ? { ...r, title: open.title, events: open.tipEvent, at: open.tipAt } : r));
+  }, [ready, busy, changeCount, open?.id, open?.title, open?.acts]);
+  // For the open run, use the live values, which are newer than the stored ones. Those of a read-only run may be older.
+  const live = open && {
+    title: open.title,
+    events: open.tipEvent,
+    at: open.tipAt,
+    ...(!open.readOnly && { work: open.work, touched: open.touched }),
+  };
+  const runs = (storedRuns ?? []).map((r) => (r.id === open?.id ? { ...r, ...live } : r));
   const found = runs.filter(({ title }) => matchesSearch(formatRunTitle(title), search));
   const lectures = listStoredLectures(useContentItems().items).filter((lecture) => matchesSearch(formatLectureTitle(lecture), search));
   return (
@@ -128,7 +135,7 @@ export function RunsDrawer() {
           }
         />
       )}
-      {storedRuns !== null && lectures.length > 0 && <LectureList lectures={lectures} />}
+      {storedRuns !== null && lectures.length > 0 && <LectureList lectures={lectures} runs={runs} />}
       <ul className="kit-stack" aria-label="My runs">
         {found.map((run) => (
           <RunCard key={run.id} run={run} runs={runs} open={run.id === open?.id} onDelete={() => setDeleting(run)} />
@@ -161,9 +168,8 @@ function RunCard({ run, runs, open, onDelete }: RunCardProps) {
   const busy = useStoredRuns((r) => r.busy === run.id);
   const now = useStoredRuns((r) => r.fetchedAt);
   const isStored = useStorageStatus() === 'stored';
-  const isUnchanged = useStoredRuns((r) => r.unchanged.has(run.id));
   const parts = usePartsText(run.id);
-  const identity = describeAmongNamesakes(run, runs, now);
+  const identity = describeAmongOthers(run, runs, now);
   const [renaming, setRenaming] = useState(false);
   const title = formatRunTitle(run.title);
   const handleOpen = async (): Promise<void> => {
@@ -194,9 +200,7 @@ function RunCard({ run, runs, open, onDelete }: RunCardProps) {
         {identity !== '' && <span className="kit-list-card-time run-when">{identity}</span>}
         <span className="kit-list-card-time run-when">{describeRunDates(run, open || openInOtherTab, now)}</span>
         <span className="kit-list-card-time run-when">{describeRunSize(run)}</span>
-        <span className="kit-list-card-time run-when">
-          {busy ? 'Working…' : capitalize(parts) || describeRunRetention(run, isStored, isUnchanged)}
-        </span>
+        <span className="kit-list-card-time run-when">{busy ? 'Working…' : describeRunStatus(run, parts, isStored)}</span>
       </button>
       {renaming && <RenameField name={run.title} subject="run" onDone={rename} />}
       <span className="run-acts">

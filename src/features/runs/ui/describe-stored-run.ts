@@ -3,6 +3,11 @@ import { formatDuration, formatWordList, pluralize } from '../../../base/index.t
 import type { StoredRunSummary } from '../../../runtime/host/protocol.ts';
 import { formatBytes } from '../../../ui/kit/format.ts';
 import { formatLectureTitle, type StoredLecture } from '../../../ui/state/lecture/stored-lectures.ts';
+import { areSiblings } from '../../../core/documents/plan-opening.ts';
+import { findCopy } from '../../../ui/state/documents/copies.ts';
+import { findOriginal, nameOwnCopy } from '../../../ui/state/documents/originals.ts';
+import { summarize } from '../../../ui/state/documents/summarize-runs.ts';
+import { isModified } from '../state/stored-runs.ts';
 
 const DAY = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'long' });
 const DAY_AND_YEAR = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'long', year: 'numeric' });
@@ -31,23 +36,41 @@ export function describeRunSize({ begun, events, at, bytes }: StoredRunSummary):
   return `${pluralize(events, 'event')}, ${formatDuration(at)} · ${formatBytes(bytes)}`;
 }
 
-/** `isUnchanged` is set for a run that still equals its file or link, whatever actions and notes that has. */
-export function describeRunRetention({ touched, custom }: StoredRunSummary, isStored: boolean, isUnchanged: boolean): string {
-  if (touched && !isUnchanged) return isStored ? 'Modified, kept until you delete it' : 'Modified';
-  if (!touched) return custom === true ? 'Unmodified' : 'Unmodified built-in scenario';
-  return isStored ? 'Unmodified, kept until you delete it' : 'Unmodified';
+/** Says whether the user has worked on the run, and which parts it is or how long it stays. */
+export function describeRunStatus(run: StoredRunSummary, parts: string, isStored: boolean): string {
+  const status = isModified(run) ? 'Modified' : 'Unmodified';
+  if (parts !== '') return `${status}, ${parts}`;
+  const mayBeDeleted = status === 'Unmodified' && (!run.touched || findCopy(run.id)?.maker !== undefined);
+  if (mayBeDeleted) return run.touched || run.custom === true ? status : 'Unmodified built-in scenario';
+  return isStored ? `${status}, kept until you delete it` : status;
 }
 
 /** Returns a text such as `part 2 of “Week 3”`, or '' if the run is no part. */
 export const describeParts = (run: string, lectures: readonly StoredLecture[]): string =>
   formatWordList(lectures.map((lecture) => `part ${lecture.parts.indexOf(run) + 1} of “${formatLectureTitle(lecture)}”`));
 
-/** Tells a run from the others with its title, by the order in which they were created. Returns '' if there are none. */
-export function describeAmongNamesakes(run: StoredRunSummary, runs: readonly StoredRunSummary[], now: number): string {
-  const isAttempt = run.attempt !== undefined;
-  const namesakes = runs.filter(({ title, begun, attempt }) => title === run.title && begun !== 0 && (attempt !== undefined) === isAttempt);
-  if (namesakes.length < 2 || run.begun === 0) return '';
-  const number = namesakes.toSorted((a, b) => a.begun - b.begun).findIndex(({ id }) => id === run.id) + 1;
-  const started = `started ${formatRelativeDay(run.begun, now)}`;
-  return [`${isAttempt ? 'Attempt' : 'Run'} ${number} of ${namesakes.length}`, run.attempt?.student, started].filter(Boolean).join(' · ');
+/** Says what the record of a run or a lecture makes it, or returns ''. */
+export function describeCopy(id: string, runs: readonly StoredRunSummary[]): string {
+  const purpose = findCopy(id)?.purpose;
+  if (purpose === 'graded') return 'A student’s submission';
+  if (purpose === 'earlier') return 'Earlier version';
+  const original = findOriginal(id, runs);
+  return original === null ? '' : `${nameOwnCopy([id], runs)} of your ${original.kind}`;
+}
+
+function isSiblingAttempt(run: StoredRunSummary, other: StoredRunSummary): boolean {
+  const [a, b] = [summarize(run.id), summarize(other.id)];
+  return a !== null && b !== null && areSiblings(a, b);
+}
+
+/** Tells a run from similar ones: by its record, by its number among the attempts, or else among the runs with its title. */
+export function describeAmongOthers(run: StoredRunSummary, runs: readonly StoredRunSummary[], now: number): string {
+  const label = describeCopy(run.id, runs);
+  const dated = runs.filter(({ begun }) => begun !== 0).sort((a, b) => a.begun - b.begun);
+  const attempts = run.attempt === undefined ? [] : dated.filter((other) => isSiblingAttempt(run, other));
+  const group = attempts.length > 1 ? attempts : dated.filter(({ id, title }) => title === run.title && describeCopy(id, runs) === label);
+  const number = group.length < 2 ? 0 : group.findIndex(({ id }) => id === run.id) + 1;
+  if (number === 0) return label && [label, run.attempt?.student].filter(Boolean).join(' · ');
+  const rank = `${group === attempts ? 'Attempt' : 'Run'} ${number} of ${group.length}`;
+  return [label, rank, run.attempt?.student, `started ${formatRelativeDay(run.begun, now)}`].filter(Boolean).join(' · ');
 }

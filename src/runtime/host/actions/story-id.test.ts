@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { findBuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
 import { executeScenario } from '../../../core/scenario/execute-scenario.ts';
 import { readScenario, writeScenarioJson } from '../../../core/scenario/scenario-json.ts';
-import { toStudentTrace } from '../../../core/scenario/student-copy.ts';
+import { toStudentTrace } from '../../../core/documents/student-copy.ts';
 import { settingsAddedAfter } from '../../../core/sim/config/config.ts';
 import { STORY_IDS } from '../../../core/sim/story-id.ts';
 import { readTrace, TRACE_FILE_VERSION } from '../../../core/trace/trace-file.ts';

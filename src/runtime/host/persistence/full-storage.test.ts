@@ -1,5 +1,5 @@
 // Storage that stays full, or cannot be reached, across restarts.
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { StorageFailure } from '../../storage/failure.ts';
 import type { SyncFileHandle } from '../../storage/files.ts';
 import type { RunDatabase } from '../../storage/run-database.ts';
@@ -45,6 +45,17 @@ describe.each(Object.entries(FULL_DATABASES))('a database that %s', (_, fill) =>
     expect([page.run.acts, page.run.storage.kind]).toEqual([2, 'memory']);
     return page;
   }
+
+  it('lists the open run with its work, even if neither the run nor its entry can be written', async () => {
+    const { device, files } = makeDevice();
+    const first = await HostTestPage.open(device);
+    files.isFull = true;
+    device.wrap = fill;
+    const page = await reload(first);
+    vi.spyOn(device.library, 'note').mockResolvedValue();
+    await crash(page, 1);
+    expect(await page.request('runs')).toMatchObject([{ touched: true, work: page.run.work }]);
+  });
 
   it('keeps a journal that is ahead of it through reloads with full files', async () => {
     const { device, files } = makeDevice();

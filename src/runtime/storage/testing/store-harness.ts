@@ -4,7 +4,7 @@ import { assert } from '../../../base/assert.ts';
 import type { Micros } from '../../../base/index.ts';
 import type { EventNumber } from '../../../base/units.ts';
 import { makeRunAnnotations } from '../../../core/history/run-annotations.ts';
-import { collectBranchInputs, type Run } from '../../../core/history/run.ts';
+import { collectBranchInputs, FIRST_BRANCH_NAME, type Run } from '../../../core/history/run.ts';
 import type { DiskRow, SimulationInput, InputJournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
 import { makeAnyWorld, type AnyWorld } from '../../../core/sim/world.ts';
 import type { StorageCommit, DiskChange } from '../run-database.ts';
@@ -67,7 +67,7 @@ export class StoreHarness {
   }
 
   private async begin(): Promise<void> {
-    const branches = [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip: 0 }];
+    const branches = [{ id: 0, name: FIRST_BRANCH_NAME, parent: null, forkEvent: 0, tip: 0 }];
     await this.store.begin({
       ...makeRunAnnotations('Lab'),
       header: this.header,

@@ -24,7 +24,7 @@ const ownLatenciesOf = ({ nodes, config }: Frame): (Micros | null)[] => nodes.ma
 async function applyDraft(syncMicros: Micros): Promise<void> {
   const { frame, run } = useRunState.getState();
   if (syncMicros === frame?.config.syncMicros) return;
-  const chapter = run?.acts === 0 && run.bookmarks.length === 0 ? findChapterScenario('current') : undefined;
+  const chapter = run?.touched === false ? findChapterScenario('current') : undefined;
   if (chapter !== undefined)
     return runTransition(async () => (await import('../../state/runs/one-value-runs.ts')).reopenChapter(chapter, syncMicros));
   await spliceInput({ kind: 'set', field: 'syncMicros', value: syncMicros });

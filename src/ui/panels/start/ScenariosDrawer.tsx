@@ -18,6 +18,8 @@ import './start.css';
 import { runCommand } from '../../state/controls/commands.ts';
 import { startPlayback } from '../../state/playback/playback.ts';
 import { notateForOtherRun } from '../../state/page/other-run-notation.ts';
+import { useContentItems } from '../../state/content/published-items.ts';
+import { assignedBookmark } from '../../state/lecture/bookmark-queries.ts';
 
 export function ScenariosDrawer() {
   const [search, setSearch] = useState('');
@@ -63,7 +65,12 @@ export function ScenariosDrawer() {
   );
 }
 
-const useOpenTitle = (): string => useRunState((s) => s.run?.title ?? '');
+/** A run does not store its scenario's ID. Its title counts unless the run came from a file, a link, a course or a lesson. */
+function useOpenTitle(): string {
+  const id = useRunState((s) => s.run?.id ?? '');
+  const isForeign = useContentItems(({ index }) => index.copy?.[id]?.document !== undefined || index.copy?.[id]?.maker === 'lesson');
+  return useRunState(({ run }) => (run === null || isForeign || assignedBookmark(run) !== undefined ? '' : run.title));
+}
 
 async function openScenarioFromList(scenario: BuiltInScenario): Promise<void> {
   if ((await openBuiltInScenario(scenario)).ok) closeDrawerOnPhone();

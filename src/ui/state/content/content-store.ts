@@ -6,7 +6,14 @@ import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
 import * as v from 'valibot';
 import { jsonChecksum, sameJson } from '../../../base/index.ts';
 import { applyContentEdit, applyContentImport, isValidContentItem, type ContentItemMap } from './content-items.ts';
-import { listLocalKeys, localItemLength, readLocalJson, removeLocalItem, writeLocalJson } from '../persistence/local-storage.ts';
+import {
+  listLocalKeys,
+  localItemLength,
+  readLocalJson,
+  removeLocalItem,
+  toRecordOrEmpty,
+  writeLocalJson,
+} from '../persistence/local-storage.ts';
 
 // A backup copy of the content rows in localStorage. Chromium may discard a site's IndexedDB after a crash, and this copy then refills it.
 const BACKUP_PREFIX = 'synod.mirror.';
@@ -186,6 +193,7 @@ export class ContentStore {
   private async commit(db: IDBPDatabase<Tables>, batch: ReadonlyMap<string, Change>): Promise<void> {
     const mirrored = this.mirrorChecked ? [] : readUserContentBackup();
     const tx = db.transaction('items', batch.size + mirrored.length === 0 ? 'readonly' : 'readwrite', { durability: 'strict' });
+    const erased = new Set<string>();
     const exchange = async (): Promise<readonly UserContentRow[]> => {
       const read = await tx.store.index('revision').getAll(IDBKeyRange.lowerBound(this.revision, true));
       // The rows stay readable if the write fails, as it does on a full disk.
@@ -195,8 +203,9 @@ export class ContentStore {
       const revision = Math.max(this.revision + 1, Date.now());
       const next = applyChanges(new Map([...mirrored.map(toEntry), ...stored]), batch);
       const written = [...next].filter(([key, value]) => stored.get(key) !== value).map(([key, value]) => ({ key, value, revision }));
+      for (const { key, value } of written) if (value === null && isScratchRecord(stored.get(key))) erased.add(key);
       try {
-        for (const row of written) await tx.store.put!(row);
+        for (const row of written) await (erased.has(row.key) ? tx.store.delete!(row.key) : tx.store.put!(row));
       } catch (error) {
         if (tx.error === null) tx.abort();
         throw error;
@@ -206,8 +215,9 @@ export class ContentStore {
     const [rows] = await Promise.all([exchange(), tx.done]);
     this.remember(rows);
     this.mirrorChecked = true;
+    for (const key of erased) removeLocalItem(BACKUP_PREFIX + key);
     const isMigrationRow = ({ key }: UserContentRow): boolean => key.startsWith(MIGRATED_PREFIX);
-    if (!writeUserContentBackup(rows.filter((row) => !row.key.startsWith('applied/') && !isMigrationRow(row))))
+    if (!writeUserContentBackup(rows.filter((row) => !row.key.startsWith('applied/') && !isMigrationRow(row) && !erased.has(row.key))))
       this.isMirrorComplete = false;
     // If the database is discarded and the results of a migration are lost, the migration must run again.
     if (this.isMirrorComplete) writeUserContentBackup(rows.filter(isMigrationRow));
@@ -235,6 +245,9 @@ export class ContentStore {
     this.listener.changed(this.items);
   }
 }
+
+/** Each step of a lesson deletes such a record, so it keeps no row. Other tabs miss the deletion, but ignore a record without a run. */
+const isScratchRecord = (value: unknown): boolean => toRecordOrEmpty(value)['purpose'] === 'scratch';
 
 const toEntry = ({ key, value }: UserContentRow): readonly [string, unknown] => [key, value];
 

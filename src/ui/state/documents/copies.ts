@@ -6,6 +6,7 @@ import { contentStore } from '../content/content.ts';
 import { editItem, findItem, getItems } from '../content/item-access.ts';
 import { engine, EngineLostError } from '../engine/engine-client.ts';
 import { currentSite } from '../runs/tab-state.ts';
+import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 
 /** The other fields get the values of a copy without a history. */
 export type NewCopy = Pick<Copy, 'purpose'> & Partial<Omit<Copy, 'site'>>;
@@ -59,11 +60,14 @@ export async function recordStart(run: string): Promise<void> {
   if (found !== null) editCopy(run, ({ start }) => (start.work = found.work));
 }
 
+/** Lists the user's work on a run whose fingerprint is known, such as the open one. */
+export const listWorkOn = ({ id, work }: Pick<RunViewModel, 'id' | 'work'>, copy = findCopy(id)): readonly WorkKind[] =>
+  listWork(work, copy?.start.work, copy?.answers);
+
 /** Lists the user's work on a stored run. Resolves to null if the run cannot be read. */
 export async function readWork(run: string): Promise<readonly WorkKind[] | null> {
   const found = await engine.request('identify-work', { run }).catch(() => null);
-  const copy = findCopy(run);
-  return found && listWork(found.work, copy?.start.work, copy?.answers);
+  return found && listWorkOn({ id: run, work: found.work });
 }
 
 /** A run that cannot be read may have work. */

@@ -10,6 +10,7 @@ import { showNoticeUntilMove } from '../playback/play-from-start.ts';
 import { runTransition } from '../playback/transitions.ts';
 import type { OpenRunResult } from '../runs/open-run.ts';
 import { askToUpdate, useUpdatePrompt } from './update-prompt.ts';
+import { announceRunChange } from '../runs/other-tabs.ts';
 
 /** `resumed`: where the user left it. `moved`: at another place. `self-evident`: the page itself says whose work it shows. */
 export type ShownCopy = Extract<OpenRunResult, { ok: false }> | { readonly ok: true; readonly as: 'resumed' | 'moved' | 'self-evident' };
@@ -33,7 +34,7 @@ let lastTask: Promise<unknown> = Promise.resolve();
 
 /** Copies are opened and updated one at a time, so that the second of two equal files finds the copy of the first. */
 export function enqueueDocumentTask<T>(task: () => Promise<T>): Promise<T> {
-  const result = lastTask.then(task);
+  const result = lastTask.then(task).finally(announceRunChange);
   lastTask = result.catch(() => undefined);
   return runTransition(() => result);
 }

@@ -19,7 +19,7 @@ export interface Original {
 export function findOriginal(id: string | undefined, runs: readonly Pick<StoredRunSummary, 'id'>[]): Original | null {
   const { purpose, document } = findCopy(id) ?? {};
   // A student's submission has the stamp of the teacher's assignment.
-  if (purpose !== 'received' || document === undefined || document.kind === 'submission') return null;
+  if (purpose !== 'received' || document?.stamp === undefined || document.kind === 'submission') return null;
   const { kind } = document;
   const original = listCopies()
     .filter(([, copy]) => isOriginalOf(copy, document))
@@ -27,6 +27,12 @@ export function findOriginal(id: string | undefined, runs: readonly Pick<StoredR
     .filter((other) => other !== id)
     .find((other) => (kind === 'lecture' || kind === 'lesson' ? findItem(kind, other) !== null : runs.some((run) => run.id === other)));
   return original === undefined ? null : { id: original, kind };
+}
+
+/** Names the copy of an original, given the IDs of its run, its lecture or both. */
+export function nameOwnCopy(ids: readonly string[], runs: readonly StoredRunSummary[]): 'Student copy' | 'Copy' {
+  const contents = ids.flatMap((id) => findItem('lecture', id)?.parts ?? id);
+  return runs.some(({ id, hasPrivateNotes }) => hasPrivateNotes && contents.includes(id)) ? 'Copy' : 'Student copy';
 }
 
 /** Returns the checksum that the teacher copy of a stored run would have now, or null if the run cannot be read. */

@@ -1,6 +1,6 @@
 // Gives what the user shares its stamp. Sharing the same content again gives the same stamp.
 import { sameJson, jsonChecksum } from '../../../base/index.ts';
-import { findAssignmentBookmark } from '../../../core/scenario/student-copy.ts';
+import { findAssignmentBookmark } from '../../../core/documents/student-copy.ts';
 import { findStamp, withStamp, type DocumentStamp } from '../../../core/trace/document-stamp.ts';
 import { randomId } from '../content/content-store.ts';
 import { getPermissions } from '../page/permissions.ts';

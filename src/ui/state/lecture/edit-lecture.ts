@@ -10,6 +10,7 @@ import { assignedBookmark } from './bookmark-queries.ts';
 import { selectStoredLecture } from './follow-stored-lecture.ts';
 import { findStoredLecture, formatLectureTitle, listStoredLectures, storeLecture, type StoredLecture } from './stored-lectures.ts';
 import { getPermissions } from '../page/permissions.ts';
+import { findCopy, setCopy } from '../documents/copies.ts';
 
 /** Does nothing if another tab has deleted the lecture. */
 function changeLecture(id: string, change: (lecture: StoredLecture) => Partial<StoredLecture>): void {
@@ -71,8 +72,11 @@ export function removePart(id: string, run: string, title: string | null): void 
 export function deleteLecture(id: string): void {
   const lecture = findStoredLecture(id);
   if (lecture === undefined) return;
+  const copy = findCopy(id);
   storeLecture(id, null);
+  setCopy(id, null);
   const undo = (): void => {
+    setCopy(id, copy);
     storeLecture(id, lecture);
     selectStoredLecture(id);
   };

@@ -1,6 +1,6 @@
 // Opens and collects the parts of the open lecture. Loaded on demand.
 import { errorMessageOf } from '../../../base/index.ts';
-import type { Audience, PrivateContent } from '../../../core/scenario/student-copy.ts';
+import type { Audience, PrivateContent } from '../../../core/documents/student-copy.ts';
 import type { LectureFile } from '../../../core/trace/lecture-file.ts';
 import { useRunState } from '../engine/run-state.ts';
 import type { OpenRunResult } from '../runs/open-run.ts';

@@ -27,12 +27,14 @@ async function moveOpenRun(): Promise<void> {
   const isKept = getPermissions().mayReopenRun && !forLesson;
   const move = async (): Promise<void> => {
     const { says } = await engine.request('move-run');
-    // A lesson recognizes its run by the title.
-    if (!forLesson) await engine.request('rename-run', { run: useRunState.getState().run!.id, title: titleOfContinuation(original.title) });
+    await engine.request('rename-run', { run: useRunState.getState().run!.id, title: titleOfContinuation(original.title) });
     handOverCopy(original.id, useRunState.getState().run!.id);
     for (const onOldRunContinued of listFeatureHooks('onOldRunContinued')) await onOldRunContinued(original);
-    const copy = forLesson ? [] : [`It is named “${titleOfContinuation(original.title)}”.`];
-    const text = [...copy, says, ...(isKept ? ['The read-only original stays in My runs.'] : [])].join(' ');
+    const text = [
+      `It is named “${titleOfContinuation(original.title)}”.`,
+      says,
+      ...(isKept ? ['The read-only original stays in My runs.'] : []),
+    ].join(' ');
     showNotice({ id: 'continued', tone: 'warning', title: 'You are now in an editable copy', text });
   };
   await replaceRun(`“${original.title}” on engine ${ENGINE_VERSION}`, move, { forLesson, confirm: !forLesson });

@@ -5,14 +5,10 @@ import { BUILT_IN_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { engine } from '../engine/engine-client.ts';
 import { useRunState, type PageNotice } from '../engine/run-state.ts';
-import { readLocalJson, toRecordOrEmpty, writeLocalJson } from '../persistence/local-storage.ts';
-import { discardRun } from './discard-run.ts';
+import { findCopy, listWorkOn } from '../documents/copies.ts';
+import { discardRun, recordScratchRun } from './discard-run.ts';
 import { findLastPosition } from './last-position.ts';
 import { replaceRun, type NewRunSettings, type OpenRunResult } from './open-run.ts';
-import { describeUnsavedChanges } from './unsaved-changes.ts';
-
-/** The ID, title and `NewRunSettings` of the run that a control has made last. */
-const GENERATED_RUN_KEY = 'synod.generated-run';
 
 interface DiscardedRun {
   readonly name: string;
@@ -24,44 +20,33 @@ interface DiscardedRun {
 
 const discardedRuns = new Map<string, DiscardedRun>();
 
-/** Returns null if the run has any work of the user's, such as another title, or if it came from a file, a link or a lesson. */
-function findSettingsOfEmptyRun(run: RunViewModel): NewRunSettings | null {
-  const hasWork = describeUnsavedChanges(run, '') !== '' || run.lecture !== undefined || run.lectureEnd !== undefined;
-  if (hasWork || run.readOnly || run.storage.kind !== 'indexeddb') return null;
-  const { id, title, settings } = toRecordOrEmpty(readLocalJson(GENERATED_RUN_KEY));
-  if (id === run.id) return title !== run.title ? null : settings === 'default' ? 'default' : 'inherited';
-  // No control has made the story of a first visit.
-  return run.storyId !== undefined && BUILT_IN_SCENARIOS.some((scenario) => scenario.title === run.title) ? 'default' : null;
+/** Returns null if the run came from a file, a link, a lesson or a tool. */
+function findSettingsOf({ id, storyId, title }: RunViewModel): NewRunSettings | null {
+  const copy = findCopy(id);
+  if (copy !== null) return copy.maker === 'default-control' ? 'default' : copy.maker === 'inherited-control' ? 'inherited' : null;
+  // The story of a first visit has no record, so only its title shows whether the user has renamed it.
+  return storyId !== undefined && BUILT_IN_SCENARIOS.some((scenario) => scenario.title === title) ? 'default' : null;
 }
 
-/** Inherited settings may have been chosen by the user, so a run with such settings gives way only to a run that inherits them in turn. */
-function mayDiscard(run: RunViewModel | null, next: NewRunSettings): boolean {
-  const settings = run && findSettingsOfEmptyRun(run);
-  return settings === 'default' || (settings === 'inherited' && next === 'inherited');
-}
-
-/** Calls `open`, which opens another run in the engine, and then deletes the previous run if it is empty. */
+/**
+ * Calls `open`, which opens another run in the engine, and then deletes the previous run if it is empty. Inherited settings may have been
+ * chosen by the user, so a run with such settings gives way only to a run that inherits them in turn.
+ */
 async function leaveRun(next: NewRunSettings, open: () => Promise<unknown>): Promise<void> {
-  const before = useRunState.getState().run;
-  if (!mayDiscard(before, next)) return void (await open());
-  const { name, text } = await engine.request('save-run', { run: before!.id });
-  // The page has now received the result of every earlier action.
-  const { run, frame } = useRunState.getState();
-  const settings = findSettingsOfEmptyRun(run!);
+  const { run } = useRunState.getState();
+  // Saving a copy can take long, so it is skipped for a run that will stay.
+  const mayBeEmpty = run?.storage.kind === 'indexeddb' && !run.readOnly && listWorkOn(run).length === 0;
+  const settings = mayBeEmpty ? findSettingsOf(run) : null;
+  if (run === null || settings === null || (settings === 'inherited' && next === 'default')) return void (await open());
+  const { name, text } = await engine.request('save-run', { run: run.id });
+  const event = useRunState.getState().frame?.event ?? 0;
   await open();
-  if (settings !== null && (await discardRun(run!.id))) discardedRuns.set(run!.id, { name, text, event: frame?.event ?? 0, settings });
-}
-
-function markAsGenerated(settings: NewRunSettings): void {
-  const { id, title } = useRunState.getState().run!;
-  writeLocalJson(GENERATED_RUN_KEY, { id, title, settings });
+  if (await discardRun(run.id)) discardedRuns.set(run.id, { name, text, event, settings });
 }
 
 /** For the `request` of `replaceRun`. `open` makes the control's new run. */
-export async function generateRun(settings: NewRunSettings, open: () => Promise<unknown>): Promise<void> {
-  await leaveRun(settings, open);
-  markAsGenerated(settings);
-}
+export const generateRun = (settings: NewRunSettings, open: () => Promise<unknown>): Promise<void> =>
+  leaveRun(settings, () => open().then(() => recordScratchRun(`${settings}-control`)));
 
 export const wasDiscarded = (run: string): boolean => discardedRuns.has(run);
 
@@ -71,8 +56,11 @@ export function returnToRun(run: string): Promise<OpenRunResult> {
   return replaceRun('The previous run', async () => {
     if (discarded === undefined) return leaveRun('inherited', () => engine.request('open-run', { run, shown: findLastPosition(run) }));
     const { name, text, event, settings } = discarded;
-    await leaveRun('inherited', () => engine.request('open-trace', { name, text }).then(() => engine.request('seek', { event })));
-    markAsGenerated(settings);
+    await leaveRun('inherited', async () => {
+      await engine.request('open-trace', { name, text });
+      recordScratchRun(`${settings}-control`);
+      await engine.request('seek', { event });
+    });
   });
 }
 

@@ -2,7 +2,7 @@
 // is bounded during decompression, and it is validated like any file.
 import { formatFragment, errorResult, type Result } from '../../../base/index.ts';
 import { deflateText, fromBase64url, inflateText, toBase64url } from '../../../core/trace/compression.ts';
-import { findAssignmentBookmark } from '../../../core/scenario/student-copy.ts';
+import { findAssignmentBookmark } from '../../../core/documents/student-copy.ts';
 import { showNotice } from '../page/notices.ts';
 import { openTraceFile } from '../runs/open-file.ts';
 import type { OpenRunResult } from '../runs/open-run.ts';

@@ -2,7 +2,7 @@
 // demand, but a clipboard write starts at once, within the user gesture.
 import { create } from 'zustand';
 import type { EventNumber } from '../../../base/index.ts';
-import type { PrivateContent } from '../../../core/scenario/student-copy.ts';
+import type { PrivateContent } from '../../../core/documents/student-copy.ts';
 import { keepsDialog, scopeToRun } from '../runs/run-scope.ts';
 import type { SharedCopy } from './shared-copy.ts';
 import { writeToClipboard } from './clipboard.ts';

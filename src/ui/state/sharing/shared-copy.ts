@@ -8,7 +8,7 @@ import {
   toStudentTrace,
   type Audience,
   type PrivateContent,
-} from '../../../core/scenario/student-copy.ts';
+} from '../../../core/documents/student-copy.ts';
 import { downloadText } from './download.ts';
 import { listFeatureHooks } from '../feature-registry.ts';
 import { showNotice } from '../page/notices.ts';

@@ -1,6 +1,6 @@
 // The open lecture with several parts as a shared item. Loaded on demand.
 import { pluralize, titleToFileName } from '../../../base/index.ts';
-import { listLectureStops } from '../../../core/scenario/student-copy.ts';
+import { listLectureStops } from '../../../core/documents/student-copy.ts';
 import { revealsCode } from '../../../core/syntax/has-rule-code.ts';
 import { LECTURE_FILE_EXTENSION, writeLectureFile, type LectureFile } from '../../../core/trace/lecture-file.ts';
 import { countQuestions, describeLectureCounts } from '../../../core/view/board/shared-steps.ts';

@@ -1,7 +1,7 @@
 // The open run as a shared item: its branch, its starting point, its link and its file. Loaded on demand.
 import { formatFragment } from '../../../base/index.ts';
 import { findFirstQuestion, findScenarioOpening } from '../../../core/history/lecture.ts';
-import { toBranchTrace, findAssignmentBookmark, type CopyExtent } from '../../../core/scenario/student-copy.ts';
+import { toBranchTrace, findAssignmentBookmark, type CopyExtent } from '../../../core/documents/student-copy.ts';
 import { revealsCode } from '../../../core/syntax/has-rule-code.ts';
 import { compareToPlayhead, displayedPositionOf, positionOfStop } from '../../../core/view/board/sequence.ts';
 import { describeLectureCounts, type SharedExtent } from '../../../core/view/board/shared-steps.ts';

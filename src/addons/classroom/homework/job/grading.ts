@@ -1,7 +1,7 @@
 // The background job that grades a class, and the summary of a submission that the grading table and the CLI show.
 import { canonicalJson, groupBy, jsonChecksum, type EventNumber } from '../../../../base/index.ts';
 import { describeInput } from '../../../../core/narration/describe-input.ts';
-import { isUnstartedHomework, pointsOfGoal, type SolverId } from '../../../../core/scenario/assignment.ts';
+import { pointsOfGoal, type SolverId } from '../../../../core/scenario/assignment.ts';
 import { isChallengeFileText } from '../../../../core/scenario/challenge.ts';
 import { findStamp } from '../../../../core/trace/document-stamp.ts';
 import { toFlattenedRun } from '../../../../core/trace/exports/replay-events.ts';
@@ -25,6 +25,7 @@ import type { ProtocolName } from '../../../../core/sim/protocol/protocol-regist
 import { hasLevelGoals } from '../../../../core/scenario/level-goal.ts';
 import { isTraceText } from '../../../../runtime/engines/trace-engine.ts';
 import { startKeyOf } from '../model/start-key.ts';
+import { isUnstartedAssignment } from '../../../../core/documents/assignment-work.ts';
 
 export interface GradingRequest {
   /** Text of the assignment file. If null, the assignment found in most submissions is used. */
@@ -190,7 +191,7 @@ const findDocumentId = (text: string): string | undefined => (isTraceText(text) 
 
 function isUntouched(text: string): boolean {
   const file = readTrace(text);
-  return file.ok && isUnstartedHomework(file.value);
+  return file.ok && isUnstartedAssignment(file.value.run);
 }
 
 /** Returns the assignment (goals and starting state) that most students used, or null if no run contains an assignment. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { listPrivateContent } from '../../../../core/scenario/student-copy.ts';
+import { listPrivateContent } from '../../../../core/documents/student-copy.ts';
 import { drainGenerator } from '../../../../core/history/searching.ts';
 import { findStamp, withStamp } from '../../../../core/trace/document-stamp.ts';
 import { readChallengeStartState } from '../../../../runtime/traces/grade.ts';

@@ -1,5 +1,5 @@
 // Makes the student copy of any run, including a student's variant of an assignment.
-import { isVariantTrace, toStudentTrace, type CopyExtent } from '../../../../core/scenario/student-copy.ts';
+import { isVariantTrace, toStudentTrace, type CopyExtent } from '../../../../core/documents/student-copy.ts';
 import { withStampOf } from '../../../../core/trace/document-stamp.ts';
 import { loadCodeForText } from '../../../../runtime/engines/load-old-runs.ts';
 import { readAssignmentTrace } from './assignment-jobs.ts';

@@ -2,7 +2,7 @@
 import { appendAll, errorResult, type Result } from '../../../../base/index.ts';
 import { loadCsvFile, MAX_CSV_BYTES, type LoadedCsvFile } from '../gradebook/csv-document.ts';
 import { isGradebook } from '../gradebook/read-gradebook.ts';
-import { isUnstartedHomework } from '../../../../core/scenario/assignment.ts';
+import { isUnstartedAssignment } from '../../../../core/documents/assignment-work.ts';
 import { readTrace } from '../../../../core/trace/trace-file.ts';
 import { readSubmissions, splitPath, type SubmissionFile } from './read-submissions.ts';
 import { parseCanvasLmsFileName, parseLmsFileName, SPREADSHEET_NAME } from './submission-names.ts';
@@ -69,7 +69,7 @@ export function findTeacherAssignmentFile(files: readonly SubmissionFile[]): Sub
   if (file === undefined || another !== undefined) return undefined;
   if (file.kind === 'challenge') return file;
   const trace = readTrace(file.text!);
-  return trace.ok && isUnstartedHomework(trace.value) ? file : undefined;
+  return trace.ok && isUnstartedAssignment(trace.value.run) ? file : undefined;
 }
 
 /** Matches a bookmark in a trace file whose text defines an assignment goal (a line that starts with `goal`). */

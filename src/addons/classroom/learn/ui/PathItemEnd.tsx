@@ -9,11 +9,20 @@ import { markPathItemDone, openPathItem } from '../state/path-progress.ts';
 import { useOpenCourseItem } from '../state/open-item.ts';
 import { assignmentProgressId } from '../state/course-origin.ts';
 import './path.css';
+import { useRunState } from '../../../../ui/state/engine/run-state.ts';
+import { useLatestReply } from '../../../../ui/state/engine/use-reply.ts';
+import { isAttemptAtBuiltIn } from '../state/built-in-attempt.ts';
 
 const nameOf = (item: PathItem): string => (item.kind === 'Assignment' ? item.title : item.kind === 'Exercise' ? item.level.id : item.id);
 
 export function PathItemEnd({ kind, name }: FinishedWork) {
-  const item = PATH_ITEMS.find((each) => each.kind === kind && nameOf(each) === name);
+  const named = PATH_ITEMS.find((each) => each.kind === kind && nameOf(each) === name);
+  const run = useRunState((s) => s.run?.id ?? '');
+  // A teacher's assignment may have the title of a built-in one.
+  const { reply: attempt } = useLatestReply(`${run} ${named?.id}`, async () =>
+    named?.kind === 'Assignment' && (await isAttemptAtBuiltIn(run, named.assignment)) ? run : null,
+  );
+  const item = kind !== 'Assignment' || attempt === run ? named : undefined;
   const next = useItemSelector('progress', (progress) => item && findUnfinishedItem(progress, item));
   useEffect(() => item && markPathItemDone(item), [item]);
   const courseItem = useOpenCourseItem(({ id }) => (kind === 'Assignment' ? id : null));

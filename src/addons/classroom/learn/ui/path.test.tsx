@@ -19,6 +19,7 @@ import { useOpenCourseItem } from '../state/open-item.ts';
 
 vi.mock('../../../../ui/state/runs/open-file.ts', () => ({ openTraceFile: vi.fn() }));
 vi.mock('../../lessons/state/player.ts', () => ({ restartLesson: vi.fn(), resumeLesson: vi.fn() }));
+vi.mock('../state/built-in-attempt.ts', () => ({ isAttemptAtBuiltIn: async (_: string, { id }: { id: string }) => id === 'first-leader' }));
 registerFeatures([learnManifest]);
 beforeEach(() => {
   useUiState.setState({ drawer: 'lessons' });
@@ -84,14 +85,16 @@ it('shows the path when nothing is left', async () => {
   expect(useUiState.getState().drawer).toBe('lessons');
 });
 
-it('records a solved assignment and offers the next item, but ignores work that is not on the path', () => {
+it('records a solved assignment and offers the next item, but ignores work that is not on the path', async () => {
   const { container } = render(
     <>
       <PathItemEnd kind="Assignment" name="Elect a new leader" />
+      <PathItemEnd kind="Assignment" name="Deliver every message yourself" />
       <PathItemEnd kind="Assignment" name="majority" />
       <PathItemEnd kind="Lesson" name="own-1" />
     </>,
   );
+  await screen.findByRole('button');
   expect(getItems('progress')).toEqual({ 'assignment:first-leader': { stop: 0, answers: {}, done: true } });
   expect(container.textContent).toBe('Next: Deliver every message yourself');
 });

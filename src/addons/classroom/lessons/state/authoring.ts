@@ -1,6 +1,6 @@
 // Lesson editor support: the starter example, saving and sharing, and the live preview, which reloads when a stop's scenario changes.
 import doc from '../../../../../docs/reference/lessons.md?raw';
-import type { Audience, PrivateContent } from '../../../../core/scenario/student-copy.ts';
+import type { Audience, PrivateContent } from '../../../../core/documents/student-copy.ts';
 import { downloadCopy } from '../../../../ui/state/sharing/shared-copy.ts';
 import { downloadText } from '../../../../ui/state/sharing/download.ts';
 import { describeVisibleNote, hasHiddenText, toStudentLesson } from '../model/student-lesson.ts';

@@ -1,9 +1,11 @@
 // Parses the user's lessons for the lesson player, caching the result until the text changes.
-import { openScenarioPaused, type OpenRunResult } from '../../../../ui/state/runs/open-run.ts';
+import { openScenario, type OpenRunResult } from '../../../../ui/state/runs/open-run.ts';
 import type { Lesson } from '../model/lesson.ts';
 import { parseLesson, type LessonParseResult } from '../model/parse-lesson.ts';
 import { scenarioUpToLessonStop } from '../model/stop-scenario.ts';
 import { findUserLesson } from '../../../../ui/state/content/user-lessons.ts';
+import { engine } from '../../../../ui/state/engine/engine-client.ts';
+import { recordScratchRun } from '../../../../ui/state/runs/discard-run.ts';
 
 const cache = new Map<string, LessonParseResult>();
 
@@ -30,5 +32,10 @@ export function getLessonStopScenario(lesson: Lesson, stop: number): string {
 }
 
 /** Opens the lesson's run at a lesson stop. With `confirm`, asks the user before replacing the open run. */
-export const openLessonRun = (lesson: Lesson, stop: number, confirm = true): Promise<OpenRunResult> =>
-  openScenarioPaused(lesson.title, getLessonStopScenario(lesson, stop), { confirm, forLesson: true });
+export function openLessonRun(lesson: Lesson, stop: number, confirm = true): Promise<OpenRunResult> {
+  const afterOpening = (): Promise<null> => {
+    recordScratchRun('lesson');
+    return engine.request('pause');
+  };
+  return openScenario(lesson.title, getLessonStopScenario(lesson, stop), afterOpening, { confirm, forLesson: true });
+}

@@ -36,11 +36,12 @@ import { runTransition } from '../../../../ui/state/playback/transitions.ts';
 import { chooseSpeed, selectedSpeed, type SpeedChoice } from '../../../../ui/state/playback/speed.ts';
 import { playUntil } from '../../../../ui/state/playback/playback.ts';
 import { displayedPositionOf } from '../../../../core/view/board/sequence.ts';
-import { fetchRunPosition, hasRunChangedSince, hasUserChanges, identityOf } from './run-position.ts';
+import { fetchRunPosition, hasRunChangedSince, identityOf } from './run-position.ts';
 import type { LessonState, Passage } from './lesson-state.ts';
 import { lessonProgressOf, saveProgress } from './stored-progress.ts';
-import { discardRun } from '../../../../ui/state/runs/discard-run.ts';
+import { discardRun, recordScratchRun } from '../../../../ui/state/runs/discard-run.ts';
 import { isLecturePart } from '../../../../ui/state/lecture/stored-lectures.ts';
+import { editCopy, findCopy, listWorkOn } from '../../../../ui/state/documents/copies.ts';
 
 const AT_STOP = { passage: null, step: 0, hasNewAnswer: false, isJustFinished: false } as const;
 /** A stretch of this many events without a step plays at the lesson's speed. */
@@ -179,11 +180,10 @@ async function showBoardStep(lesson: Lesson, stop: number, { event }: RunPositio
 /** Opens the lesson's run, executed up to a stop. Replaces the lesson's previous run unless the user has changed it. */
 async function makeRun(lesson: Lesson, stop: number): Promise<OpenRunResult> {
   const { run } = useRunState.getState();
-  const own = useUiState.getState().lesson === lesson.id && run?.title === lesson.title && !run.readOnly;
-  const disposable = own && !hasUserChanges(run, useLesson.getState());
-  const opened = await openLessonRun(lesson, stop, !own);
+  const isInLesson = run !== null && useUiState.getState().lesson === lesson.id;
+  const opened = await openLessonRun(lesson, stop, !isInLesson || run.session !== useLesson.getState().place?.session);
   // Delete the previous run, or each stop would add an entry to the list of stored runs.
-  if (opened.ok && disposable) void discardRun(run.id);
+  if (opened.ok && isInLesson && findCopy(run.id)?.maker === 'lesson') void discardRun(run.id);
   return opened;
 }
 
@@ -194,7 +194,9 @@ async function makeRun(lesson: Lesson, stop: number): Promise<OpenRunResult> {
 export function adoptContinuedRun(original: RunViewModel): void {
   const { phase, place } = useLesson.getState();
   transition.number++;
-  if (!original.readOnly && !hasUserChanges(original, useLesson.getState())) void discardRun(original.id);
+  // The original keeps any work that the student has done so far.
+  recordScratchRun('lesson');
+  void discardRun(original.id);
   if (phase !== 'there' || place === null) return;
   useLesson.setState({ place: { ...identityOf(useRunState.getState().run)!, event: place.event, isContinued: true }, passage: null });
 }
@@ -221,7 +223,7 @@ async function reopenLessonRun(lesson: Lesson): Promise<void> {
   const isOpen = canResume && (await openStoredRun(stored.run, lesson.title, { forLesson: true })).ok;
   const { run } = useRunState.getState();
   // A run that another tab has open is read-only, which is of use only if it has the student's own actions.
-  if (!isOpen || (run?.readOnly === true && !hasUserChanges(run, stored.at))) return void (await openLessonStop(lesson, stop));
+  if (!isOpen || (run?.readOnly === true && listWorkOn(run).length === 0)) return void (await openLessonStop(lesson, stop));
   transition.number++;
   showLesson(lesson);
   useLesson.setState(toLessonState(lesson, stored.at));
@@ -359,7 +361,10 @@ export function answerLessonQuestion(lesson: Lesson, option: number): void {
 export async function completeLessonTurn(lesson: Lesson): Promise<void> {
   const { phase, place } = useLesson.getState();
   if (phase !== 'there' || place === null) return;
-  useLesson.setState({ place: { ...place, acts: place.acts + 1 } });
+  const [run, expected] = [useRunState.getState().run!, { ...place, acts: place.acts + 1 }];
+  useLesson.setState({ place: expected });
+  const { actions } = run.work;
+  if (actions !== undefined && !hasRunChangedSince(expected)) editCopy(run.id, ({ start }) => (start.work['actions'] = actions));
   await leaveStop(lesson);
 }
 

@@ -1,22 +1,13 @@
 // Positions in the open run, by which the lesson player notices that the student has changed it.
-import { FIRST_BRANCH_NAME } from '../../../../core/history/run.ts';
 import type { RunViewModel } from '../../../../runtime/host/protocol.ts';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
-import type { LessonPosition, RunPosition } from '../../../../ui/state/persistence/preferences.ts';
+import type { RunPosition } from '../../../../ui/state/persistence/preferences.ts';
 
 /** Whether another run or branch was opened, or the user applied or undid an input, since `place` was recorded. */
 export function hasRunChangedSince(place: RunPosition, run = useRunState.getState().run): boolean {
   const now = identityOf(run);
   return now !== null && (now.session !== place.session || now.branch !== place.branch || now.acts !== place.acts);
-}
-
-/** Whether the run has anything of the student's, given the position at which the lesson left it. */
-export function hasUserChanges(run: RunViewModel, { place, left }: LessonPosition): boolean {
-  const { author, notes, bookmarks, branches } = run;
-  const expected = left ?? place;
-  const hasOwnBranch = branches.length > 1 || branches[0]?.name !== FIRST_BRANCH_NAME;
-  return expected === null || hasRunChangedSince(expected, run) || author !== '' || notes !== '' || bookmarks.length > 0 || hasOwnBranch;
 }
 
 /** Asks the engine for the position in the run, since the displayed view data may be stale. Null if the engine has crashed. */

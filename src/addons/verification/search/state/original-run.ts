@@ -3,13 +3,13 @@ import { useStoredRuns } from '../../../../features/runs/state/stored-runs.ts';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { openStoredRun } from '../../../../ui/state/runs/open-run.ts';
-import { findCopy, setCopy } from '../../../../ui/state/documents/copies.ts';
+import { findCopy, recordStart, setCopy } from '../../../../ui/state/documents/copies.ts';
 
 const findOriginalId = (): string | undefined => findCopy(useRunState.getState().run?.id)?.source;
 
-export function rememberOriginalRun(broken: string, original: string): Promise<void> {
+export async function rememberOriginalRun(broken: string, original: string): Promise<void> {
   setCopy(broken, { purpose: 'scratch', source: original });
-  return updateWayBack();
+  await Promise.all([recordStart(broken), updateWayBack()]);
 }
 
 export function watchOriginalRun(): void {

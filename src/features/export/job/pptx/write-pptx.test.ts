@@ -4,7 +4,7 @@ import { posix } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { Window } from 'happy-dom';
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { Audience } from '../../../../core/scenario/student-copy.ts';
+import type { Audience } from '../../../../core/documents/student-copy.ts';
 import type { VectorImage } from '../../../../core/view/drawing/shapes.ts';
 import { ANSWER, AWKWARD_TEXT, makeLecture, PRIVATE_NOTE, QUESTION, writePart } from '../deck-testing.ts';
 import { planLectureDeck } from '../plan-deck.ts';

@@ -3,7 +3,7 @@ import { collectBranchInputs, type Run, type RunBranch } from '../history/run.ts
 import { expect, it } from 'vitest';
 import { listPathBookmarks } from '../history/lecture.ts';
 import type { Bookmark } from '../history/run-annotations.ts';
-import { loadAndSetUpScenario } from './open-scenario.ts';
+import { loadAndSetUpScenario } from '../scenario/open-scenario.ts';
 import { listPrivateContent, toBranchTrace, toStudentTrace } from './student-copy.ts';
 import { truncateRun } from '../trace/truncate-run.ts';
 import { readTrace, writeTrace } from '../trace/trace-file.ts';
@@ -32,6 +32,17 @@ it('removes private notes, and keeps titles, questions, assignments and the run'
   const copy = toStudentTrace(traceWith([BOOKMARKS[0]!, assignment]));
   expect(copy).toBe(traceWith(expected));
   expect(readTrace(copy).ok).toBe(true);
+});
+
+it('leaves out the events and the code that follow the start of an assignment, even without an action', () => {
+  const assignment = { ...BOOKMARKS[1]!, event: BASE.branches[0]!.tip };
+  const unstarted = { ...BASE, bookmarks: [assignment] };
+  for (const change of [{ branches: [{ ...BASE.branches[0]!, tip: assignment.event + 5 }] }, { submittedCode: 'secret' }]) {
+    const trace = writeTrace({ ...unstarted, ...change }, new Map());
+    const { branches, submittedCode } = readRun(toStudentTrace(trace));
+    expect([listPrivateContent(trace), branches, submittedCode]).toEqual([['work'], BASE.branches, undefined]);
+  }
+  expect(listPrivateContent(writeTrace({ ...unstarted, privateNotes: 'secret' }, new Map()))).toEqual(['notes']);
 });
 
 function readRun(trace: string): Run {

@@ -4,7 +4,9 @@ import { branchPathOf, findLecture, listStops, type LectureRun } from '../histor
 import type { Bookmark, RunAnnotations } from '../history/run-annotations.ts';
 import type { RunBranch } from '../history/run.ts';
 import { toTraceLine } from '../trace/trace-line.ts';
-import { parseAssignment, printAssignment } from './assignment.ts';
+import { parseAssignment, printAssignment } from '../scenario/assignment.ts';
+import type { InputJournalEntry, RunHeader } from '../sim/types.ts';
+import { isUnstartedAssignment } from './assignment-work.ts';
 
 export type Audience = 'students' | 'teacher';
 
@@ -18,18 +20,14 @@ export type PrivateContent = 'notes' | 'deselected' | 'later' | 'branches' | 'wo
  */
 export type CopyExtent = 'lecture' | 'part' | 'branch' | 'run' | 'work' | 'stored';
 
-interface HeaderLine extends Omit<RunAnnotations, 'bookmarks'> {
+interface HeaderLine extends Omit<RunAnnotations, 'bookmarks'>, RunHeader {
   readonly type?: undefined;
-  readonly scripted?: number;
-  readonly student?: string;
 }
 
-interface EventLine {
-  readonly type: 'input' | 'digest';
-  readonly branch: number;
-  readonly event: EventNumber;
-  readonly script?: unknown;
-}
+type EventLine = { readonly branch: number } & (
+  | ({ readonly type: 'input' } & InputJournalEntry)
+  | { readonly type: 'digest'; readonly event: EventNumber; readonly script?: undefined }
+);
 
 type TraceLine =
   | HeaderLine
@@ -68,12 +66,13 @@ function isVariant({ student, bookmarks }: Outline): boolean {
   return student !== undefined && bookmark !== undefined && parseAssignment(bookmark.text)!.variants !== undefined;
 }
 
-/** Even events without an action count as work, because they show what follows the start. */
-function hasWork({ student, author, notes, submittedCode, bookmarks, branches }: Outline): boolean {
-  const bookmark = bookmarks.find(holdsAssignment);
-  if (bookmark === undefined) return false;
-  const hasRecords = [student, submittedCode, parseAssignment(bookmark.text)!.solversUsed].some((field) => field !== undefined);
-  return hasRecords || author !== '' || notes !== '' || branches.length > 1 || branches[0]!.tip > bookmark.event;
+/** A student ID is no work, but it is as private. The lines' inputs are enough to find work, so the trace's protocol need not be loaded. */
+function hasWork(lines: readonly TraceLine[]): boolean {
+  const outline = outlineOf(lines);
+  if (!outline.bookmarks.some(holdsAssignment)) return false;
+  const inputs = lines.filter((line) => line.type === 'input');
+  const journal = new Map(outline.branches.map(({ id }) => [id, inputs.filter(({ branch }) => branch === id)]));
+  return outline.student !== undefined || !isUnstartedAssignment({ ...outline, header: outline, journal });
 }
 
 /** Returns an empty list if the student copy has all inputs and texts of the run. */
@@ -89,7 +88,7 @@ export function listPrivateContent(trace: string, requestedExtent: CopyExtent = 
     ...(bookmarks.some(({ skipped }) => skipped) ? (['deselected'] as const) : []),
     ...(countInputs(kept) < countInputs(lines) ? (['later'] as const) : []),
     ...(findAbandonedBranches(outlineOf(kept), extent).size > 0 ? (['branches'] as const) : []),
-    ...(extent !== 'work' && hasWork(outlineOf(lines)) ? (['work'] as const) : []),
+    ...(extent !== 'work' && hasWork(lines) ? (['work'] as const) : []),
   ];
 }
 
@@ -108,7 +107,7 @@ export function toStudentTrace(trace: string, requestedExtent: CopyExtent = 'sto
   if (!mayHavePrivateContent(trace, requestedExtent)) return trace;
   const original = parseLines(trace);
   const extent = resolveExtent(requestedExtent, original);
-  if (extent !== 'work' && hasWork(outlineOf(original))) return printLines(withoutWork(original));
+  if (extent !== 'work' && hasWork(original)) return printLines(withoutWork(original));
   let lines = endWithLecture(original, extent).flatMap(toStudentLines);
   if (extent !== 'work') lines = withoutStudent(lines);
   lines = withoutBranches(lines, findAbandonedBranches(outlineOf(lines), extent));
@@ -150,7 +149,7 @@ function withoutWork(lines: readonly TraceLine[]): TraceLine[] {
   const scripted = events.filter(({ type }) => type === 'input').length;
   const header = Object.fromEntries(Object.entries(lines[0]!).filter(([field]) => START_FIELDS.includes(field)));
   const kept = withoutStudent([
-    { ...header, title, author: '', notes: '', ...(scripted > 0 && { scripted }) },
+    { ...header, config: outline.config, title, author: '', notes: '', ...(scripted > 0 && { scripted }) },
     ...lines.filter(({ type }) => type === 'disk' || type === 'row'),
     { type: 'branch', id: branch, name: 'First run', parent: null, forkEvent: 0, tip: event },
     { type: 'bookmark', branch, event, title, text: printAssignment(assignment) },
