@@ -21,12 +21,12 @@ export interface CopySummary {
 }
 
 /**
- * With `isOutdated`, the copy has a later version than the one that was received. `ask` offers to update the copy or to keep both. An
- * update also applies to the `others`, such as earlier attempts.
+ * With `isOutdated`, the copy has a later version than the one that was received. `ask` offers to update the copy or to keep both. The
+ * `others`, such as earlier attempts, get the same version and the same item in the course.
  */
 export type OpeningPlan =
   | { readonly action: 'new' }
-  | { readonly action: 'continue'; readonly copy: CopySummary; readonly isOutdated: boolean }
+  | { readonly action: 'continue'; readonly copy: CopySummary; readonly others: readonly CopySummary[]; readonly isOutdated: boolean }
   | { readonly action: 'update'; readonly copy: CopySummary; readonly others: readonly CopySummary[] }
   | { readonly action: 'ask'; readonly copy: CopySummary; readonly others: readonly CopySummary[]; readonly isSameDocument: boolean };
 
@@ -69,12 +69,12 @@ export function planOpening(received: Received, copies: readonly CopySummary[]):
     switch (relation) {
       case 'same-item':
         return [copy, ...others].every(({ document }) => document.checksum === received.document.checksum)
-          ? { action: 'continue', copy, isOutdated: false }
+          ? { action: 'continue', copy, others, isOutdated: false }
           : { action: 'update', copy, others };
       case 'same-version':
-        return { action: 'continue', copy, isOutdated: false };
+        return { action: 'continue', copy, others, isOutdated: false };
       case 'later-version':
-        return { action: 'continue', copy, isOutdated: true };
+        return { action: 'continue', copy, others, isOutdated: true };
       case 'same-document':
         // A file or a link may come from a classmate, or from a teacher who has turned last week's lecture into this week's.
         return received.item === undefined ? { action: 'ask', copy, others, isSameDocument: true } : { action: 'update', copy, others };

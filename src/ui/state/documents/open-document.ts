@@ -55,7 +55,12 @@ async function planAndOpen(opener: Opener): Promise<OpenRunResult> {
   const plan = planOpening(opener.received, await opener.listCopies());
   if (plan.action === 'new') return opener.create();
   const { copy } = plan;
-  if (plan.action === 'continue') return plan.isOutdated ? continueLaterVersion(opener, copy, noun) : continueCopy(opener, copy, noun);
+  const ids = [copy, ...plan.others].map(({ id }) => id);
+  if (plan.action === 'continue') {
+    if (plan.isOutdated) return continueLaterVersion(opener, copy, noun);
+    for (const id of ids) opener.adopt(id);
+    return continueCopy(opener, copy, noun);
+  }
   if (plan.action === 'ask') {
     const question = { title: copy.document.title, newTitle: document.title, noun, isSameDocument: plan.isSameDocument };
     const choice = getPermissions().mayAsk ? await askToUpdate(question) : 'keep-both';
@@ -63,7 +68,7 @@ async function planAndOpen(opener: Opener): Promise<OpenRunResult> {
     if (choice === 'keep-both') return opener.create();
   }
   try {
-    return await opener.update([copy, ...plan.others].map(({ id }) => id));
+    return await opener.update(ids);
   } catch (thrown) {
     const shown = await opener.show(copy.id);
     const [title, text] = [`“${copy.document.title}” was not updated`, errorMessageOf(thrown)];
@@ -75,7 +80,6 @@ async function planAndOpen(opener: Opener): Promise<OpenRunResult> {
 const newCopyAction = ({ create }: Opener, label: string): NoticeAction => ({ label, run: () => void enqueueDocumentTask(create) });
 
 async function continueCopy(opener: Opener, { id, hasWork }: CopySummary, noun: string): Promise<OpenRunResult> {
-  opener.adopt(id);
   const shown = await opener.show(id);
   // A student expects a course to continue.
   if (!shown.ok || shown.as === 'self-evident' || opener.received.item !== undefined) return shown;

@@ -15,11 +15,12 @@ export const resumeUpdate = (): Promise<void> =>
     const { run } = useRunState.getState();
     if (run === null || run.readOnly) return;
     try {
-      const update = await frameSource.holdDuring(() => completeUpdate(run.id));
-      for (const part of listLecturesWithRun(run.id).flatMap(({ parts }) => parts)) await completeUpdate(part);
-      if (update === null || update.outcome === 'unchanged') return;
+      const results = [await frameSource.holdDuring(() => completeUpdate(run.id))];
+      for (const part of listLecturesWithRun(run.id).flatMap(({ parts }) => parts)) results.push(await completeUpdate(part));
+      const updates = results.filter((update) => update !== null);
+      if (updates.every(({ outcome }) => outcome === 'unchanged')) return;
       await keepDialogDuring(() => Promise.resolve(endRunScope([])));
-      announceUpdate(run.id, [update]);
+      announceUpdate(run.id, updates);
     } catch (error) {
       const text = `Its update could not be applied. ${errorMessageOf(error)} Reload the page to try again.`;
       showNotice({ id: 'correction', tone: 'error', title: 'This copy is out of date', text });
