@@ -112,9 +112,14 @@ export const OWN_LECTURE = {
 export const COURSE_LECTURE = { id: 'week-1', title: 'Published in parts', file: 'week-1.synod-lecture.json' };
 export const COURSE_PICTURE = 'quorum.svg';
 
-/** Opens the recorded profile of a release for the site at `address`. */
-export function openReleasedProfile(browser: Browser, release: string, address: string): Promise<BrowserContext> {
-  const storageState = JSON.parse(readRecord(release, 'profile.json')) as Awaited<ReturnType<BrowserContext['storageState']>>;
+type StorageState = Awaited<ReturnType<BrowserContext['storageState']>>;
+
+/** Returns the recorded profile of a release for the site at `address`. */
+export function readReleasedStorage(release: string, address: string): StorageState {
+  const storageState = JSON.parse(readRecord(release, 'profile.json')) as StorageState;
   storageState.origins[0]!.origin = new URL(address).origin;
-  return browser.newContext({ storageState, serviceWorkers: 'block' });
+  return storageState;
 }
+
+export const openReleasedProfile = (browser: Browser, release: string, address: string): Promise<BrowserContext> =>
+  browser.newContext({ storageState: readReleasedStorage(release, address), serviceWorkers: 'block' });
