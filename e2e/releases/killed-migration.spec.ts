@@ -49,7 +49,11 @@ function reportWrites(): void {
 test('SIGKILL during the migration', async ({ at, server, publish }) => {
   const received = readRecordedFolder(RELEASE, 'received');
   await publish(listRecordedCourseFiles(RECORDED_COURSE_ID, readRecordedFolder(RELEASE, 'published')));
-  server.files = new Map([...server.files, ['course.json', Buffer.from(readRecord(RELEASE, 'course.json'))], ['blank.html', Buffer.from('')]]);
+  server.files = new Map([
+    ...server.files,
+    ['course.json', Buffer.from(readRecord(RELEASE, 'course.json'))],
+    ['blank.html', Buffer.from('')],
+  ]);
 
   async function inBrowser<T>(profile: string, use: (browser: KillableBrowser) => Promise<T>): Promise<T> {
     const browser = await startKillableBrowser(CHROMIUM_OPTIONS.executablePath, at(profile));

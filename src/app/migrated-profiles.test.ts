@@ -144,7 +144,9 @@ describe(`the profile of release ${RELEASE}`, () => {
     const browser = await restartBrowser();
     const runs = await browser.engine.request('runs');
     const work = await Promise.all(
-      runs.filter(({ id }) => browser.findCopy(id)?.purpose === 'received').map(async ({ id, title }) => [title, await browser.readWork(id)]),
+      runs
+        .filter(({ id }) => browser.findCopy(id)?.purpose === 'received')
+        .map(async ({ id, title }) => [title, await browser.readWork(id)]),
     );
     expect(work.map(([title, kinds]) => `${String(title)}: ${String(kinds)}`).sort()).toMatchInlineSnapshot(`
       [

@@ -43,7 +43,11 @@ class Site {
 
 const idOf = (title: string, notes?: string): string =>
   [...RUNS].find(([, run]) => run.title === title && (notes ?? run.notes) === run.notes)![0];
-const [FILE, FIRST_PART, PART] = ['Sent as a file', 'Sent in parts 1', 'Sent in parts 2'].map((title) => idOf(title)) as [string, string, string];
+const [FILE, FIRST_PART, PART] = ['Sent as a file', 'Sent in parts 1', 'Sent in parts 2'].map((title) => idOf(title)) as [
+  string,
+  string,
+  string,
+];
 
 describe('a copy whose received trace is unknown', () => {
   it.each([
