@@ -106,6 +106,17 @@ describe('a replacement', () => {
 });
 
 describe('failing storage', () => {
+  it('logs the edits that are made together as one entry, which another tab applies', async () => {
+    const tab = await openTab();
+    vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(full);
+    tab.edit(KEY, null, lesson('a'));
+    tab.edit('lesson/own-2', null, lesson('b'));
+    expect([await tab.sync(), Object.keys(localStorage).length]).toEqual([false, 1]);
+    vi.restoreAllMocks();
+    expect(textsIn(await openTab())).toEqual(['a', 'b']);
+    expect(Object.keys(localStorage).filter((key) => key.includes('pending'))).toEqual([]);
+  });
+
   it('is reported, and the edits are stored once there is space', async () => {
     const tab = await openTab();
     vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(full);

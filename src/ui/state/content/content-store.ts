@@ -100,6 +100,7 @@ export class ContentStore {
   private readonly pending = new Map<string, Change>();
   /** Keys of pending edits that are missing from the write-ahead log and exist only in this tab's memory. */
   private readonly unlogged = new Set<string>();
+  private readonly editsToLog: string[] = [];
   private readonly writer = randomId();
   private sequence = 0;
   private queue: Promise<boolean> = Promise.resolve(true);
@@ -122,12 +123,19 @@ export class ContentStore {
   /** Changes an item from `before` to `after`. Null means "no item". */
   edit(key: string, before: unknown, after: unknown): void {
     const change: Change = { type: 'edit', writer: this.writer, sequence: this.nextSequence(), key, before, after };
-    const logKey = this.enqueue(change);
-    // The write-ahead log must have no gaps: applying a later edit would mark the missing edit as applied.
-    if (this.hasUnsavedEdits || !writeLocalJson(logKey, change)) this.unlogged.add(logKey);
+    if (this.editsToLog.push(this.enqueue(change)) === 1) queueMicrotask(() => this.logEdits());
     this.publish();
     this.listener.edited?.(key, after);
     void this.sync();
+  }
+
+  /** Edits that are made together share one entry, under the key of the last one, so a killed browser has all or none of them. */
+  private logEdits(): void {
+    const logKeys = this.editsToLog.splice(0).filter((logKey) => this.pending.has(logKey));
+    const changes = logKeys.map((logKey) => this.pending.get(logKey));
+    // The write-ahead log must have no gaps: applying a later edit would mark the missing edit as applied.
+    if (changes.length === 0 || (!this.hasUnsavedEdits && writeLocalJson(logKeys.at(-1)!, changes))) return;
+    for (const logKey of logKeys) this.unlogged.add(logKey);
   }
 
   /** Merges items from a backup. Resolves to whether they were stored. */
@@ -172,8 +180,9 @@ export class ContentStore {
 
   private async flush(): Promise<void> {
     for (const logKey of listLocalKeys(LOG_PREFIX)) {
-      const change = this.pending.has(logKey) ? null : readLocalJson(logKey);
-      if (isChange(change)) this.enqueue(change);
+      // Releases up to 0.6.0 logged single edits.
+      const changes = this.pending.has(logKey) ? [] : [readLocalJson(logKey)].flat();
+      for (const change of changes.filter(isChange)) this.enqueue(change);
     }
     const batch = new Map(this.pending);
     if (this.persistent) {
