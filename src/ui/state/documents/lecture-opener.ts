@@ -136,7 +136,9 @@ async function updateCopies(ids: readonly string[], lecture: ReceivedLecture, do
   for (const run of partsById.get(id)!) updates.push(...[await completeUpdate(run)].filter((update) => update !== null));
   const shown = await showLecture(id);
   let removedWork = 0;
-  for (const run of [...removedById.values()].flat()) if (!(await discardRun(run)) && (await mayHaveWork(run))) removedWork++;
+  for (const run of [...removedById.values()].flat())
+    if (await mayHaveWork(run)) removedWork++;
+    else if (findCopy(run)?.item === undefined) await discardRun(run);
   if (shown.ok) announceUpdate(id, updates, removedWork);
   return shown;
 }
@@ -147,7 +149,13 @@ function recordNewVersion(id: string, parts: readonly string[], lecture: Receive
   const others = stored.parts.filter((run) => !parts.includes(run));
   const removed = others.filter((run) => copy.start.parts?.includes(run));
   const title = stored.title === copy.document!.title ? document.title : stored.title;
-  for (const [index, run] of parts.entries()) recordUpdate(run, lecture.identities[index]!.document, lecture.parts[index]!);
+  for (const [index, run] of parts.entries()) {
+    const [part, summary] = [lecture.identities[index]!, summarize(run)];
+    // A course, or the part's own file, may have brought a later version of the part.
+    const relation = summary && relate({ document: part.document }, summary);
+    if (relation === 'same-version') adoptVersion(run, part);
+    else if (relation !== 'later-version') recordUpdate(run, part.document, lecture.parts[index]!);
+  }
   storeLecture(id, { ...stored, title, parts: [...parts, ...others.filter((run) => !removed.includes(run))] });
   editCopy(id, (draft) => {
     setVersion(draft, document);

@@ -22,7 +22,7 @@ export interface CompletedUpdate extends Pick<Correction, 'outcome' | 'changes' 
 export function recordUpdate(id: string, document: DocumentVersion, trace: string, item?: Copy['item']): void {
   editCopy(id, (copy) => {
     if (copy.document?.checksum !== document.checksum) copy.update = trace;
-    copy.item = item;
+    copy.item = item ?? copy.item;
     setVersion(copy, document);
   });
 }
