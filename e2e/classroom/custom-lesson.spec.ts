@@ -1,4 +1,5 @@
 // Lesson files: mistakes, Markdown, and generating one from a run's bookmarks. guides/teaching.spec.ts covers the editor.
+import { deflateRawSync } from 'node:zlib';
 import '../../src/protocols/register/all.ts';
 import { dropFiles } from '../support/drop-files.ts';
 import { expect, test } from '../support/lab.ts';
@@ -39,7 +40,7 @@ test('a file with mistakes opens in the editor, and a run with bookmarks exports
   await expect.poll(() => lab.digest()).toMatchObject({ event: end.event, digest: end.digest });
 });
 
-test('a Markdown lesson is rendered without comments or remote images, and saved with its engine', async ({ lab, page }) => {
+test('a Markdown lesson is rendered without comments or remote images, and its student copy leads back to it', async ({ lab, page }) => {
   await lab.openPaused();
   const text = [
     '---\ntags: [paxos]\n---\n# Quorums',
@@ -66,6 +67,11 @@ test('a Markdown lesson is rendered without comments or remote images, and saved
   const saved = await lab.download(() => lab.chooseCopy('Student copy'));
   expect(saved.text).not.toContain('private');
   expect(saved.text).toMatch(/^- Engine: \d+$/m);
+
+  await page.goto(`#lesson-text=${deflateRawSync(saved.text).toString('base64url')}`);
+  await expect(player.locator('.lesson-reply')).toHaveCount(0);
+  await lab.button('Open the original').click();
+  await expect(drawer.getByRole('textbox', { name: 'Lesson source' })).toHaveValue(text);
 });
 
 test('the editor’s delayed preview closes no dialog', async ({ lab, page }) => {

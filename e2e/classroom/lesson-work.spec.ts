@@ -102,7 +102,11 @@ test('a finished lesson keeps its answers, and a corrected link asks the changed
   }
   await lab.button('Finish').click();
   await expect(findPageText(lab.page, 'You answered 1 of 3 correctly.')).toBeVisible();
-  await expect(findPageText((await restart(baseURL! + linkTo(TEXT))).page, 'You answered 2 of 3 correctly.')).toBeVisible();
+
+  lab = await restart(baseURL! + linkTo(TEXT));
+  await expect(findPageText(lab.page, 'You answered 1 of 3 correctly.')).toBeVisible();
+  await lab.notice('Your updated copy of this lesson is open').getByRole('button', { name: 'Open the earlier version' }).click();
+  await expect(findPageText(lab.page, 'You answered 2 of 3 correctly.')).toBeVisible();
 });
 
 test('a saved web page continues its lesson', async ({ lab, restart, at }) => {

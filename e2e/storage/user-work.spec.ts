@@ -13,15 +13,16 @@ const editorOf = ({ page }: LabPage): Locator => page.getByRole('textbox', { nam
 
 test('a lesson and notes survive dropped files and a closed tab, and move to another browser', async ({ lab, page, context, browser }) => {
   await lab.openPaused();
-  const prompt = page.getByRole('dialog', { name: 'You already have a lesson' });
+  const prompt = page.getByRole('dialog', { name: 'Update “Quorums”?' });
   for (const body of ['First', 'Corrected']) {
     await dropFiles(page, [['quorums.md', lessonText(body)]]);
     if (body === 'Corrected') await prompt.getByRole('button', { name: 'Update' }).click();
     await expect(editorOf(lab)).toHaveValue(lessonText(body));
   }
   await editorOf(lab).fill(lessonText('Edited'));
-  await dropFiles(page, [['quorums.md', lessonText('First')]]);
-  await prompt.getByRole('button', { name: 'Cancel' }).click();
+  await dropFiles(page, [['quorums.md', lessonText('Third')]]);
+  await expect(prompt).toBeVisible();
+  await page.keyboard.press('Escape');
   await expect(editorOf(lab)).toHaveValue(lessonText('Edited'));
 
   const second = new LabPage(await context.newPage());

@@ -50,7 +50,7 @@ it('shows only “Opening…” before a run that the link contains', async () =
   expect(await follow(`#trace=${trace}`)).toEqual(['Opening…', 'The linked run']);
 });
 
-it('shows only “Opening…” before a lesson, which opens after its route has returned', async () => {
+it('shows only “Opening…” before a lesson', async () => {
   const fragment = await formatLessonFragment('# The linked lesson\n\n## Five nodes\n\n```scenario\ncluster 5\n```\n\nCount the nodes.');
   expect(await follow(`#${fragment}`)).toEqual(['Opening…', 'The linked lesson']);
 });

@@ -8,8 +8,8 @@ import { useRunState } from '../ui/state/engine/run-state.ts';
 import { isSelfContainedLink, navigate } from './router.ts';
 import releasedSlugs from './testdata/scenario-addresses.json' with { type: 'json' };
 
-const { openCourseLessonLink, seek } = vi.hoisted(() => ({ openCourseLessonLink: vi.fn(() => true), seek: vi.fn() }));
-vi.mock('../addons/classroom/lessons/state/lesson-links.ts', () => ({ openCourseLessonLink }));
+const { openBuiltInLessonLink, seek } = vi.hoisted(() => ({ openBuiltInLessonLink: vi.fn(() => true), seek: vi.fn() }));
+vi.mock('../addons/classroom/lessons/state/import-lesson.ts', () => ({ openBuiltInLessonLink }));
 vi.mock('../ui/state/controls/actions.ts', async (original) => ({ ...(await original()), seekToEvent: seek }));
 
 test.each(['#world=x&event=12#lesson=gaps', '#world=x&event=12&now#lesson=gaps', '#world=x&event=12&lesson=gaps'])(
@@ -20,7 +20,7 @@ test.each(['#world=x&event=12#lesson=gaps', '#world=x&event=12&now#lesson=gaps',
     const params = parseFragment(fragment);
     expect(isSelfContainedLink(params)).toBe(true);
     expect(await navigate(params)).toBe(true);
-    expect(openCourseLessonLink).toHaveBeenCalledExactlyOnceWith('gaps', params);
+    expect(openBuiltInLessonLink).toHaveBeenCalledExactlyOnceWith('gaps', params);
     expect(seek).not.toHaveBeenCalled();
   },
 );

@@ -1,6 +1,9 @@
 // Builds the link that opens what this frame shows in another tab. That tab cannot read the frame's storage.
 import { formatFragment } from '../../base/index.ts';
 import { formatLessonFragment } from '../../addons/classroom/lessons/state/lesson-links.ts';
+import { withLessonStamp } from '../../addons/classroom/lessons/model/stamp-lesson.ts';
+import { isEdited } from '../../addons/classroom/lessons/state/lesson-work.ts';
+import { findCopy } from '../../ui/state/documents/copies.ts';
 import { findUserLesson } from '../../ui/state/content/user-lessons.ts';
 import { engine } from '../../ui/state/engine/engine-client.ts';
 import { compressLinkPayload } from '../../ui/state/sharing/share-link.ts';
@@ -17,6 +20,7 @@ export async function buildNewTabFragment(): Promise<string> {
       .filter((parameter) => parameter !== 'embed')
       .join('&');
   const lesson = findUserLesson(useUiState.getState().lesson);
-  if (lesson !== undefined) return formatLessonFragment(lesson.text);
+  if (lesson !== undefined)
+    return formatLessonFragment(withLessonStamp(lesson.text, isEdited(lesson) ? undefined : findCopy(lesson.id)?.document?.stamp));
   return formatFragment({ trace: await compressLinkPayload((await engine.request('save')).text) });
 }

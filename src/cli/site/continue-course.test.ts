@@ -4,8 +4,9 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
-import { CourseSchema, findByCourseId, listCopiedItems, type Course } from '../../addons/classroom/learn/model/course.ts';
-import { findStamp, withStamp, type DocumentStamp } from '../../core/trace/document-stamp.ts';
+import { CourseSchema, findByCourseId, findItemStamp, listCopiedItems, type Course } from '../../addons/classroom/learn/model/course.ts';
+import { withLessonStamp } from '../../addons/classroom/lessons/model/stamp-lesson.ts';
+import { withStamp, type DocumentStamp } from '../../core/trace/document-stamp.ts';
 import { readLectureFile, writeLectureFile } from '../../core/trace/lecture-file.ts';
 import { parseJsonWithSchema } from '../../core/trace/schema.ts';
 import { writeTrace } from '../../core/trace/trace-file.ts';
@@ -65,18 +66,28 @@ function makeSite(earlier?: string): (files: Readonly<Record<string, string>>) =
     expect(await publishOnce()).toEqual({ json, warning: undefined });
     const course = unwrapOrReject(parseJsonWithSchema(CourseSchema, 'The course', json));
     const lectures = course.lectures ?? [];
-    const traces = listCopiedItems(course).filter(({ kind }) => kind !== 'Lesson');
     return {
       course,
       warning,
       open: (address) => findByCourseId([...course.items, ...lectures], address)?.id,
       documentIds: Object.fromEntries([
-        ...traces.map(({ id, text }) => [id, findStamp(text)?.id] as const),
+        ...listCopiedItems(course).map((item) => [item.id, findItemStamp(item)?.id] as const),
         ...lectures.map(({ id, document }) => [id, document?.id] as const),
       ]),
     };
   };
 }
+
+it('keeps the stamp of a lesson, follows it through a rename and an edit, and gives its duplicate another ID', async () => {
+  const publish = makeSite();
+  const original = withLessonStamp(`${LESSON}<!-- private -->\n`, stampOf('a'));
+  await publish({ 'old.md': original });
+  const edited = original.replace('n1 leads', 'n1 has won');
+  expect((await publish({ 'new.md': edited })).open('old')).toBe('new');
+  const { course, documentIds } = await publish({ 'copy.md': edited.replace('Majorities', 'Week 2'), 'new.md': edited });
+  expect(documentIds).toEqual({ new: 'a', copy: expect.stringMatching(/^\w{2,}$/) });
+  expect(JSON.stringify(course)).not.toContain('private');
+});
 
 describe('a renamed part', () => {
   it('keeps all its addresses, also if it is edited', async () => {

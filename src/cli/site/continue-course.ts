@@ -1,6 +1,7 @@
 // Makes a course the next version of the earlier site, so that its addresses and the students' work lead to the same material.
 import {
   findByCourseId,
+  findItemStamp,
   findLectureOfPart,
   isCourseItem,
   isCourseLecture,
@@ -9,7 +10,8 @@ import {
   type Course,
   type CourseEntry,
 } from '../../addons/classroom/learn/model/course.ts';
-import { findStamp, withStamp } from '../../core/trace/document-stamp.ts';
+import { withLessonStamp } from '../../addons/classroom/lessons/model/stamp-lesson.ts';
+import { withStamp } from '../../core/trace/document-stamp.ts';
 import { matchEntries, type EntryMatch } from './match-entries.ts';
 
 export interface ContinuedCourse {
@@ -51,7 +53,10 @@ export function continueCourse(course: Course, earlier: Course = { title: '', no
 
 function withDocumentId<Entry extends CourseEntry>(entry: Entry, id: string | undefined): Entry {
   if (id === undefined) return entry;
-  if (isCourseItem(entry)) return { ...entry, text: withStamp(entry.text, { ...findStamp(entry.text)!, id }) };
+  if (isCourseItem(entry)) {
+    const stamp = { ...findItemStamp(entry)!, id };
+    return { ...entry, text: (entry.kind === 'Lesson' ? withLessonStamp : withStamp)(entry.text, stamp) };
+  }
   return isCourseLecture(entry) ? { ...entry, document: { ...entry.document, id } } : entry;
 }
 

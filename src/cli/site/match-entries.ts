@@ -1,6 +1,7 @@
 // Finds out which entry of the earlier site each entry of a course continues, and gives the duplicates of a document their own IDs.
 import { jsonChecksum, titleToLessonId } from '../../base/index.ts';
 import {
+  findItemStamp,
   findLectureOfPart,
   isCourseLecture,
   isCourseMedia,
@@ -9,7 +10,6 @@ import {
   type CourseEntry,
 } from '../../addons/classroom/learn/model/course.ts';
 import { parseLesson } from '../../addons/classroom/lessons/model/parse-lesson.ts';
-import { findStamp } from '../../core/trace/document-stamp.ts';
 import { runChecksumOf } from '../../core/trace/run-checksum.ts';
 import { readTrace } from '../../core/trace/trace-file.ts';
 
@@ -83,14 +83,14 @@ function inspect(course: Course, entry: CourseEntry): { readonly documentId?: st
     return { documentId: entry.document?.id, content: listLectureParts(course, entry).map((part) => inspect(course, part).content) };
   if (entry.kind === 'Lesson') {
     const { lesson } = parseLesson(entry.text);
-    return { content: lesson === null ? entry.text : [lesson.intro, lesson.scenario, lesson.stops] };
+    return { documentId: findItemStamp(entry)?.id, content: lesson === null ? entry.text : [lesson.intro, lesson.scenario, lesson.stops] };
   }
   const trace = readTrace(entry.text);
   if (!trace.ok) return { content: entry.text };
   const { run } = trace.value;
   // The title of an assignment is also that of its bookmark.
   const bookmarks = entry.kind === 'Assignment' ? run.bookmarks.map((bookmark) => ({ ...bookmark, title: '' })) : run.bookmarks;
-  return { documentId: findStamp(entry.text)?.id, content: runChecksumOf({ ...run, title: '', bookmarks }) };
+  return { documentId: findItemStamp(entry)?.id, content: runChecksumOf({ ...run, title: '', bookmarks }) };
 }
 
 function pairUp(entries: readonly Identity[], earlier: readonly Identity[]): ReadonlyMap<Identity, Identity> {

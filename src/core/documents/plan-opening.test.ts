@@ -44,6 +44,20 @@ describe('a file or a link', () => {
     ['a version that the course has not published', stamped('b', 2), copyOf(stamped('a', 1), { item: 'week' }), 'new'],
   ])('with %s', (_, document, copy, expected) => expect(summarize({ document }, copy)).toBe(expected));
 
+  it.each<[string, DocumentVersion, CopySummary, string]>([
+    ['the stamp of the copy', stamped('b', 1), copyOf(stamped('a', 1)), 'ask copy'],
+    [
+      'the stamp of the copy and replaced content',
+      stamped('a', 1),
+      copyOf(stamped('b', 1), { replaced: ['a'] }),
+      'continue the later copy',
+    ],
+    ['an earlier revision', stamped('a', 1), copyOf(stamped('b', 2)), 'continue the later copy'],
+    ['the same title as a copy without work', unstamped('b'), copyOf(unstamped('a'), { hasWork: false }), 'ask copy'],
+  ])('that people edit by hand, with %s', (_, document, copy, expected) =>
+    expect(summarize({ document, isEditedByHand: true }, copy)).toBe(expected),
+  );
+
   it('continues an assignment that a classmate has passed on', () => {
     const asAssignment = (document: DocumentVersion): DocumentVersion => ({ ...document, kind: 'assignment' });
     expect(summarize({ document: asAssignment(stamped('a', 1)) }, copyOf(asAssignment(stamped('b', 1))))).toBe('continue copy');

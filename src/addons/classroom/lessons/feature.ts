@@ -6,8 +6,6 @@ import { opensDrawer } from '../../../ui/state/controls/commands.ts';
 import { leaveLesson, useUiState } from '../../../ui/state/ui-state.ts';
 import { looksLikeLesson } from '../../../core/syntax/detect-format.ts';
 import { isUserLessonId } from '../../../ui/state/content/user-lessons.ts';
-import { queueLessonImport } from './state/pending-lesson.ts';
-import { PendingLessonImport } from './ui/PendingLessonImport.tsx';
 
 export const lessonsManifest: Feature<{
   drawers: 'writing';
@@ -21,8 +19,8 @@ export const lessonsManifest: Feature<{
     },
   },
   routes: {
-    lesson: async () => (await import('./state/lesson-links.ts')).openCourseLessonLink,
-    'lesson-text': async () => (await import('./state/lesson-links.ts')).openPackedLessonLink,
+    lesson: async () => (await import('./state/import-lesson.ts')).openBuiltInLessonLink,
+    'lesson-text': async () => (await import('./state/import-lesson.ts')).openPackedLessonLink,
   },
   routesWithOwnRun: ['lesson', 'lesson-text'],
   commands: {
@@ -39,8 +37,7 @@ export const lessonsManifest: Feature<{
   },
   importText: async (name, text) => {
     if (!looksLikeLesson(text)) return null;
-    queueLessonImport({ kind: 'text', name, text });
-    return { ok: true };
+    return (await import('./state/import-lesson.ts')).importLesson({ name, text, route: 'file' });
   },
   guide: {
     tabLabel: 'Lesson',
@@ -49,7 +46,6 @@ export const lessonsManifest: Feature<{
     useIsOpen: () => useUiState((c) => c.lesson !== ''),
     close: leaveLesson,
   },
-  Overlay: PendingLessonImport,
 };
 
 /** The text of a built-in lesson has the default notation, so the rest of the page must match it. */

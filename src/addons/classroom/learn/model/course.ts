@@ -1,9 +1,9 @@
 // The file in which `synod site` publishes a teacher's course (docs/guide/publishing.md).
 import * as v from 'valibot';
 import { jsonChecksum, stripAccents } from '../../../../base/index.ts';
-import { documentStampSchema } from '../../../../core/trace/document-stamp.ts';
+import { documentStampSchema, findStamp, type DocumentStamp } from '../../../../core/trace/document-stamp.ts';
 import { IDENTITY_FILE_VERSION } from '../../../../core/trace/version.ts';
-import { findStamp } from '../../../../core/trace/document-stamp.ts';
+import { splitLessonStamp } from '../../lessons/model/lesson-stamp.ts';
 
 export const COURSE_FILE = 'course.json';
 export const MEDIA_FOLDER = 'media/';
@@ -131,6 +131,9 @@ export const versionOf = ({ text }: Pick<CourseItem, 'text'>): string =>
     text.replace(TRACE_VERSION, (_, start: string, version: string) => start + Math.min(Number(version), IDENTITY_FILE_VERSION)),
   );
 
+export const findItemStamp = ({ kind, text }: CourseItem): DocumentStamp | undefined =>
+  kind === 'Lesson' ? splitLessonStamp(text).stamp : findStamp(text);
+
 /** Finds the item of a stored lesson or run, by its document or else by its ID. That ID may now be an alias, and another item's ID too. */
 export function findItemOfCopy(
   course: Course,
@@ -138,7 +141,7 @@ export function findItemOfCopy(
   origin: { readonly item: string; readonly version: string; readonly documentId?: string | undefined },
 ): CourseItem | undefined {
   const items = listCopiedItems(course).filter(({ kind }) => (kind === 'Lesson') === (storedAs === 'lesson'));
-  const [sameDocument, other] = items.filter(({ kind, text }) => kind !== 'Lesson' && findStamp(text)?.id === origin.documentId);
+  const [sameDocument, other] = items.filter((item) => findItemStamp(item)?.id === origin.documentId);
   if (origin.documentId !== undefined && sameDocument !== undefined && other === undefined) return sameDocument;
   const candidates = items.filter(({ id, aliases = [] }) => [id, ...aliases].includes(origin.item));
   if (candidates.length <= 1) return candidates[0];

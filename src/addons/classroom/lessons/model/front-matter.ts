@@ -4,6 +4,7 @@ import { parse as parseToml, TomlError } from 'smol-toml';
 import type { DiagnosticCollector } from './diagnostics.ts';
 import { LESSON_HEADER_FIELDS } from './lesson-fields.ts';
 import type { SourceLine } from './lesson-lines.ts';
+import { isStampLine, parseStampLine, STAMP_KEY } from './lesson-stamp.ts';
 
 const LESSON_KEYS = ['title', 'lang', ...LESSON_HEADER_FIELDS];
 
@@ -49,6 +50,7 @@ export function readFrontMatter(lines: readonly string[], diagnostics: Diagnosti
   }
   const content = lines.slice(start + 1, end);
   const firstLine = start + 2;
+  checkStamp(content, firstLine, diagnostics);
   const data = new Map(parseEntries(content.join('\n'), syntax, firstLine, diagnostics).map(([key, value]) => [normalizeKey(key), value]));
   for (const key of LESSON_KEYS) {
     const value = data.get(key) ?? '';
@@ -62,6 +64,19 @@ export function readFrontMatter(lines: readonly string[], diagnostics: Diagnosti
     else if (items.length > 0) values.set(key, { line, text: items.join(', ').replace(/\s+/g, ' ').trim() });
   }
   return { length: end + 1, values };
+}
+
+function checkStamp(content: readonly string[], firstLine: number, diagnostics: DiagnosticCollector): void {
+  const first = content.findIndex(isStampLine);
+  for (const [index, text] of content.entries()) {
+    if (!isStampLine(text)) continue;
+    if (index > first) diagnostics.error(firstLine + index, `The key “${STAMP_KEY}” appears twice. Delete one of the lines.`);
+    else if (parseStampLine(text) === undefined)
+      diagnostics.error(
+        firstLine + index,
+        `The value of “${STAMP_KEY}” is not the ID that Synod wrote. Restore it from the saved file, or delete the line.`,
+      );
+  }
 }
 
 function parseEntries(text: string, syntax: FrontMatterSyntax, firstLine: number, diagnostics: DiagnosticCollector): [string, unknown][] {

@@ -6,7 +6,7 @@ export const STAMP_KEY = 'synod-document';
 
 export const printLessonStamp = ({ id, editor, revision }: DocumentStamp): string => `${id}-${editor}-${revision}`;
 
-export const isStampLine = (line: string): boolean => new RegExp(`^["']?${STAMP_KEY}["']?\\s*[:=]`).test(line);
+export const isStampLine = (line: string): boolean => new RegExp(`^["']?${STAMP_KEY}["']?\\s*[:=]`, 'i').test(line);
 
 /** Returns undefined if the stamp is malformed. A formatter may add, change or remove the quotes. */
 export function parseStampLine(line: string): DocumentStamp | undefined {

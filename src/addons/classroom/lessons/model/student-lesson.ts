@@ -4,13 +4,15 @@ import { parseBlockTokens, visitMarkdownTokens } from '../../../../core/markdown
 import { hasAllWordsOf } from '../../../../core/markdown/print-markdown.ts';
 import type { LessonDiagnostic } from './diagnostics.ts';
 import type { LessonBlock } from './lesson-blocks.ts';
+import { splitLessonStamp } from './lesson-stamp.ts';
 import { parseLesson, type LessonParseResult } from './parse-lesson.ts';
 import { blockKeyOf, printLessonBlocks, readShownBlocks } from './print-lesson.ts';
+import { withLessonStamp } from './stamp-lesson.ts';
 
-/** Whether the text has a word that the lesson neither shows nor runs, such as a comment. */
-export const hasHiddenText = (text: string): boolean => !hasAllWordsOf(text, printShownWords(text));
+/** Whether the text has a word that the lesson neither shows nor runs, such as a comment. The stamp does not count. */
+export const hasHiddenText = (text: string): boolean => !hasAllWordsOf(splitLessonStamp(text).text, printShownWords(text));
 
-/** Whether `before` hides a word more often than `after` does. */
+/** Whether `before` hides a word more often than `after` does. Neither has a stamp. */
 export const losesHiddenText = (before: string, after: string): boolean =>
   before !== after &&
   hasHiddenText(before) &&
@@ -19,7 +21,8 @@ export const losesHiddenText = (before: string, after: string): boolean =>
 const printShownWords = (text: string): string => printLessonBlocks(readShownBlocks(text));
 
 /** A lesson without hidden text is returned as it is. `findStudentCopyError` tells whether the copy can be shared. */
-export const toStudentLesson = (text: string): string => (hasHiddenText(text) ? printShownLesson(text) : text);
+export const toStudentLesson = (text: string): string =>
+  hasHiddenText(text) ? withLessonStamp(printShownLesson(text), splitLessonStamp(text).stamp) : text;
 
 /** Parses a lesson so that it is equal to its student copy, whichever release has made that copy. */
 export function parseShownLesson(text: string): LessonParseResult {

@@ -1,9 +1,9 @@
 // Lesson editor support: the starter example, saving and sharing, and the live preview, which reloads when a stop's scenario changes.
 import doc from '../../../../../docs/reference/lessons.md?raw';
-import type { Audience, PrivateContent } from '../../../../core/documents/student-copy.ts';
+import type { PrivateContent } from '../../../../core/documents/student-copy.ts';
 import { downloadCopy } from '../../../../ui/state/sharing/shared-copy.ts';
 import { downloadText } from '../../../../ui/state/sharing/download.ts';
-import { describeVisibleNote, hasHiddenText, toStudentLesson } from '../model/student-lesson.ts';
+import { describeVisibleNote, hasHiddenText } from '../model/student-lesson.ts';
 import { dismissNotice, showNotice } from '../../../../ui/state/page/notices.ts';
 import { withEngineVersionField } from '../model/engine-field.ts';
 import { extractExampleLesson, toExampleIn } from '../model/guide.ts';
@@ -15,7 +15,7 @@ import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { formatLessonFragment } from './lesson-links.ts';
 import { saveSharedFile, type LinkedItem } from '../../../../ui/state/sharing/share.ts';
 import { addUserLesson, lessonNameOf } from './lesson-edits.ts';
-import { toPortableText } from './portable-text.ts';
+import { toSharedText } from './portable-text.ts';
 import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import { parseUserLesson } from './parse-user-lesson.ts';
 import { findUserLesson, useUserLessons } from '../../../../ui/state/content/user-lessons.ts';
@@ -48,8 +48,6 @@ export const lessonNameFromText = (text: string): string => lessonNameOf(parseLe
 
 const listPrivateLessonContent = (text: string): readonly PrivateContent[] => (hasHiddenText(text) ? ['comments'] : []);
 
-const lessonFor = (audience: Audience, text: string): string => (audience === 'teacher' ? text : toStudentLesson(text));
-
 /** Also runs the scenarios, because the preview finds only the errors up to the step at the cursor. */
 async function describeFirstError(text: string): Promise<string | null> {
   const { errors, sharingErrors } = parseLesson(text);
@@ -66,7 +64,7 @@ export async function downloadLesson(id: string): Promise<void> {
   // A check that fails must not keep the author from saving.
   const error = await describeFirstError(own.text).catch(() => null);
   if (error === null) return saveSharedFile(toSharedLesson(id, own.text));
-  downloadText(`${own.name}-draft.md`, toPortableText(own.text), 'text/markdown');
+  downloadText(`${own.name}-draft.md`, toSharedText(id, own.text, 'teacher'), 'text/markdown');
   const title = `Saved as a draft${listPrivateLessonContent(own.text).length > 0 ? ', with your comments' : ''}`;
   showNotice({ id: 'saved', tone: 'warning', title, text: `${error} Correct it before you share the lesson.` });
 }
@@ -82,12 +80,12 @@ export const toSharedLesson = (id: string, text: string): LinkedItem => ({
     return {
       title: parseLesson(text).lesson!.title,
       includesCode: hasRuleCode(text),
-      fragment: await formatLessonFragment(toPortableText(lessonFor(audience, text))),
+      fragment: await formatLessonFragment(toSharedText(id, text, audience)),
     };
   },
   saveFile: async (copy) => {
     if ((await describeFirstError(text).catch(() => null)) !== null) return downloadLesson(id);
-    downloadCopy(`${findUserLesson(id)!.name}.md`, toPortableText(lessonFor(copy.audience, text)), copy, 'text/markdown');
+    downloadCopy(`${findUserLesson(id)!.name}.md`, toSharedText(id, text, copy.audience), copy, 'text/markdown');
   },
 });
 

@@ -34,13 +34,16 @@ export function openReceivedLesson({ text, route, show }: ReceivedLesson): Promi
   const version: LessonVersion = { text: splitLessonStamp(text).text, document, item };
   return openDocument({
     received: { document, item: item?.id, isEditedByHand: item === undefined },
-    listCopies: async () => (await listByLastUse()).flatMap((stored) => summarize(stored, version, route === 'file') ?? []),
+    listCopies: async () =>
+      (await listLessonsInOrder(route === 'file')).flatMap((stored) => summarize(stored, version, route === 'file') ?? []),
     create: () => show(addCopy(version)),
     adopt: (id) => adoptVersion(findUserLesson(id)!, version),
     show,
     async update(ids) {
-      const updates = ids.map((id) => updateUserLesson(findUserLesson(id)!, version));
-      const shown = await show(ids[0]!);
+      // Another tab may have deleted a lesson while the dialog was open.
+      const updates = ids.flatMap((id) => findUserLesson(id) ?? []).map((stored) => updateUserLesson(stored, version));
+      if (updates[0] === undefined) return show(addCopy(version));
+      const shown = await show(updates[0].id);
       announceUpdates(updates, item !== undefined);
       return shown;
     },
@@ -55,10 +58,14 @@ export async function playStoredLesson(id: string, stop: number | undefined): Pr
   return { ok: true, as: !getPermissions().showsAdvice ? 'self-evident' : isResumed ? 'resumed' : 'moved' };
 }
 
-/** A lesson was last used when its run was. Those without a run follow, the newest first. */
-async function listByLastUse(): Promise<readonly UserLesson[]> {
+/**
+ * Orders the lessons by the last use of their runs. Those without a run follow, the newest first. For a file, the lessons that the user has
+ * shared come first, because the student copy from their own link has the same title and content.
+ */
+async function listLessonsInOrder(isFile: boolean): Promise<readonly UserLesson[]> {
   const runs = (await engine.request('runs').catch(() => [])).map(({ id }) => id);
   const rankOf = ({ id }: UserLesson): number => {
+    if (isFile && findCopy(id)?.shared !== undefined) return -1;
     const index = runs.indexOf(findItem('position', id)?.run ?? '');
     return index === -1 ? runs.length : index;
   };
@@ -72,16 +79,19 @@ async function listByLastUse(): Promise<readonly UserLesson[]> {
 const isOnThisSite = (copy: Copy | null, { item }: LessonVersion): boolean =>
   (copy?.item === undefined && item === undefined) || copy?.site === currentSite();
 
+const isOriginal = (copy: Copy | null, { document }: LessonVersion): boolean => copy?.item === undefined && isOriginalOf(copy, document);
+
 /** Returns null unless the version may continue or update the lesson. Only the author's file opens the original. */
 function summarize(stored: UserLesson, version: LessonVersion, isFile: boolean): CopySummary | null {
   const { id, text } = stored;
   const copy = findCopy(id);
-  const isOriginal = isOriginalOf(copy, version.document);
-  if (copy?.purpose === 'earlier' || !isOnThisSite(copy, version) || (isOriginal && !isFile)) return null;
+  const isOwn = isOriginal(copy, version);
+  if (copy?.purpose === 'earlier' || !isOnThisSite(copy, version) || (isOwn && !isFile)) return null;
   // A course would later replace the text without asking.
   if (version.item !== undefined && copy?.item === undefined && (isEdited(stored) || hasHiddenText(text))) return null;
-  const own = isOriginal || isEdited(stored) ? { ...identifyLesson(toPortableText(text)), stamp: copy?.shared?.stamp } : undefined;
-  const document = (isOriginal || own?.checksum === version.document.checksum ? own : copy?.document) ?? own!;
+  // The record has the version that was received. An author's lesson is compared as it would be shared now.
+  const current = isOwn || isEdited(stored) ? { ...identifyLesson(toPortableText(text)), stamp: copy?.shared?.stamp } : undefined;
+  const document = (isOwn || current?.checksum === version.document.checksum ? current : copy?.document) ?? current!;
   // The checksum ignores hidden text. A lesson that can neither show nor take the received comments is another version.
   const lacksComments =
     document.checksum === version.document.checksum && losesHiddenText(version.text, text) && !takesTextOf(stored, version);
@@ -90,20 +100,20 @@ function summarize(stored: UserLesson, version: LessonVersion, isFile: boolean):
     document: lacksComments ? { ...document, checksum: '' } : document,
     replaced: copy?.replaced ?? [],
     item: copy?.item?.id,
-    hasWork: document !== own && listLessonWork(stored).length > 0,
+    hasWork: document !== current && listLessonWork(stored).length > 0,
   };
 }
 
 /** Whether a text with the same checksum may replace the stored one. It can have comments, or another engine or notation. */
-function takesTextOf(stored: UserLesson, { text, document, item }: LessonVersion): boolean {
+function takesTextOf(stored: UserLesson, version: LessonVersion): boolean {
   const copy = findCopy(stored.id);
-  if (copy?.item !== undefined) return item !== undefined;
-  return !isEdited(stored) && !isOriginalOf(copy, document) && !losesHiddenText(stored.text, text);
+  if (copy?.item !== undefined) return version.item !== undefined;
+  return !isEdited(stored) && !isOriginal(copy, version) && !losesHiddenText(stored.text, version.text);
 }
 
 function adoptVersion(stored: UserLesson, version: LessonVersion): void {
   const copy = findCopy(stored.id);
-  if (copy?.document?.checksum !== version.document.checksum || isOriginalOf(copy, version.document)) return;
+  if (copy?.document?.checksum !== version.document.checksum || isOriginal(copy, version)) return;
   const document = { ...version.document, stamp: laterStampOf(copy.document.stamp, version.document.stamp) };
   if (takesTextOf(stored, version)) updateUserLesson(stored, { ...version, document });
   else editCopy(stored.id, (draft) => Object.assign(draft, { document, site: currentSite() }));
@@ -116,7 +126,7 @@ function adoptVersion(stored: UserLesson, version: LessonVersion): void {
 function addCopy(version: LessonVersion): string {
   const same = useUserLessons.getState().lessons.filter(({ id }) => {
     const copy = findCopy(id);
-    return copy?.document?.checksum === version.document.checksum && isOnThisSite(copy, version) && !isOriginalOf(copy, version.document);
+    return copy?.document?.checksum === version.document.checksum && isOnThisSite(copy, version) && !isOriginal(copy, version);
   });
   if (same.some((stored) => summarize(stored, version, false)?.document.checksum === version.document.checksum))
     return addReceivedLesson(version);
