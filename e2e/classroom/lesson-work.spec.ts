@@ -89,7 +89,9 @@ test('a finished lesson keeps its answers, and a corrected link asks the changed
   expect((await lab.download(() => lab.button('Save my answers').click())).name).toBe('Ada - Majorities.synod-answers.json');
 
   const corrected = baseURL! + linkTo(TEXT.replace('Yes', 'Yes.'));
-  lab = await restart(corrected);
+  // The page is not ready until its question has an answer.
+  lab = await restart(`${baseURL}#world=calm`);
+  await lab.page.goto(corrected);
   await lab.button('Update').click();
   await expect(lab.notice('The lesson was updated')).toContainText('Step 2 has a new or changed question');
   await expect(lab.lessonHeading('Slot A')).toBeVisible();

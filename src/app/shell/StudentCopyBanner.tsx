@@ -1,7 +1,7 @@
 // Tells a teacher who has opened their own file or link that this is not their original, and leads back to it.
 import { Copy } from 'lucide-react';
 import type { StoredRunSummary } from '../../runtime/host/protocol.ts';
-import { useItems } from '../../ui/state/content/item-access.ts';
+import { useItem, useItems } from '../../ui/state/content/item-access.ts';
 import { findOriginal, nameOwnCopy, type Original } from '../../ui/state/documents/originals.ts';
 import { engine } from '../../ui/state/engine/engine-client.ts';
 import { useRunState } from '../../ui/state/engine/run-state.ts';
@@ -28,9 +28,11 @@ export function StudentCopyBanner() {
 function BannerOfCopies({ ids }: { readonly ids: readonly string[] }) {
   const changeCount = useOtherTabs((tabs) => tabs.runChangeCount);
   const { reply: runs } = useLatestReply(changeCount, () => engine.request('runs'));
+  const lessonText = useItem('lesson', ids[0]!)?.text ?? '';
+  const { reply: hasComments } = useLatestReply(lessonText, async () => lessonText !== '' && (await hasHiddenText(lessonText)));
   const original = runs && ids.map((id) => findOriginal(id, runs)).find((each) => each !== null);
-  if (!runs || !original) return null;
-  const name = nameOwnCopy(ids, runs);
+  if (!runs || !original || hasComments === null) return null;
+  const name = hasComments ? 'Copy' : nameOwnCopy(ids, runs);
   const action = { label: 'Open the original', run: () => void openOriginal(original, runs) };
   return (
     <Banner tone="warn" icon={Copy} title={`${name}.`} shortTitle={name} action={action}>
@@ -39,11 +41,15 @@ function BannerOfCopies({ ids }: { readonly ids: readonly string[] }) {
   );
 }
 
+const hasHiddenText = async (lesson: string): Promise<boolean> =>
+  (await import('../../addons/classroom/lessons/model/student-lesson.ts')).hasHiddenText(lesson);
+
 async function openOriginal({ id, kind }: Original, runs: readonly StoredRunSummary[]): Promise<unknown> {
   if (kind === 'lesson') {
     const { findLessonById, resumeLesson } = await import('../../addons/classroom/lessons/state/player.ts');
     const lesson = findLessonById(id);
-    return lesson === null ? useUiState.setState({ writing: id, drawer: 'writing' }) : resumeLesson(lesson);
+    if (lesson !== null) await resumeLesson(lesson);
+    return useUiState.setState({ writing: id, drawer: 'writing' });
   }
   if (kind !== 'lecture') return openStoredRun(id, runs.find((run) => run.id === id)!.title);
   selectStoredLecture(id);

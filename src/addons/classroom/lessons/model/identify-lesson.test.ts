@@ -48,6 +48,7 @@ describe('the checksum', () => {
 
   it.each([
     ['other line endings', TEXT.replaceAll('\n', '\r\n')],
+    ['spaces after a directive', TEXT.replace('exact', 'exact  ')],
     ['other Markdown', TEXT.replace('*the*', '_the_').replace('It has', 'It\n  > has')],
     ['comments', `${TEXT.replace('timeout', '# Why?\ntimeout')}<!-- Ask Bob. -->\n`],
     ['the formatting of a student copy', toStudentLesson(TEXT.replace('org)', 'org "A title")').replace('*the*', '_the_'))],
@@ -96,6 +97,8 @@ describe('the stamp', () => {
     ['JSON as its front matter', `---\n{ "engine": 7 }\n---\n${TEXT}`],
     ['the maximum length', TEXT.padEnd(MAX_LESSON_LENGTH)],
   ])('is left out of a lesson with %s', (_, text) => expect(withLessonStamp(text, STAMP)).toBe(text));
+
+  it('is not found in a huge file', () => expect(splitLessonStamp(`---\n${'a\n'.repeat(2e7)}`).stamp).toBeUndefined());
 
   it('may be quoted', () => expect(splitLessonStamp(`---\n'synod-document': "votes-ada-7" \n---\n${TEXT}`).stamp).toEqual(STAMP));
 

@@ -14,7 +14,7 @@ export function identifyLesson(stamped: string): DocumentVersion {
   // The ID is derived from the title, unless the author has written one.
   return {
     kind: 'lesson',
-    checksum: jsonChecksum(content),
+    checksum: jsonChecksum(content.map((key) => key.normalize().trim())),
     ...(stamp && { stamp }),
     title: lesson?.title ?? '',
     subject: lesson?.id ?? '',

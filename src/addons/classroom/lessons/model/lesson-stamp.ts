@@ -19,9 +19,13 @@ export function parseStampLine(line: string): DocumentStamp | undefined {
 const FRONT_MATTER =
   /^(\s*)(---[ \t]*(?:\r\n?|\n)|\+{3}[ \t]*(?:\r\n?|\n))((?:.*(?:\r\n|\r(?!\n)|\n))*?)((?:---|\.{3}|\+{3})[ \t]*(?:$|(?:\r\n?|\n){1,2}))/;
 
+/** More than any lesson has. The pattern would overflow the stack on a huge file. */
+const MAX_SEARCHED_CHARACTERS = 500_000;
+
 /** Separates a lesson from its stamp. A malformed or repeated stamp stays in the text, where the parser reports it. */
 export function splitLessonStamp(stamped: string): { readonly text: string; readonly stamp: DocumentStamp | undefined } {
-  const [whole = '', before = '', opening = '', content = '', closing = ''] = FRONT_MATTER.exec(stamped) ?? [];
+  const [whole = '', before = '', opening = '', content = '', closing = ''] =
+    FRONT_MATTER.exec(stamped.slice(0, MAX_SEARCHED_CHARACTERS)) ?? [];
   const lines = content.split(/(?<=\n|\r(?!\n))/);
   const [line, repeated] = lines.filter(isStampLine);
   const stamp = line === undefined || repeated !== undefined ? undefined : parseStampLine(line);

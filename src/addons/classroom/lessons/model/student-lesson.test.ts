@@ -8,6 +8,7 @@ import { checkLesson } from './check-lesson.ts';
 import type { LessonQuestion } from './lesson.ts';
 import { parseLesson } from './parse-lesson.ts';
 import { findLessonsForQuestion, COURSE_QUESTIONS } from './questions.ts';
+import { identifyLesson } from './identify-lesson.ts';
 import { findStudentCopyError, hasHiddenText, parseShownLesson, toStudentLesson } from './student-lesson.ts';
 import { LESSON_TEXTS } from './texts.ts';
 
@@ -47,6 +48,7 @@ function checkedCopyOf(text: string): string {
   expect(findStudentCopyError(text)).toBeNull();
   expect(play(copy)).toEqual(play(text));
   expect(hasHiddenText(copy)).toBe(false);
+  expect(identifyLesson(copy).checksum).toBe(identifyLesson(text).checksum);
   const [before, after] = [parseLesson(text).lesson!, parseLesson(copy).lesson!];
   const answers = Object.fromEntries(before.stops.flatMap(({ question }, stop) => (question === null ? [] : [[stop, 1]])));
   const progress = { stop: before.stops.length - 1, answers, done: true };
