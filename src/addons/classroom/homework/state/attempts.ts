@@ -13,7 +13,8 @@ import { findAttempt } from './find-attempt.ts';
 import { findCopy, type NewCopy } from '../../../../ui/state/documents/copies.ts';
 import type { Copy, DocumentVersion } from '../../../../core/documents/copy.ts';
 import { openTraceFile } from '../../../../ui/state/runs/open-file.ts';
-import { readTrace } from '../../../../core/trace/trace-file.ts';
+import { findAssignmentBookmark } from '../../../../core/documents/student-copy.ts';
+import { readTrace, writeTrace } from '../../../../core/trace/trace-file.ts';
 import { unwrapOrReject } from '../../../../runtime/host/rejected-error.ts';
 
 const readOpenRun = async (): Promise<string> => (await engine.request('save')).text;
@@ -26,9 +27,15 @@ export const unstartVariant = (trace: string): Promise<string> => runJob('unstar
  */
 export async function openAttempt(name: string, text: string): Promise<boolean> {
   const [isPreview, earlier] = [isPreviewOpen(), findCopy(useRunState.getState().run?.id)];
-  const { ok } = await openTraceFile({ name, text }, { copy: earlier?.document && toNewAttempt(earlier, earlier.document) });
+  const { ok } = await openTraceFile({ name, text: withTitleOfAssignment(text) }, { copy: earlier?.document && toNewAttempt(earlier, earlier.document) });
   if (ok && isPreview) recordPreview(useRunState.getState().run!.id);
   return ok;
+}
+
+/** The user may have renamed the run from which the attempt is made. */
+function withTitleOfAssignment(trace: string): string {
+  const { run, digests } = unwrapOrReject(readTrace(trace));
+  return writeTrace({ ...run, title: findAssignmentBookmark(trace)?.title ?? run.title }, digests);
 }
 
 /** A saved submission does not tell which version of the assignment it has. */
