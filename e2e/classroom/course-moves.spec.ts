@@ -100,7 +100,7 @@ test('a backup does not join a course with the same material and another title',
 test('a backup of release 0.3.0 joins its course under a new ID', async ({ lab, page, server, publish }) => {
   await publish(releasedFiles('0.3.0', 'id ds\n'));
   await lab.open(server.address);
-  for (const result of ['Nothing was overwritten', 'already has everything']) {
+  for (const result of ['The backup was restored', 'already has everything']) {
     await dropFiles(page, [['backup.json', readFileSync(backupPath('0.3.0'), 'utf8')]]);
     await expect(page.locator('.course-page')).toContainText(result);
   }

@@ -33,7 +33,7 @@ function record(path: string, text: string): void {
 }
 
 /** A new kind of item does not compile until the profile has one. */
-const RECORDED_KINDS: Readonly<Record<ContentItemKind, true>> = {
+const RECORDED_KINDS: Readonly<Record<Exclude<ContentItemKind, 'restoring'>, true>> = {
   copy: true,
   lesson: true,
   origin: true,

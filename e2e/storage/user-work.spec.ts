@@ -77,7 +77,7 @@ test('a backup that was played further extends the open run', async ({ lab, brow
   await (await elsewhere.openDrawer('My runs')).locator('.run-open', { hasText: title }).click();
   await expect.poll(async () => (await elsewhere.run()).title).toBe(title);
   await dropFiles(elsewhere.page, [['late.json', late]]);
-  await expect(elsewhere.notice('The backup was restored')).toContainText('Added the later events of 1 run.');
+  await expect(elsewhere.notice('The backup was restored')).toContainText('Updated 1 run.');
   expect(await elsewhere.run()).toMatchObject({ title, tipEvent, readOnly: false });
   await expect(elsewhere.page.locator('.run', { hasText: title })).toHaveCount(1);
   await elsewhere.page.close();

@@ -226,15 +226,18 @@ describe('a backup', () => {
     expect(await other.collectLecture('teacher')).toEqual(file);
   });
 
-  it('adds its version beside a lecture that has changed otherwise than by growing', async () => {
+  it('adds its version beside a lecture whose part has contradicting work', async () => {
     const teacher = await restartBrowser();
-    const id = await buildLecture(teacher, 'A', 'B');
+    const id = await buildLecture(teacher, 'B', 'A');
+    teacher.movePart(id, teacher.run().id, 0);
+    await teacher.write('First');
     const backup = await backUp();
     await teacher.openScenarioPaused('C', ELECTION);
     teacher.addOpenRun(id);
     await teacher.openTraceFile(backup);
     expect(teacher.listStoredLectures()).toHaveLength(1);
-    await teacher.renamePart(openLecture(teacher).parts[0]!.run!, 'Renamed');
+    await teacher.openPart(0);
+    await teacher.write('Second', 'Renamed');
     for (let i = 0; i < 2; i++) await teacher.openTraceFile(backup);
     const copy = teacher.listStoredLectures().filter((lecture) => lecture.id !== id);
     expect(copy.map(({ title }) => title)).toEqual(['My lecture (from backup)']);

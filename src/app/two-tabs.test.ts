@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { eachByTier } from '../base/tier-testing.ts';
 import { BUILT_IN_SCENARIOS } from '../core/scenario/built-in-scenarios.ts';
 import { openBrowserRunLibrary } from '../runtime/storage/browser.ts';
-import { exportRunRecords, importRunRecords } from '../features/runs/job/rescue.ts';
+import { exportRunRecords, planRunRestore, writeRestoredRuns } from '../features/runs/job/rescue.ts';
 import { makeHost } from '../runtime/host/host.ts';
 import '../runtime/host/second-stage.ts'; // After a reset of the modules, the router would register the handlers with another host.
 import type { StoredRunSummary, RunViewModel, RunStartOptions } from '../runtime/host/protocol.ts';
@@ -18,7 +18,11 @@ vi.doMock('../ui/state/sharing/download.ts', () => ({
   downloadFile: (_: string, file: Blob) => downloads.push(file),
 }));
 const exportRuns = vi.fn(exportRunRecords);
-const STORAGE_JOBS = { exportRuns: () => Promise.resolve(exportRuns), importRuns: () => Promise.resolve(importRunRecords) };
+const STORAGE_JOBS = {
+  exportRuns: () => Promise.resolve(exportRuns),
+  planRestore: () => Promise.resolve(planRunRestore),
+  writeRuns: () => Promise.resolve(writeRestoredRuns),
+};
 
 const CALM = BUILT_IN_SCENARIOS.find((w) => w.id === 'calm')!;
 const WORLD = { title: CALM.title, scenario: CALM.text };

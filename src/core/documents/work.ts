@@ -16,7 +16,7 @@ export type WorkFingerprint = Readonly<Partial<Record<RunWorkKind, string>>>;
 type StoredRun = Omit<Run, 'current'>;
 
 /** `setup` never changes. Synod writes a `display` field by itself, while the user only watches. */
-const FIELD_ROLES: Readonly<Record<keyof Run, RunWorkKind | 'setup' | 'display'>> = {
+export const FIELD_ROLES: Readonly<Record<keyof Run, RunWorkKind | 'setup' | 'display'>> = {
   journal: 'actions',
   branches: 'branches',
   bookmarks: 'steps',

@@ -17,4 +17,6 @@ export const lastViewedPositionSchema = v.object({
   at: count,
   /** The displayed event, its selected step, and the branch's last event at that time. Absent while the run plays at its end. */
   place: v.optional(v.object({ event: count, step: v.nullable(count), substep, tip: count })),
+  /** The time at which the user went there, in ms since the Unix epoch. The page adds it, so that a restore keeps the later position. */
+  movedAt: v.optional(count),
 });

@@ -33,7 +33,6 @@ export class FakeBrowserStorage {
     read: (id) => readRunWithoutDisks(makeMemoryDatabase(this.storeOf(id).tables), this.storeOf(id).files),
     write: () => Promise.reject(new Error('Test restores with the IndexedDB library.')),
     isInUse: () => Promise.resolve(!this.ownsRun),
-    acceptsId: () => false,
     drop: async (id) => void this.others.delete(id),
     newId: () => `run ${++this.stores}`,
     now: () => ++this.clock,

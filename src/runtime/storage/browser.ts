@@ -3,7 +3,7 @@
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
 import { openOpfs, snapshotOpfs } from './opfs.ts';
 import { NO_COMMITS, type RunDatabase, type StorageCommitCounts, type StoredRun } from './run-database.ts';
-import { toStorageFailure, tryOrWarn } from './failure.ts';
+import { tryOrWarn } from './failure.ts';
 import { openIndexedDb } from './indexeddb.ts';
 import { RunLibrary, makeMemoryRunList, type StoredRunEntry, type RunList } from './library.ts';
 import { openRunPresenceMarker } from './marker.ts';
@@ -38,7 +38,6 @@ export function openBrowserRunLibrary(home: string): RunLibrary {
     write: (id, run, replaces) => writeRestoredRun(id, home, run, replaces),
     isInUse,
     drop: deleteStore,
-    acceptsId: (id) => id.startsWith(libraryName) && /^ [\dT-]+ [0-9a-f]{16}$/.test(id.slice(libraryName.length)),
     // IDs sort by creation time, so the newest run can be found if the run list is lost.
     newId: () => `${libraryName} ${new Date().toISOString().slice(0, 23).replace(/[:.]/g, '')} ${makeRandomToken()}`,
     createdAt: (id) => {
@@ -47,12 +46,6 @@ export function openBrowserRunLibrary(home: string): RunLibrary {
     },
     now: () => Date.now(),
   });
-}
-
-/** Returns the site whose library created a run ID, or null for any other ID. */
-export function siteOfRunId(id: string): string | null {
-  const [, encoded] = /^synod ((?:[^ %]|%[0-7][\dA-F])+) /.exec(id) ?? [];
-  return encoded === undefined ? null : decodeURIComponent(encoded);
 }
 
 interface Tables extends DBSchema {
@@ -78,6 +71,12 @@ function openList(name: string): RunList {
         const changed = store.get(id).then(change);
         await Promise.all([changed.then((entry) => entry && store.put(entry)), done]);
         return changed;
+      }),
+    updateAll: (ids, change) =>
+      withDatabase(async (db) => {
+        const { store, done } = db.transaction('runs', 'readwrite');
+        const changes = ids.map(async (id, index) => change(await store.get(id), index));
+        await Promise.all([...changes.map((changed) => changed.then((entry) => entry && store.put(entry))), done]);
       }),
     remove: (id) => withDatabase((db) => db.delete('runs', id)),
   };
@@ -146,10 +145,6 @@ async function writeRestoredRun(name: string, home: string, content: RunWithoutD
     if (replaces) await durable.claim('');
     await durable.reset(run, progress);
     await tryOrWarn('The restored run has no backup journal', () => writeBackupJournal(name, run, progress), undefined);
-  } catch (thrown) {
-    // An empty database would be listed as an untitled run.
-    if (!replaces && toStorageFailure(thrown).reason === 'quota') indexedDB.deleteDatabase(name);
-    throw thrown;
   } finally {
     durable.close();
   }

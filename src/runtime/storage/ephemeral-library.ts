@@ -16,7 +16,6 @@ export const openInMemoryRunLibrary = (): RunLibrary =>
     read: () => Promise.resolve(null),
     write: () => Promise.reject(new StorageFailure('unavailable')),
     isInUse: () => Promise.resolve(false),
-    acceptsId: () => false,
     drop: () => Promise.resolve(),
     newId: makeRandomToken,
     now: () => 0,

@@ -107,7 +107,7 @@ describe('a change during a review of the run list', () => {
   it('keeps the title that another tab has given the run', async () => {
     const [library, otherTab] = [openBrowserRunLibrary('/a/'), openBrowserRunLibrary('/a/')];
     const { id, finish } = await startReview(library);
-    await otherTab.replace(id, { ...(await otherTab.read(id))!, title: 'New' });
+    await otherTab.replace({ id, begun: 0, used: 0, bytes: 0 }, { ...(await otherTab.read(id))!, title: 'New' });
     expect(await finish()).toMatchObject([{ title: 'New', custom: true }]);
     expect(await otherTab.all()).toMatchObject([{ title: 'New', custom: true }]);
   });

@@ -9,7 +9,13 @@ import { tryOrWarn } from './failure.ts';
 import { withoutPlaybackInputs } from '../../core/history/run.ts';
 import { summarizeContent, summarizeWork } from './summarize-content.ts';
 
-export type StoredRunEntry = StoredRunSummary;
+export interface StoredRunEntry extends StoredRunSummary {
+  /** Set while `add` writes the run. Such an entry hides the run's store, which may still be empty. */
+  readonly isIncomplete?: boolean;
+}
+
+/** What the list knows about a run, apart from its content. */
+export type RunFacts = Pick<StoredRunEntry, 'id' | 'begun' | 'used' | 'bytes'>;
 
 /** Storage operations that the library needs from the browser or a test double. */
 interface RunLibraryBackend {
@@ -23,8 +29,6 @@ interface RunLibraryBackend {
   readonly write: (id: string, run: RunWithoutDisks, replaces?: boolean) => Promise<void>;
   /** Whether a live tab has the run open for writing. */
   readonly isInUse: (id: string) => Promise<boolean>;
-  /** Whether `newId` could have returned this ID. */
-  readonly acceptsId: (id: string) => boolean;
   /** Empties and deletes the store. */
   readonly drop: (id: string) => Promise<void>;
   readonly newId: () => string;
@@ -37,6 +41,11 @@ export interface RunList {
   all(): Promise<readonly StoredRunEntry[]>;
   /** Reads and writes an entry in one transaction, and resolves to what `change` returns. Nothing is written if that is undefined. */
   update(id: string, change: (entry: StoredRunEntry | undefined) => StoredRunEntry | undefined): Promise<StoredRunEntry | undefined>;
+  /** Like `update`, for several entries in one transaction. */
+  updateAll(
+    ids: readonly string[],
+    change: (entry: StoredRunEntry | undefined, index: number) => StoredRunEntry | undefined,
+  ): Promise<void>;
   remove(id: string): Promise<void>;
 }
 
@@ -51,10 +60,11 @@ export class RunLibrary {
   }
 
   /** Lists all runs, most recently used first. */
-  async all(): Promise<readonly StoredRunEntry[]> {
+  async all({ withIncomplete = false } = {}): Promise<readonly StoredRunEntry[]> {
     const listed = await this.listed();
     const found = (await tryOrDefault(this.platform.stores, [])).filter((id) => !listed.some((e) => e.id === id));
-    return [...[...listed].sort((a, b) => b.used - a.used), ...[...found].sort().reverse().map(unknownRun)];
+    const shown = listed.filter((entry) => withIncomplete || !entry.isIncomplete);
+    return [...shown.sort((a, b) => b.used - a.used), ...[...found].sort().reverse().map(unknownRun)];
   }
 
   /** Lists the IDs of the runs that were created after a time, even if the run list is lost. */
@@ -106,32 +116,38 @@ export class RunLibrary {
     return this.platform.isInUse(id);
   }
 
-  /** Stores a restored run, adds its ID to `taken` and returns it. The run keeps its former ID if possible, because lessons refer to it. */
-  async add(run: RunWithoutDisks, former: Pick<StoredRunEntry, 'id' | 'begun' | 'used' | 'bytes'>, taken: Set<string>): Promise<string> {
-    const { acceptsId, newId, write, list } = this.platform;
-    const id = acceptsId(former.id) && !taken.has(former.id) ? former.id : newId();
-    taken.add(id);
-    await write(id, run);
-    const custom = !(await isRecreatable(run));
-    await list.update(id, () => ({ id, begun: former.begun, used: former.used, bytes: former.bytes, ...summaryOf(run), custom }));
-    return id;
+  /** Stores runs under their IDs, and lists them once they are whole. A store that has a run keeps it. Resolves to the errors by ID. */
+  async add(runs: readonly { readonly facts: RunFacts; readonly run: RunWithoutDisks }[]): Promise<Map<string, unknown>> {
+    const { write, list } = this.platform;
+    const entries: StoredRunEntry[] = [];
+    for (const { facts, run } of runs) entries.push({ ...facts, ...summaryOf(run), custom: !(await isRecreatable(run)) });
+    const ids = entries.map(({ id }) => id);
+    const errors = new Map<string, unknown>();
+    await list.updateAll(ids, (entry, i) => entry ?? { ...entries[i]!, isIncomplete: true });
+    for (const { facts, run } of runs) await write(facts.id, run).catch((error: unknown) => errors.set(facts.id, error));
+    await list.updateAll(ids, (entry, i) => (entry === undefined || errors.has(entry.id) ? undefined : entries[i]));
+    return errors;
   }
 
   /** Replaces the content of a run that no tab has open. */
-  async replace(id: string, run: RunWithoutDisks): Promise<void> {
+  async replace({ id, used }: RunFacts, run: RunWithoutDisks): Promise<void> {
     await this.platform.write(id, run, true);
-    await this.describe(id, run);
+    await this.describe(id, run, used);
   }
 
-  /** Updates the entry of a run whose content has been replaced. */
-  async describe(id: string, run: RunWithoutDisks): Promise<void> {
-    await this.platform.list.update(id, (entry) => entry && { ...entry, ...summaryOf(run) });
+  /** Creates or updates the entry of a run that is stored with this content. */
+  async describe(id: string, run: RunWithoutDisks, used = 0): Promise<void> {
+    const begun = this.platform.createdAt?.(id) || this.platform.now();
+    await this.platform.list.update(id, (listed = { ...unknownRun(id), begun, used: begun, custom: true }) => {
+      const { isIncomplete, ...entry } = listed;
+      return { ...entry, ...summaryOf(run), used: Math.max(entry.used, used) };
+    });
   }
 
   /** Like `all`, but entries that look evictable are first checked against their stored runs, since a closed tab leaves a stale entry. */
   async reviewed(openElsewhere: string | null = null): Promise<readonly StoredRunEntry[]> {
     const unwritten = new Map<string, StoredRunEntry>();
-    for (const entry of await this.listed()) await this.confirmEvictable(entry, unwritten);
+    for (const entry of await this.listed()) if (!entry.isIncomplete) await this.confirmEvictable(entry, unwritten);
     // Read the list again, because runs may have been added, renamed or deleted during the checks.
     const entries = (await this.all()).map((entry) => unwritten.get(entry.id) ?? entry);
     // The owner of a run updates its entry only when it lists or leaves the run.
@@ -199,6 +215,9 @@ export function makeMemoryRunList(): RunList {
       const entry = change(entries.get(id));
       if (entry !== undefined) entries.set(id, entry);
       return entry;
+    },
+    async updateAll(ids, change) {
+      for (const [index, id] of ids.entries()) await this.update(id, (entry) => change(entry, index));
     },
     remove: async (id) => void entries.delete(id),
   };

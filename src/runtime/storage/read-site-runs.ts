@@ -1,7 +1,7 @@
 // Reads all runs of a site at once, from this browser's storage or from the records of a backup.
 import type { Run } from '../../core/history/run.ts';
 import { openBrowserRunLibrary } from './browser.ts';
-import { parseRecord, toContent } from './run-backup.ts';
+import { parseRunRecord } from './run-backup.ts';
 import type { RunWithoutDisks } from './run-content.ts';
 
 export interface SiteRunSource {
@@ -46,10 +46,10 @@ export async function readSiteRuns({ site, records, only }: SiteRunSource): Prom
   return { runs, unread: unread.sort() };
 }
 
-function readRecord(found: unknown): [string, DatedRun][] {
+function readRecord(found: unknown, index: number): [string, DatedRun][] {
   try {
-    const record = parseRecord(found);
-    return [[record.id, toDatedRun(toContent(record), record.begun)]];
+    const { facts, run } = parseRunRecord(found, index);
+    return [[facts.id, toDatedRun(run, facts.begun)]];
   } catch {
     return [];
   }

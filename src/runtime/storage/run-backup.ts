@@ -1,10 +1,11 @@
-// Exports stored runs as JSON records and merges such records back in. Nothing is executed, so this works for runs of every engine.
+// Exports stored runs as JSON records, and stores such records. Nothing is executed, so this works for runs of every engine.
 import * as v from 'valibot';
-import { errorMessageOf, jsonChecksum } from '../../base/index.ts';
-import { formatRunTitle, ANNOTATION_LIMITS, pickAnnotations } from '../../core/history/run-annotations.ts';
+import { errorMessageOf, jsonChecksum, sameJson } from '../../base/index.ts';
+import { fingerprintOf } from '../../core/documents/work.ts';
+import { formatRunTitle, pickAnnotations } from '../../core/history/run-annotations.ts';
 import { annotationsSchema, validateWithSchema, journalEntrySchema } from '../../core/trace/schema.ts';
-import type { RunLibrary, StoredRunEntry } from './library.ts';
-import { mergeRuns } from './merge-runs.ts';
+import { toStorageFailure } from './failure.ts';
+import type { RunFacts, RunLibrary, StoredRunEntry } from './library.ts';
 import type { RunWithoutDisks } from './run-content.ts';
 import { branchesSchema, commitPointSchema, toRunHeader, toStoredHeader, storedHeaderSchema } from './store-layout.ts';
 import { KNOWN_ENGINES } from '../../core/sim/engines.ts';
@@ -32,24 +33,27 @@ const recordSchema = v.pipe(
 );
 type RunRecord = v.InferOutput<typeof recordSchema>;
 
-type LibraryRun = RunWithoutDisks & { readonly id: string };
+export interface LibraryRun {
+  readonly facts: RunFacts;
+  readonly run: RunWithoutDisks;
+}
 
 export interface ExportedRuns {
   readonly records: readonly unknown[];
+  /** The IDs of the records. */
+  readonly ids: readonly string[];
   /** One message for each run that could not be exported. */
   readonly problems: readonly string[];
 }
 
-export interface ImportedRuns {
-  readonly added: number;
-  /** The number of stored runs that got the further events of their records. */
-  readonly extended: number;
-  /** The stored runs that lack such events, because a tab has them open. */
-  readonly inUse: readonly Pick<StoredRunEntry, 'id' | 'title'>[];
-  /** Maps each record's ID to that of the stored run with its content, whether the run was added or already there. */
-  readonly storedIds: ReadonlyMap<string, string>;
-  /** One message for each record that was not imported. */
-  readonly problems: readonly string[];
+export interface RunWrite extends LibraryRun {
+  /** The `contentChecksumOf` the stored run that is replaced, or null for a new run. */
+  readonly replaces: string | null;
+}
+
+export interface FailedWrite {
+  readonly id: string;
+  readonly problem: string;
 }
 
 /** Exports all runs, or only the run with the given ID. */
@@ -66,79 +70,68 @@ export async function exportRuns(library: RunLibrary, onlyId: string | null = nu
       problems.push(`“${formatRunTitle(entry.title)}”: ${errorMessageOf(error)}`);
     }
   }
-  return { records, problems };
+  return { records, ids: records.map(({ id }) => id), problems };
 }
 
-/** Adds the runs that the library lacks. An existing run changes only by getting the events that its record has played further. */
-export async function importRuns(library: RunLibrary, records: readonly unknown[]): Promise<ImportedRuns> {
-  const existing = new Map<string, LibraryRun>();
-  const ids = new Set((await library.all()).map((entry) => entry.id));
-  for (const id of ids) {
-    const run = await library.read(id).catch(() => null);
-    if (run !== null) existing.set(run.session, { ...run, id });
+const isOutdated = ({ isIncomplete, title, work }: StoredRunEntry, run: RunWithoutDisks): boolean =>
+  isIncomplete === true || title !== run.title || (work !== undefined && !sameJson(work, fingerprintOf(run)));
+
+/** Lists the stored runs by ID, with null for a damaged one. Corrects the entries that an interrupted write has left in the list of runs. */
+export async function readAndRepairRuns(library: RunLibrary): Promise<Map<string, LibraryRun | null>> {
+  const runs = new Map<string, LibraryRun | null>();
+  for (const entry of await library.all({ withIncomplete: true })) {
+    const run = await library.read(entry.id).catch(() => undefined);
+    if (run === null) continue;
+    runs.set(entry.id, run === undefined ? null : { facts: entry, run });
+    if (run !== undefined && isOutdated(entry, run)) await library.describe(entry.id, run);
   }
-  let [added, extended] = [0, 0];
-  const inUse: LibraryRun[] = [];
-  const storedIds = new Map<string, string>();
-  const problems: string[] = [];
-  for (const [index, found] of records.entries()) {
-    const name = v.is(v.object({ about: annotationsSchema }), found) ? `“${found.about.title}”` : `Run ${index + 1}`;
+  return runs;
+}
+
+export const contentChecksumOf = (run: RunWithoutDisks): string =>
+  jsonChecksum([run.session, run.cut.branch, pickAnnotations(run), run.branches.map((each) => [each, run.journal.get(each.id) ?? []])]);
+
+/** Writes each run in one transaction. A run that a tab has open, or that has changed since the write was planned, stays as it is. */
+export async function writeRuns(library: RunLibrary, writes: readonly RunWrite[]): Promise<readonly FailedWrite[]> {
+  const failures = await library.add(writes.filter(({ replaces }) => replaces === null));
+  for (const { facts, run, replaces } of writes) {
+    if (replaces === null) continue;
     try {
-      const record = parseRecord(found);
-      const run = resolveConflict(toContent(record), existing);
-      const stored = existing.get(run.session);
-      if (stored === undefined) {
-        existing.set(run.session, { ...run, id: await library.add(run, record, ids) });
-        added++;
-      } else if (mergeRuns(stored, run) !== stored) {
-        if (await extendRun(library, stored.id, run)) extended++;
-        else inUse.push(stored);
-      }
-      storedIds.set(record.id, existing.get(run.session)!.id);
+      if (await library.isInUse(facts.id)) throw new Error('Another tab has it open. Close that tab, and try again.');
+      const stored = await library.read(facts.id);
+      if (stored === null || contentChecksumOf(stored) !== replaces) throw new Error('It has just been changed. Try again.');
+      await library.replace(facts, run);
     } catch (error) {
-      problems.push(`${name}: ${errorMessageOf(error)}`);
+      failures.set(facts.id, error);
     }
   }
-  return { added, extended, inUse: inUse.map(({ id, title }) => ({ id, title })), storedIds, problems };
+  return writes
+    .filter(({ facts }) => failures.has(facts.id))
+    .map(({ facts: { id }, run }) => ({ id, problem: `“${formatRunTitle(run.title)}”: ${describeError(failures.get(id))}` }));
 }
 
-/** Resolves to false if a tab has the run open, or has just changed it. */
-async function extendRun(library: RunLibrary, id: string, backup: RunWithoutDisks): Promise<boolean> {
-  const stored = (await library.isInUse(id)) ? null : await library.read(id);
-  const merged = stored && mergeRuns(stored, backup);
-  if (merged !== null) await library.replace(id, merged);
-  return merged !== null;
-}
+const describeError = (error: unknown): string => errorMessageOf(error instanceof DOMException ? toStorageFailure(error) : error);
 
-export function parseRecord(found: unknown): RunRecord {
+/** @throws an error with a message for the user that names the run. `index` is the position of the record in its file. */
+export function parseRunRecord(found: unknown, index: number): LibraryRun {
+  const fail = (why: string): never => {
+    throw new Error(`${v.is(v.object({ about: annotationsSchema }), found) ? `“${found.about.title}”` : `Run ${index + 1}`}: ${why}`);
+  };
   if (v.is(v.object({ head: v.object({ engine: v.number() }) }), found) && !KNOWN_ENGINES.includes(found.head.engine))
-    throw new Error('The run needs a newer version of Synod.');
+    return fail('The run needs a newer version of Synod.');
   const record = validateWithSchema(recordSchema, 'The run', found);
-  if (!record.ok) throw new Error(record.error);
-  return record.value;
+  if (!record.ok) return fail(record.error);
+  const { id, begun, used, bytes } = record.value;
+  return { facts: { id, begun, used, bytes }, run: toContent(record.value) };
 }
 
-const COPY_SUFFIX = ' (from backup)';
-
-/**
- * Returns the run under a session ID that is either unused or has a run with which it merges. A run that conflicts with the stored version
- * becomes a copy, whose session ID is derived from its content so that a second import does not duplicate it.
- */
-function resolveConflict(run: RunWithoutDisks, existing: ReadonlyMap<string, RunWithoutDisks>): RunWithoutDisks {
-  const stored = existing.get(run.session);
-  if (stored === undefined || mergeRuns(stored, run) !== null) return run;
-  const content = jsonChecksum([run.session, pickAnnotations(run), run.branches.map((b) => [b.name, run.journal.get(b.id)])]);
-  const fits = run.title.length + COPY_SUFFIX.length <= ANNOTATION_LIMITS.title && !run.title.endsWith(COPY_SUFFIX);
-  return resolveConflict({ ...run, session: `00000001-00${content}`, title: fits ? run.title + COPY_SUFFIX : run.title }, existing);
-}
-
-function toRecord({ id, begun, used, bytes }: StoredRunEntry, run: RunWithoutDisks): RunRecord {
+function toRecord({ id, begun, used, bytes }: RunFacts, run: RunWithoutDisks): RunRecord {
   const journals = run.branches.map((branch) => [...(run.journal.get(branch.id) ?? [])]);
   const annotations = { ...pickAnnotations(run), bookmarks: [...run.bookmarks] } as RunRecord['about'];
   return { id, begun, used, bytes, head: toStoredHeader(run), about: annotations, branches: [...run.branches], journals, cut: run.cut };
 }
 
-export function toContent({ head, about, branches, journals, cut }: RunRecord): RunWithoutDisks {
+function toContent({ head, about, branches, journals, cut }: RunRecord): RunWithoutDisks {
   const journal = new Map(branches.map((b, i) => [b.id, journals[i]!]));
   return { session: head.session, header: toRunHeader({ head, branches, journal }), ...about, branches, journal, cut };
 }

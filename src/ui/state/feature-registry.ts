@@ -8,15 +8,27 @@ import type { OpenRunResult } from './runs/open-run.ts';
 import type { AnyRuleSwitch } from '../../core/sim/protocol/protocol-registry.ts';
 import type { Capability } from '../../core/sim/protocol/mode.ts';
 import type { Migration } from './documents/migrations/migration.ts';
-import type { ContentItemMap } from './content/content-items.ts';
+import type { ContentItem, ContentItemMap } from './content/content-items.ts';
 
 export interface RestoredBackup {
   /** The site on which the backup was made. */
   readonly site: string;
-  /** Maps the ID of each run in the backup to its ID on this site. */
+  /** Maps the ID of each run, lecture and lesson in the backup to its ID on this site. */
   readonly storedIds: ReadonlyMap<string, string>;
   readonly items: ContentItemMap;
 }
+
+interface LessonWork {
+  readonly progress: ContentItem<'progress'> | undefined;
+  readonly position: ContentItem<'position'> | undefined;
+}
+
+/** Returns the work on the lesson with the text `from` as it is for the text `to`, and says what would be lost. */
+export type CarryLessonWork = (
+  work: LessonWork,
+  from: string,
+  to: string,
+) => LessonWork & { readonly hasDroppedAnswers: boolean; readonly losesHiddenText: boolean };
 
 /** A drawer appears in a menu and in the palette through a command; see `opensDrawer`. */
 interface DrawerSpec {
@@ -157,6 +169,7 @@ export interface FeatureHooks {
   readonly importFile?: (file: File) => Promise<OpenRunResult | null>;
   /** Called after a backup with runs has been merged into this browser's data. Must not reject. */
   readonly onBackupRestored?: (backup: RestoredBackup) => Promise<void>;
+  readonly loadLessonCarrier?: () => Promise<CarryLessonWork>;
   readonly importText?: (name: string, text: string) => Promise<OpenRunResult | null>;
   /** Returns the unstarted assignment from which a student's variant was derived. */
   readonly unstartVariant?: (trace: string) => Promise<string>;

@@ -35,6 +35,7 @@ export const lessonsManifest: Feature<{
   onOldRunContinued: async (original) => {
     if (useUiState.getState().lesson !== '') (await import('./state/player.ts')).adoptContinuedRun(original);
   },
+  loadLessonCarrier: async () => (await import('./state/update-lesson.ts')).carryLessonWork,
   importText: async (name, text) => {
     if (!looksLikeLesson(text)) return null;
     return (await import('./state/import-lesson.ts')).importLesson({ name, text, route: 'file' });

@@ -72,7 +72,7 @@ function fileOf(stored: RunWithoutDisks, digests: ReadonlyMap<number, readonly T
 }
 
 /** Drops each branch's inputs from its end onward, because they had not taken effect. `cut` sets where the current branch ends. */
-function traceOf({ header, branches, journal, cut, ...about }: RunWithoutDisks): Run {
+export function traceOf({ header, branches, journal, cut, ...about }: RunWithoutDisks): Run {
   const tips = branches.map((b) => (b.id === cut.branch ? { ...b, tip: cut.event } : b));
   const own = new Map(tips.map(({ id, tip }) => [id, (journal.get(id) ?? []).filter((e) => e.event < tip)]));
   return { ...pickAnnotations(about), header, branches: tips, journal: own, current: cut.branch };

@@ -1,8 +1,16 @@
 // Jobs that read and write stored runs without executing them, for backups and for runs that fail to open.
 import { errorResult } from '../../../base/index.ts';
-import { siteOfRunId, openBrowserRunLibrary, makeBrowserPlatform } from '../../../runtime/storage/browser.ts';
+import { openBrowserRunLibrary, makeBrowserPlatform } from '../../../runtime/storage/browser.ts';
 import { toStorageFailure } from '../../../runtime/storage/failure.ts';
-import { exportRuns, importRuns, type ExportedRuns, type ImportedRuns } from '../../../runtime/storage/run-backup.ts';
+import {
+  exportRuns,
+  readAndRepairRuns,
+  writeRuns,
+  type ExportedRuns,
+  type FailedWrite,
+  type RunWrite,
+} from '../../../runtime/storage/run-backup.ts';
+import { planRestore, type RestorePlan, type RestoreRequest } from './plan-restore.ts';
 import { recoverRunAsTrace, type RecoveredTraceFile } from './rescue-run.ts';
 import { unwrapOrReject } from '../../../runtime/host/rejected-error.ts';
 
@@ -26,19 +34,18 @@ export async function exportStoredRunTrace({ home, run }: StorageRequest & { rea
 export const exportRunRecords = ({ home, run }: StorageRequest & { readonly run: string | null }): Promise<ExportedRuns> =>
   withStorageErrors(() => exportRuns(openBrowserRunLibrary(home), run));
 
-interface RestoredRuns extends ImportedRuns {
-  /** The site on which the records were exported, or null if their IDs do not name it. */
-  readonly sourceSite: string | null;
-}
+export const planRunRestore = (request: RestoreRequest): Promise<RestorePlan> =>
+  withStorageErrors(async () => planRestore(request, await readAndRepairRuns(openBrowserRunLibrary(request.home))));
 
-export async function importRunRecords({
+export const writeRestoredRuns = ({
   home,
-  records,
-}: StorageRequest & { readonly records: readonly unknown[] }): Promise<RestoredRuns> {
-  const imported = await withStorageErrors(() => importRuns(openBrowserRunLibrary(home), records));
-  const [sourceSite = null] = [...imported.storedIds.keys()].flatMap((id) => siteOfRunId(id) ?? []);
-  return { ...imported, sourceSite };
-}
+  writes,
+}: StorageRequest & { readonly writes: readonly RunWrite[] }): Promise<readonly FailedWrite[]> =>
+  withStorageErrors(() => writeRuns(openBrowserRunLibrary(home), writes));
+
+/** Lists the runs that an interrupted restore has stored. */
+export const repairRunList = ({ home }: StorageRequest): Promise<void> =>
+  withStorageErrors(async () => void (await readAndRepairRuns(openBrowserRunLibrary(home))));
 
 /** Replaces the browser's storage errors with messages for the user. */
 async function withStorageErrors<T>(task: () => Promise<T>): Promise<T> {

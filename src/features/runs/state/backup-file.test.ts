@@ -4,6 +4,10 @@ import { jsonChecksum } from '../../../base/json.ts';
 import { isBackupFile, MAX_BACKUP_BYTES, readBackup, writeBackup, type BackupFileContents } from './backup-file.ts';
 
 const BACKUP: BackupFileContents = {
+  site: '/größe/',
+  browser: 'b',
+  savedAt: 5,
+  positions: [['a', { session: 's', branch: 1, at: 0, movedAt: 4 }]],
   runs: [{ id: 'a' }],
   items: [
     ['lesson/own-1', { name: 'a', text: '# “Grüße”\u00a0日本語 🙂\r\n' }],
@@ -37,7 +41,7 @@ it('reports why a backup was rejected', async () => {
 
 it('names the line of a syntax error, and refuses deep nesting', async () => {
   expect(await read(TEXT.replace('"runs":[', '"runs":[,'))).toMatchObject({
-    error: expect.stringMatching(/^The backup, line 6, column 9/),
+    error: expect.stringMatching(/^The backup, line 8, column 9/),
   });
   expect(await read(TEXT.replace('"runs":', '"runs":' + '['.repeat(200)))).toMatchObject({ error: expect.stringContaining('too deeply') });
 });
@@ -52,9 +56,9 @@ it('returns only intact entries of a corrupted file, and counts the others', { t
     fc.property(fc.nat(TEXT.length), fc.nat(5), fc.string({ maxLength: 3 }), async (at, removed, inserted) => {
       const result = await read(TEXT.slice(0, at) + inserted + TEXT.slice(at + removed));
       if (!result.ok) return;
-      const { runs, items, damaged } = result.value;
+      const { runs, items, positions, damaged } = result.value;
       expect([...BACKUP.runs, ...BACKUP.items]).toEqual(expect.arrayContaining([...runs, ...items]));
-      expect(runs.length + items.length + damaged).toBe(3);
+      expect(runs.length + items.length + damaged).toBeOneOf([3, 4 - positions.length]);
     }),
     { numRuns: 500 },
   );

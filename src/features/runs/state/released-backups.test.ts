@@ -5,10 +5,12 @@ import { IDBFactory } from 'fake-indexeddb';
 import { afterEach, expect, it, vi } from 'vitest';
 import type { RunAnnotations } from '../../../core/history/run-annotations.ts';
 import { readBackup } from './backup-file.ts';
+import { convertReleasedRuns } from '../job/convert-runs.ts';
+import { serveJobsInProcess } from '../../../runtime/jobs/testing.ts';
 import { makeHost } from '../../../runtime/host/host.ts';
 import { FakeBrowserStorage, HostTestPage } from '../../../runtime/host/testing.ts';
 import { openBrowserRunLibrary } from '../../../runtime/storage/browser.ts';
-import { exportRuns, importRuns } from '../../../runtime/storage/run-backup.ts';
+import { exportRuns, parseRunRecord, writeRuns } from '../../../runtime/storage/run-backup.ts';
 import type { StorageCommitPoint } from '../../../runtime/storage/run-database.ts';
 import { unwrapOrReject } from '../../../runtime/host/rejected-error.ts';
 import { BUILT_IN_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts';
@@ -16,11 +18,12 @@ import { BUILT_IN_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts
 interface BackupJson {
   readonly preferences: object;
   readonly drafts?: readonly { readonly data: unknown }[];
-  readonly items: readonly { readonly data: unknown }[];
   readonly runs: readonly { readonly data: { readonly id: string; readonly about: RunAnnotations; readonly cut: StorageCommitPoint } }[];
 }
 
 const FOLDER = new URL('testdata/', import.meta.url);
+
+serveJobsInProcess({ convertRuns: () => Promise.resolve(convertReleasedRuns) });
 
 afterEach(() => void vi.unstubAllGlobals());
 
@@ -32,13 +35,18 @@ it.each(readdirSync(FOLDER))('restores %s', async (name) => {
   const saved = JSON.parse(text) as BackupJson;
   const runs = saved.runs.map(({ data }) => data);
   const backup = unwrapOrReject(await readBackup(new Blob([text])));
-  expect(backup).toMatchObject({ damaged: 0, preferences: saved.preferences, items: saved.items.map(({ data }) => data) });
+  expect(backup).toMatchObject({ damaged: 0, preferences: saved.preferences });
   expect(backup.drafts).toEqual(saved.drafts?.map(({ data }) => data) ?? []);
 
   // A run's ID includes the folder of its site, and changes if the run is restored in another folder.
   const home = decodeURIComponent(runs[0]!.id.split(' ')[1]!);
   const library = openBrowserRunLibrary(home);
-  expect(await importRuns(library, backup.runs)).toMatchObject({ added: runs.length, problems: [] });
+  expect(
+    await writeRuns(
+      library,
+      backup.runs.map((run, i) => ({ ...parseRunRecord(run, i), replaces: null })),
+    ),
+  ).toEqual([]);
   for (const run of runs) expect((await exportRuns(library, run.id)).records).toMatchObject([run]);
 
   const page = await HostTestPage.open(new FakeBrowserStorage(), { home, fresh: true }, (deps) =>

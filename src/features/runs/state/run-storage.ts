@@ -1,24 +1,14 @@
-// Exports and imports stored runs in a worker job, which works even if the engine fails to start. Errors are returned in `problems`.
+// Exports stored runs in a worker job, which works even if the engine fails to start. Errors are returned in `problems`.
 import { errorMessageOf } from '../../../base/index.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
-import type { JobResult } from '../../../runtime/jobs/job.ts';
+import type { JobInput, JobResult } from '../../../runtime/jobs/job.ts';
 import { standalonePageData } from '../../../ui/state/sharing/standalone.ts';
-import { currentSite } from '../../../ui/state/runs/tab-state.ts';
 
-/** Exports the stored run with ID `run`, or all stored runs if `run` is null. */
-export const exportStoredRuns = (run: string | null, signal?: AbortSignal): Promise<JobResult<'exportRuns'>> =>
-  runJob('exportRuns', { home: currentSite(), run }, signal && { signal }).catch((error: unknown) => ({
+/** Exports the stored run with the ID `run`, or all runs of the site `home` if `run` is null. */
+export const exportStoredRuns = (request: JobInput<'exportRuns'>, signal?: AbortSignal): Promise<JobResult<'exportRuns'>> =>
+  runJob('exportRuns', request, signal && { signal }).catch((error: unknown) => ({
     records: [],
-    problems: [describeStorageJobError(error)],
-  }));
-
-export const importStoredRuns = (records: readonly unknown[]): Promise<JobResult<'importRuns'>> =>
-  runJob('importRuns', { home: currentSite(), records }).catch((error: unknown) => ({
-    added: 0,
-    extended: 0,
-    inUse: [],
-    storedIds: new Map(),
-    sourceSite: null,
+    ids: [],
     problems: [describeStorageJobError(error)],
   }));
 

@@ -8,7 +8,10 @@ import { engine } from '../../../ui/state/engine/engine-client.ts';
 import { showNotice } from '../../../ui/state/page/notices.ts';
 import { openStoredRun } from '../../../ui/state/runs/open-run.ts';
 import { announceRunChange, queryOtherTabs } from '../../../ui/state/runs/other-tabs.ts';
-import { exportStoredRuns, importStoredRuns } from './run-storage.ts';
+import { currentSite } from '../../../ui/state/runs/tab-state.ts';
+import { restoreWork } from './restore-work.ts';
+import { exportStoredRuns } from './run-storage.ts';
+import { listPositions, type SiteWork } from './site-work.ts';
 import { formatRunTitle } from '../../../core/history/run-annotations.ts';
 import { takeOutPart } from '../../../ui/state/lecture/edit-lecture.ts';
 import { setPartTitles } from '../../../ui/state/lecture/follow-stored-lecture.ts';
@@ -76,7 +79,7 @@ export const renameStoredRun = (run: StoredRunSummary, title: string): Promise<n
  */
 export const deleteRunWithUndo = (run: StoredRunSummary): Promise<void> =>
   withRunBusy(run, async () => {
-    const copy = await exportStoredRuns(run.id);
+    const copy = await exportStoredRuns({ home: currentSite(), run: run.id });
     const problem = copy.problems[0];
     if (problem === undefined) return deleteRun(run, copy.records);
     showNotice({
@@ -93,9 +96,11 @@ async function deleteRun(run: StoredRunSummary, records: readonly unknown[]): Pr
   if (removed === null) return;
   announceRunChange();
   const copy = findCopy(run.id);
+  const items = copy === null ? [] : [[`copy/${run.id}`, copy] as const];
+  const work = { site: currentSite(), runs: records, items, positions: listPositions([run.id]) };
   setCopy(run.id, null);
-  const restorers = [() => setCopy(run.id, copy), ...listLecturesWithRun(run.id).map(({ id }) => takeOutPart(id, run.id))];
-  const undo = (): void => void undoRemoval(run, records, restorers);
+  const restorers = listLecturesWithRun(run.id).map(({ id }) => takeOutPart(id, run.id));
+  const undo = (): void => void undoRemoval(run, work, restorers);
   showNotice({
     id: `deleted:${run.id}`,
     title: 'The run was deleted',
@@ -104,14 +109,13 @@ async function deleteRun(run: StoredRunSummary, records: readonly unknown[]): Pr
   });
 }
 
-async function undoRemoval(run: StoredRunSummary, records: readonly unknown[], restorers: readonly (() => void)[]): Promise<void> {
-  const [problem] = (await importStoredRuns(records)).problems;
-  announceRunChange();
+async function undoRemoval(run: StoredRunSummary, work: SiteWork, restorers: readonly (() => void)[]): Promise<void> {
+  const [problem] = (await restoreWork(work, { isUndo: true })).problems;
   if (problem === undefined) {
     for (const restore of restorers) restore();
     return refreshStoredRuns();
   }
-  const action = { label: 'Try again', run: () => void undoRemoval(run, records, restorers) };
+  const action = { label: 'Try again', run: () => void undoRemoval(run, work, restorers) };
   showNotice({ id: `deleted:${run.id}`, tone: 'error', title: 'The run was not restored', text: problem, action });
 }
 

@@ -3,6 +3,7 @@ import { contentItemsOfKind } from '../../../ui/state/content/content-items.ts';
 import { contentStore } from '../../../ui/state/content/content.ts';
 import { useRunState } from '../../../ui/state/engine/run-state.ts';
 import { afterTransitions, runTransition } from '../../../ui/state/playback/transitions.ts';
+import { currentSite } from '../../../ui/state/runs/tab-state.ts';
 import { useContentItems } from '../../../ui/state/content/published-items.ts';
 
 // The first load includes this file, so the rest loads on demand.
@@ -20,7 +21,11 @@ export function watchStoredRuns(): void {
     if (run?.id !== before.run?.id || run?.readOnly !== before.run?.readOnly) resumeUpdateIfNeeded();
   });
   // The engine may be ready before the records are.
-  void contentStore.sync().then(resumeUpdateIfNeeded);
+  void contentStore.sync().then(async () => {
+    resumeUpdateIfNeeded();
+    if (useContentItems.getState().index.restoring?.[currentSite()])
+      await (await import('./interrupted-restore.ts')).announceInterruptedRestore();
+  });
   const followLectures = (): void => {
     if (contentItemsOfKind(contentStore.items, 'lecture').length === 0) return;
     unsubscribe();

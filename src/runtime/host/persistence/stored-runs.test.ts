@@ -5,9 +5,8 @@ import { IDBFactory } from 'fake-indexeddb';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { eachByTier } from '../../../base/tier-testing.ts';
 import { BUILT_IN_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts';
-import { GUIDED_SCENARIO } from '../../../core/scenario/first-visit-scenarios.ts';
 import { openBrowserRunLibrary } from '../../storage/browser.ts';
-import { exportRuns, importRuns } from '../../storage/run-backup.ts';
+import { exportRuns, parseRunRecord, writeRuns } from '../../storage/run-backup.ts';
 import { putRawRecord } from '../../storage/testing/tampering.ts';
 import { makeHost } from '../host.ts';
 import { testConfig, FakeBrowserStorage, HostTestPage } from '../testing.ts';
@@ -88,6 +87,12 @@ describe('eviction', () => {
 });
 
 describe('a backup of runs', () => {
+  const addRuns = (records: readonly unknown[]): Promise<unknown> =>
+    writeRuns(
+      openBrowserRunLibrary('/'),
+      records.map((record, i) => ({ ...parseRunRecord(record, i), replaces: null })),
+    );
+
   eachByTier(it, { quick: 1, slow: 'all' }, [
     ['Multi-Paxos', CALM.text],
     ['Raft', BUILT_IN_SCENARIOS.at(-1)!.text],
@@ -106,7 +111,7 @@ describe('a backup of runs', () => {
     const [trace, records] = [await page.request('save'), await backUp()];
 
     globalThis.indexedDB = new IDBFactory();
-    expect(await importRuns(openBrowserRunLibrary('/'), records)).toMatchObject({ added: 2, problems: [] });
+    expect(await addRuns(records)).toEqual([]);
     expect(await backUp()).toEqual(records);
     for (let visit = 0; visit < 2; visit++) {
       const other = await openTab();
@@ -114,7 +119,6 @@ describe('a backup of runs', () => {
       expect(await other.request('save')).toEqual(trace);
       expect((await other.request('digest')).disksMatchStore).toBe(true);
     }
-    expect(await importRuns(openBrowserRunLibrary('/'), records)).toMatchObject({ added: 0, problems: [] });
   });
 
   it('restores a run with rule code', { tags: ['slow'] }, async () => {
@@ -125,73 +129,17 @@ describe('a backup of runs', () => {
     expect(trace.text).toContain('function onPrepare');
 
     globalThis.indexedDB = new IDBFactory();
-    await importRuns(openBrowserRunLibrary('/'), records);
+    await addRuns(records);
     const other = await openTab();
     await other.request('open-run', { run: page.run.id });
     expect(await other.request('save')).toEqual(trace);
   });
 
-  it('skips a run that was continued, and adds one copy of a run that was rewritten', async () => {
-    const library = openBrowserRunLibrary('/');
-    const page = await openTab();
-    await write(page, { title: 'Exam', notes: 'first' });
-    const records = await backUp();
-    await crash(page);
-    expect((await importRuns(library, records)).added).toBe(0);
-    await write(page, { notes: 'second' });
-    expect([(await importRuns(library, records)).added, (await importRuns(library, records)).added]).toMatchObject([1, 0]);
-    const runs = await Promise.all((await library.all()).map(({ id }) => library.read(id)));
-    expect(runs.map((run) => `${run!.title}: ${run!.notes}`).sort()).toEqual(['Exam (from backup): first', 'Exam: second']);
-  });
-
-  it.each([
-    ['a scenario', CALM.text],
-    ['a story', GUIDED_SCENARIO.text],
-  ])('extends %s that the backup has only played further, and keeps later notes', async (_, scenario) => {
-    const library = openBrowserRunLibrary('/');
-    const page = await openTab();
-    await page.request('open-scenario', { title: 'Lecture', scenario });
-    const early = await backUp();
-    for (let i = 0; i < 15; i++) await page.request('show-step', { to: 'next' });
-    const [{ id, tipEvent }, digest, late] = [page.run, await page.request('digest'), await backUp()];
-
-    globalThis.indexedDB = new IDBFactory();
-    await importRuns(library, early);
-    const other = await openTab();
-    await other.request('open-run', { run: id });
-    await write(other, { notes: 'Mine' });
-    expect(other.run.tipEvent).toBeLessThan(tipEvent);
-    expect(await importRuns(library, late)).toMatchObject({ added: 0, extended: 1, problems: [] });
-    for (const records of [early, late]) expect(await importRuns(library, records)).toMatchObject({ added: 0, extended: 0, inUse: [] });
-    const later = await openTab();
-    await later.request('open-run', { run: id });
-    await later.request('seek', { event: digest.event });
-    expect([later.run.tipEvent, later.run.notes, await later.request('digest')]).toEqual([tipEvent, 'Mine', digest]);
-  });
-
-  it.each([
-    ['private notes', (page: HostTestPage) => write(page, { privateNotes: 'The answer' })],
-    ['code', (page: HostTestPage) => page.request('submit-code', { submittedCode: 'code' })],
-    ['an action', crash],
-  ])('keeps both versions if only the backup has %s', async (_, change) => {
-    const page = await openTab();
-    const early = await backUp();
-    await change(page);
-    const late = await backUp();
-    globalThis.indexedDB = new IDBFactory();
-    await importRuns(openBrowserRunLibrary('/'), early);
-    expect(await importRuns(openBrowserRunLibrary('/'), late)).toMatchObject({ added: 1, extended: 0 });
-  });
-
-  it('names each run that it cannot read or restore, and handles the others', async () => {
+  it('names each run that it cannot read, and exports the others', async () => {
     await openTab();
     await putRawRecord({ name: (await openTab()).run.id, table: 'meta', key: 'header' });
     const { records, problems } = await exportRuns(openBrowserRunLibrary('/'));
     expect(problems).toEqual([`“${CALM.title}”: The stored run is damaged.`]);
-    expect(await importRuns(openBrowserRunLibrary('/moved/'), [{ head: { engine: 999 } }, null, ...records])).toMatchObject({
-      added: 1,
-      problems: ['Run 1: The run needs a newer version of Synod.', expect.stringContaining('Run 2: ')],
-    });
-    expect((await openBrowserRunLibrary('/moved/').all())[0]!.id).toContain('moved');
+    expect(records).toHaveLength(1);
   });
 });

@@ -1,8 +1,9 @@
 // Replaces the content of a stored run in one transaction. The run keeps its ID, so everything that refers to it stays valid.
-import { sameJson, truncateText } from '../../../base/index.ts';
+import { sameJson } from '../../../base/index.ts';
+import { EARLIER_SUFFIX, withTitleSuffix } from '../../../core/documents/title-suffix.ts';
 import { fingerprintOf } from '../../../core/documents/work.ts';
 import { toStoredBranch } from '../../../core/history/branch.ts';
-import { ANNOTATION_LIMITS, pickAnnotations } from '../../../core/history/run-annotations.ts';
+import { pickAnnotations } from '../../../core/history/run-annotations.ts';
 import type { Timeline } from '../../../core/history/timeline.ts';
 import type { NewStoredRun } from '../../storage/open-store.ts';
 import type { HandlerContext, RequestHandlerMap } from '../handler-context.ts';
@@ -44,8 +45,6 @@ async function rewriteOpenRun(context: HandlerContext, request: RewriteRequest, 
   }
 }
 
-const EARLIER_SUFFIX = ' (earlier version)';
-
 async function rewrite(context: HandlerContext, request: RewriteRequest, next: Timeline): Promise<EngineReplies['rewrite-run']> {
   const library = context.library!;
   const entry = (await library.all()).find(({ id }) => id === request.run);
@@ -56,8 +55,9 @@ async function rewrite(context: HandlerContext, request: RewriteRequest, next: T
     if (store.kind === 'memory' || found.kind !== 'run') throw new UserFacingError(store.why ?? 'The stored run cannot be read.');
     if (!sameJson(fingerprintOf(found.run), request.expectedWork)) return { isRewritten: false, position: request.shown };
     if (request.keepsEarlier) {
-      const title = truncateText(found.run.title, ANNOTATION_LIMITS.title - EARLIER_SUFFIX.length) + EARLIER_SUFFIX;
-      await library.add({ ...found.run, title }, { ...entry, id: request.archive }, new Set());
+      const title = withTitleSuffix(found.run.title, EARLIER_SUFFIX);
+      const facts = { id: request.archive, begun: entry.begun, used: entry.used, bytes: entry.bytes };
+      for (const error of (await library.add([{ facts, run: { ...found.run, title } }])).values()) throw error;
     }
     const content = toStoredRun(next);
     await store.begin(content);

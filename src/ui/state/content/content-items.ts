@@ -57,6 +57,8 @@ const SCHEMAS = {
     /** A checksum of the file or link from which the lecture came. */
     file: v.optional(v.string()),
   }),
+  /** Keyed by site: the backup file that a tab is restoring. It answers other tabs under `token`. */
+  restoring: v.object({ name: v.string(), token: v.string() }),
   /** Keyed by draft: the source of rule code. See `codeVersionKey` for a draft's other versions. */
   code: v.string(),
   /** Keyed by lesson: the furthest lesson stop reached, and the answer chosen at each stop. */

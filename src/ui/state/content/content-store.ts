@@ -138,6 +138,13 @@ export class ContentStore {
     for (const logKey of logKeys) this.unlogged.add(logKey);
   }
 
+  /** Makes many edits in one transaction, without the write-ahead log. Resolves to whether they were stored. */
+  editAll(edits: Iterable<readonly [key: string, before: unknown, after: unknown]>): Promise<boolean> {
+    for (const [key, before, after] of edits)
+      this.enqueue({ type: 'edit', writer: `${this.writer}-import`, sequence: this.nextSequence(), key, before, after });
+    return this.sync();
+  }
+
   /** Merges items from a backup. Resolves to whether they were stored. */
   import(items: Iterable<readonly [string, unknown]>): Promise<boolean> {
     for (const [key, after] of items)

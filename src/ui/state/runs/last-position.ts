@@ -8,10 +8,10 @@ import { virtualNow, type ViewUpdateMessage } from '../engine/frame-source.ts';
 import { listLocalKeys, readLocalJson, removeLocalItem, writeLocalJson } from '../persistence/local-storage.ts';
 import { currentSite } from './tab-state.ts';
 
-/** Above this number, the positions of deleted runs are removed. Until then, undoing a deletion also restores the position. */
+/** Above this number, the positions of deleted runs are removed. */
 const MAX_UNCHECKED_POSITIONS = 200;
 
-const storageKeyOf = (run: string): string => `synod ${currentSite()} position ${run}`;
+const storageKeyOf = (run: string, site = currentSite()): string => `synod ${site} position ${run}`;
 
 /** The position in the latest frame, while the run plays. It is written when the user leaves, and not for each frame. */
 let unwritten: NonNullable<ViewUpdateMessage['resumeAt']> | null = null;
@@ -20,9 +20,9 @@ let unwritten: NonNullable<ViewUpdateMessage['resumeAt']> | null = null;
 let opened: NonNullable<ViewUpdateMessage['resumeAt']> | null = null;
 
 /** Returns null if the user has not moved in the run since it opened at its end. */
-export function findLastPosition(run: string): LastViewedPosition | null {
+export function findLastPosition(run: string, site?: string): LastViewedPosition | null {
   savePlayingPosition();
-  const stored = readLocalJson(storageKeyOf(run));
+  const stored = readLocalJson(storageKeyOf(run, site));
   return v.is(lastViewedPositionSchema, stored) ? stored : null;
 }
 
@@ -50,11 +50,14 @@ export function savePlayingPosition(): void {
 }
 
 function write(run: string, position: LastViewedPosition): void {
-  const isNew = readLocalJson(storageKeyOf(run)) === null;
+  const stored = readLocalJson(storageKeyOf(run)) as LastViewedPosition | null;
+  const isNew = stored === null;
   const { place } = position;
   // A lecture that was stored without a position must still open at its start from its link.
   if (isNew && place?.event === place?.tip && place?.step === null && sameJson(opened, { run, position })) return;
-  if (writeLocalJson(storageKeyOf(run), position) && isNew) void forgetDeletedRuns();
+  // Opening a run where it was left is no move.
+  const movedAt = sameJson([stored?.branch, stored?.place], [position.branch, place]) ? stored?.movedAt : Date.now();
+  if (writeLocalJson(storageKeyOf(run), { ...position, movedAt }) && isNew) void forgetDeletedRuns();
 }
 
 async function forgetDeletedRuns(): Promise<void> {

@@ -143,7 +143,9 @@ describe('the matches and the grade for full points', () => {
 
   it('are restored from a backup', async () => {
     const items = [...contentStore.items].filter(([key]) => key.startsWith('gradebook/'));
-    const backup = unwrapOrReject(await readBackup(writeBackup({ runs: [], items, preferences: {} })));
+    const backup = unwrapOrReject(
+      await readBackup(writeBackup({ site: '/', runs: [], items, positions: [], drafts: [], preferences: {} })),
+    );
     act(deleteContent);
     expect(filledText()).toBeUndefined();
     await act(() => contentStore.import(backup.items));

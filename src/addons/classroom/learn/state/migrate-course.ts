@@ -1,8 +1,8 @@
 // Attaches the work that was stored at this page's path: by release 0.2.0, or before the course had an ID.
 import { runJob } from '../../../../runtime/jobs/run-job.ts';
 import { appBasePath, currentSite, listOtherSites } from '../../../../ui/state/runs/tab-state.ts';
-import { listLecturesToRestore } from '../../../../features/runs/state/restore-lectures.ts';
-import { contentItemsOfKind } from '../../../../ui/state/content/content-items.ts';
+import { restoreWork } from '../../../../features/runs/state/restore-work.ts';
+import { collectWork } from '../../../../features/runs/state/site-work.ts';
 import { contentStore } from '../../../../ui/state/content/content.ts';
 import type { Course } from '../model/course.ts';
 import { attachCourseWork } from './attach-work.ts';
@@ -35,9 +35,9 @@ export async function readOtherSite(site: string): Promise<WorkSource> {
 
 /** Copies all runs and lectures of the work's site to this site, and attaches the work. Returns one message for each run that was not copied. */
 export async function copySiteWork(work: CourseWork): Promise<readonly string[]> {
-  const { storedIds, problems } = await runJob('copySiteRuns', { from: work.site, to: currentSite() });
-  const lectures = contentItemsOfKind(contentStore.items, 'lecture').filter(([, { site }]) => site === work.site);
-  await contentStore.import(listLecturesToRestore(lectures, storedIds));
+  const collected = await collectWork(work.site);
+  const { storedIds, ...restored } = await restoreWork(collected.work);
+  const problems = [...collected.problems, ...restored.problems];
   await attachCourseWork(work, storedIds);
   if (problems.length === 0) markSitesHandled([work.site, ...listHandledSites(work.site)]);
   return problems;

@@ -7,6 +7,7 @@ import { listDirectiveLines } from '../../../../core/scenario/parse-scenario.ts'
 import type { ContentItem, LessonProgress } from '../../../../ui/state/content/content-items.ts';
 import { editItem, findItem } from '../../../../ui/state/content/item-access.ts';
 import { editCopy, findCopy, setCopy } from '../../../../ui/state/documents/copies.ts';
+import type { CarryLessonWork } from '../../../../ui/state/feature-registry.ts';
 import { currentSite } from '../../../../ui/state/runs/tab-state.ts';
 import { losesHiddenText } from '../model/student-lesson.ts';
 import { isEdited } from './lesson-work.ts';
@@ -60,6 +61,17 @@ function carryWork({ lesson: before, progress, position }: LessonWork, lesson: L
     [0, ahead].every((offset) => sameJson(scenarioTextsOf(before, at.stop + offset), scenarioTextsOf(lesson, stop + offset)));
   return { ...carried, lesson, position: keepsRun ? { run, at: { ...at, stop } } : positionWithoutRun(stop) };
 }
+
+export const carryLessonWork: CarryLessonWork = ({ progress, position }, from, to) => {
+  const [before, after] = [parseLesson(from).lesson, parseLesson(to).lesson];
+  const carried = progress && before && after && carryWork({ lesson: before, progress, position: position ?? null }, after);
+  return {
+    progress: carried?.progress,
+    position: carried?.position ?? undefined,
+    hasDroppedAnswers: carried?.hasDroppedAnswers ?? progress !== undefined,
+    losesHiddenText: losesHiddenText(from, to),
+  };
+};
 
 /**
  * The work from before the author's current series of edits, and the result of the latest edit. Each edit starts from the former, because
