@@ -4,7 +4,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { BUILT_IN_ASSIGNMENTS } from '../addons/classroom/homework/model/assignments.ts';
 import { BUILT_IN_SCENARIOS } from '../core/scenario/built-in-scenarios.ts';
-import { withStamp } from '../core/trace/document-stamp.ts';
+import { findStamp, withStamp } from '../core/trace/document-stamp.ts';
 import { resetBrowserProfile } from '../ui/state/persistence/storage-testing.ts';
 import { quitBrowser, restartBrowser, type Browser } from './browser-testing.ts';
 
@@ -103,6 +103,22 @@ it('tells an attempt at a built-in assignment from a teacher’s assignment with
   await browser.write('My answer');
   await browser.openFile((await browser.engine.request('save')).text);
   expect(await isAttemptAtBuiltIn(browser.run().id, builtIn)).toBe(true);
+});
+
+it('duplicates the whole run as a new document', async () => {
+  const browser = await restartBrowser();
+  const { requestSharedRun } = await import('../ui/state/sharing/shared-run.ts');
+  await browser.openScenarioPaused('Week 3', START);
+  await addBookmark(browser, 'A private note');
+  await browser.engine.request('input', { input: { kind: 'crash', node: 2 } });
+  const [original, stamp] = [browser.run(), findStamp((await requestSharedRun()).text)!];
+  await browser.duplicateStoredRun((await browser.engine.request('runs'))[0]!);
+  const { id } = browser.useStoredRuns.getState().runs!.find(({ title }) => title === 'Week 3 (copy)')!;
+  await browser.openStoredRun(id, '');
+  expect(browser.run()).toMatchObject({ tipEvent: original.tipEvent, work: { ...original.work, title: expect.any(String) } });
+  expect(browser.run().session).not.toBe(original.session);
+  expect(browser.findCopy(id)).toBeNull();
+  expect(findStamp((await requestSharedRun()).text)!.id).not.toBe(stamp.id);
 });
 
 it('deletes a lecture’s record with the lecture, and restores both with Undo', async () => {

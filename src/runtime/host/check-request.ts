@@ -102,6 +102,8 @@ const requestSchema = v.variant('type', [
   // The run resumes at `shown`, or else at its end.
   withFields('open-run', { run: shortText, shown: v.optional(v.nullable(lastViewedPositionSchema)) }),
   withFields('rename-run', { run: shortText, title: runTitle }),
+  // Stores the whole run again under a new ID and this title, without opening it.
+  withFields('duplicate-run', { run: shortText, title: runTitle }),
   withFields('remove-run', { run: shortText }),
   // Deletes the oldest runs of unchanged built-in scenarios, except the open run and those in `keep`.
   withFields('evict-runs', { keep: v.array(shortText) }),

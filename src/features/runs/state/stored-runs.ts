@@ -12,7 +12,8 @@ import { currentSite } from '../../../ui/state/runs/tab-state.ts';
 import { restoreWork } from './restore-work.ts';
 import { exportStoredRuns } from './run-storage.ts';
 import { listPositions, type SiteWork } from './site-work.ts';
-import { formatRunTitle } from '../../../core/history/run-annotations.ts';
+import { truncateText } from '../../../base/index.ts';
+import { ANNOTATION_LIMITS, formatRunTitle } from '../../../core/history/run-annotations.ts';
 import { takeOutPart } from '../../../ui/state/lecture/edit-lecture.ts';
 import { setPartTitles } from '../../../ui/state/lecture/follow-stored-lecture.ts';
 import { listLecturesWithRun } from '../../../ui/state/lecture/stored-lectures.ts';
@@ -73,6 +74,18 @@ export const openRunFromList = (run: StoredRunSummary): Promise<boolean> =>
 
 export const renameStoredRun = (run: StoredRunSummary, title: string): Promise<null> =>
   withRunBusy(run, () => requestOrShowError('The run was not renamed', () => engine.request('rename-run', { run: run.id, title })));
+
+const DUPLICATE_SUFFIX = ' (copy)';
+
+/** The duplicate has no record, so it is a new document once it is shared. */
+export const duplicateStoredRun = (run: StoredRunSummary): Promise<void> =>
+  withRunBusy(run, async () => {
+    const title = truncateText(formatRunTitle(run.title), ANNOTATION_LIMITS.title - DUPLICATE_SUFFIX.length) + DUPLICATE_SUFFIX;
+    const duplicate = (): Promise<boolean> => engine.request('duplicate-run', { run: run.id, title }).then(() => true);
+    if ((await requestOrShowError('The run was not duplicated', duplicate)) === null) return;
+    announceRunChange();
+    showNotice({ id: 'duplicated', title: 'The run was duplicated', text: `“${title}” is in My runs.` });
+  });
 
 /**
  * Deletes a run, which frees its space at once. The undo notification keeps a copy. If no copy can be made, the user must confirm again.

@@ -1,6 +1,6 @@
 // "My runs" drawer: lists all runs stored in this browser, most recently used first.
 import { useEffect, useState } from 'react';
-import { Archive, ArchiveRestore, FolderClock, Plus, Download, Pencil, Trash2 } from 'lucide-react';
+import { Archive, ArchiveRestore, Copy, FolderClock, Plus, Download, Pencil, Trash2 } from 'lucide-react';
 import { CommandButton } from '../../../ui/kit/CommandButton.tsx';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import { useOtherTabs } from '../../../ui/state/runs/other-tabs.ts';
@@ -12,6 +12,7 @@ import {
   useStoredRuns,
   deleteRunWithUndo,
   downloadRunFromList,
+  duplicateStoredRun,
   isModified,
   openRunFromList,
   renameStoredRun,
@@ -211,6 +212,15 @@ function RunCard({ run, runs, open, onDelete }: RunCardProps) {
           disabled={busy || isReadOnly || isOwnedByOtherTab}
           onClick={() => setRenaming(true)}
         />
+        {isStored && run.attempt === undefined && (
+          <ToolButton
+            icon={Copy}
+            label={`Duplicate “${title}”`}
+            tooltip="Duplicate"
+            disabled={busy}
+            onClick={() => void duplicateStoredRun(run)}
+          />
+        )}
         <ToolButton
           icon={Download}
           label={`Save “${title}” as a file`}

@@ -4,6 +4,7 @@ import { makeRunAnnotations, pickAnnotations } from '../../../core/history/run-a
 import { writeTrace } from '../../../core/trace/trace-writer.ts';
 import type { RunLibrary } from '../../storage/library.ts';
 import type { OpenedStore } from '../../storage/open-store.ts';
+import { nextStorageSessionId } from '../../storage/persistent-store.ts';
 import type { StoredRun } from '../../storage/run-database.ts';
 import { queueQuery, type HandlerContext, type RequestHandlerMap } from '../handler-context.ts';
 import { assertRunOwned, type LiveRun, type TimelineWithObserver } from '../live-run.ts';
@@ -124,6 +125,22 @@ export const openHandlers = {
           return store.commit({ rows: [], journal: [], branches: [], cut: found.cut, about: { ...pickAnnotations(found), title } });
         });
       await libraryOf(context).rename(id, title);
+    }),
+
+  // It copies the stored content, because a trace would lack the inputs that a scenario has planned.
+  'duplicate-run': (context, { run: id, title }) =>
+    queueQuery(context, async ({ recorder, timeline }) => {
+      const library = libraryOf(context);
+      if (recorder.id === id && !recorder.readOnly) {
+        await recorder.commitAtTip(timeline);
+        if (recorder.store.kind === 'memory') throw new UserFacingError(recorder.store.why!);
+      }
+      const entry = (await library.all()).find((each) => each.id === id);
+      const run = entry === undefined ? null : await library.read(id);
+      if (entry === undefined || run === null) throw new UserFacingError('That run no longer exists.');
+      const facts = { id: library.reserveId(), begun: Date.now(), used: Date.now(), bytes: entry.bytes };
+      const errors = await library.add([{ facts, run: { ...run, title, session: nextStorageSessionId([]) } }]);
+      for (const error of errors.values()) throw error;
     }),
 
   'remove-run': (context, { run: id }) =>

@@ -23,6 +23,7 @@ const USER_ACTIONS: readonly EngineRequest['type'][] = [
   'open-trace',
   'open-run',
   'rename-run',
+  'duplicate-run',
   'remove-run',
   'move-run',
   'save',
