@@ -199,9 +199,9 @@ function RunCard({ run, runs, open, onDelete }: RunCardProps) {
           {(open || openInOtherTab) && <span className="kit-current-badge">{open ? 'open' : 'in another tab'}</span>}
         </span>
         {identity !== '' && <span className="kit-list-card-time run-when">{identity}</span>}
+        <span className="kit-list-card-time run-when">{busy ? 'Working…' : describeRunStatus(run, parts, isStored)}</span>
         <span className="kit-list-card-time run-when">{describeRunDates(run, open || openInOtherTab, now)}</span>
         <span className="kit-list-card-time run-when">{describeRunSize(run)}</span>
-        <span className="kit-list-card-time run-when">{busy ? 'Working…' : describeRunStatus(run, parts, isStored)}</span>
       </button>
       {renaming && <RenameField name={run.title} subject="run" onDone={rename} />}
       <span className="run-acts">
