@@ -36,8 +36,6 @@ function record(path: string, text: string): void {
 const RECORDED_KINDS: Readonly<Record<Exclude<ContentItemKind, 'restoring'>, true>> = {
   copy: true,
   lesson: true,
-  origin: true,
-  source: true,
   lecture: true,
   code: true,
   progress: true,
@@ -157,7 +155,7 @@ test('records a profile and a backup', async ({ lab, page, context, server, publ
     expect(profile.includes(field), field).toBe(true);
   const storedKinds = (JSON.parse(backup.text) as BackupItems).items.map(({ data: [key] }) => contentKindFromKey(key));
   expect(new Set(storedKinds)).toEqual(new Set(Object.keys(RECORDED_KINDS)));
-  for (const field of ['isAttempt', 'original', 'synod form assignment', 'synod form slides', ' position ', 'synod.lecture'])
+  for (const field of ['scratch', 'migrated/site', 'synod form assignment', 'synod form slides', ' position ', 'synod.lecture'])
     expect(profile.includes(field), field).toBe(true);
 
   for (const [name, text] of Object.entries({ ...material.received, ...submissions }))

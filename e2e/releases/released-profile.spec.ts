@@ -1,6 +1,7 @@
 // The browser profile that `record-release.spec.ts` has recorded in a release opens whole.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import type { RunAnnotations } from '../../src/core/history/run-annotations.ts';
+import { listReplacedKeys } from '../../src/core/documents/migrations/released-items.ts';
 import type { RunViewModel } from '../../src/runtime/host/protocol.ts';
 import type { Course } from '../../src/addons/classroom/learn/model/course.ts';
 import { CORRECTED_FILES, expectHomework, expectLessonAnswer, listBookmarks, visit } from '../support/course-work.ts';
@@ -40,7 +41,7 @@ const test = base.extend<CourseFixtures>(COURSE_FIXTURES);
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 interface BackupJson {
-  readonly items: readonly unknown[];
+  readonly items: readonly { readonly data: [key: string, value: unknown] }[];
   readonly runs: readonly { readonly data: { readonly id: string; readonly about: RunAnnotations; readonly journals: unknown } }[];
 }
 
@@ -84,7 +85,9 @@ for (const release of readdirSync(RECORDS_FOLDER).filter((name) => /^\d+\./.test
     await test.step('a new backup has everything that the release backed up', async () => {
       await lab.openDrawer('My runs');
       const current = JSON.parse((await lab.download(() => lab.button('Back up everything').click())).text) as BackupJson;
-      expect(current.items).toEqual(expect.arrayContaining([...backup.items]));
+      // The steps below check the records that have replaced the others.
+      const replaced = listReplacedKeys(new Map(backup.items.map(({ data }) => data)));
+      expect(current.items).toEqual(expect.arrayContaining(backup.items.filter(({ data: [key] }) => !replaced.includes(key))));
       expect(contentByRunId(current)).toMatchObject(contentByRunId(backup));
       await page.keyboard.press('Escape');
     });

@@ -4,6 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { deleteDB, openDB } from 'idb';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import type { Copy } from '../core/documents/copy.ts';
 import { questionKeyOf } from '../core/documents/question-key.ts';
 import { resetBrowserProfile } from '../ui/state/persistence/storage-testing.ts';
 import type { ContentStore } from '../ui/state/content/content-store.ts';
@@ -220,16 +221,19 @@ describe(`the profile of release ${RELEASE}`, () => {
     expect([await retry(tab), numberIn(await readRows())]).toEqual([true, LATEST_MIGRATION]);
   });
 
-  it('converts the other runs if one cannot be read, and that run at the next start', async () => {
+  it.each([
+    ['cannot be read', (): never => expect.unreachable('The stored run is damaged.')],
+    ['has no branch', (run: object): object => ({ ...run, branches: [] })],
+  ])('converts the other runs if one %s, and that run at the next start', async (_, damage) => {
     const { start } = await loadPage();
     await start();
     const migrated = await readRows();
     await resetContent();
-    const key = Object.keys(migrated).find((name) => name.startsWith('copy/synod'))!;
+    const key = Object.keys(migrated).find((name) => (migrated[name] as Partial<Copy>).item?.id === 'homework')!;
     const { RunLibrary } = await import('../runtime/storage/library.ts');
     const readRun = Reflect.get(RunLibrary.prototype, 'read');
     const reads = vi.spyOn(RunLibrary.prototype, 'read').mockImplementation(function (this: unknown, id) {
-      return key === `copy/${id}` ? Promise.reject(new Error('The stored run is damaged.')) : readRun.call(this, id);
+      return readRun.call(this, id).then((run) => (key === `copy/${id}` ? (damage(run!) as typeof run) : run));
     });
     await start();
     const partial = await readRows();

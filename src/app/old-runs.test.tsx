@@ -9,10 +9,10 @@ import { loadAssignment } from '../addons/classroom/homework/job/load-assignment
 import { SubmissionGrader } from '../addons/classroom/homework/job/submission-grader.ts';
 import { addUserLesson } from '../addons/classroom/lessons/state/lesson-edits.ts';
 import { findLessonById, openLessonStop, useLesson } from '../addons/classroom/lessons/state/player.ts';
-import { findRunOrigin, setRunOrigin } from '../addons/classroom/lessons/state/run-origins.ts';
 import { drainGenerator } from '../core/history/searching.ts';
 import type { RunViewModel } from '../runtime/host/protocol.ts';
 import { initContentStore } from '../ui/state/content/content.ts';
+import { findCopy, setCopy } from '../ui/state/documents/copies.ts';
 import { findItem } from '../ui/state/content/item-access.ts';
 import { useUserLessons } from '../ui/state/content/user-lessons.ts';
 import { crashNode } from '../ui/state/controls/actions.ts';
@@ -69,8 +69,8 @@ it('continues an assignment with its answer and its course item, and the result 
   const challenge = `title Stop n2\nengine 5\nquestion Who is left?\ngoal crashed n2\nfrom below\n${START}${CHANGE}`;
   await act(() => openTraceFile({ name: 'task.txt', text: challenge }));
   const original = openRun();
-  const origin = { site: '/', item: 'task', version: '1', trace: '' };
-  setRunOrigin(original.id, origin);
+  const item = { id: 'task', checksum: '1' };
+  setCopy(original.id, { purpose: 'received', item });
   for (const [label, value] of Object.entries({ 'Your name': 'Ada', 'Your answer': 'n1 and n3' })) {
     fireEvent.change(await screen.findByLabelText(label), { target: { value } });
     fireEvent.blur(screen.getByLabelText(label));
@@ -78,7 +78,7 @@ it('continues an assignment with its answer and its course item, and the result 
   }
   await continueFromBanner();
   expect(openRun()).toMatchObject({ title: 'Stop n2 (continued)', author: 'Ada', notes: 'n1 and n3' });
-  expect([findRunOrigin(original.id), findRunOrigin(openRun().id)]).toEqual([null, origin]);
+  expect([findCopy(original.id)?.item, findCopy(openRun().id)?.item]).toEqual([undefined, item]);
   expect(screen.getByText('Who is left?')).toBeDefined();
 
   await act(() => crashNode(2));

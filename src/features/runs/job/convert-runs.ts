@@ -15,5 +15,19 @@ export async function convertReleasedRuns({ items, ...source }: SiteRunSource & 
   const records = [...runs.keys()].map((id) => readRunRecords(items, id));
   const traces = records.flatMap(({ origin, source }) => [origin?.trace ?? '', source?.file?.base ?? '']);
   await loadCodeForText([...traces, ...[...runs.values()].map(({ header }) => header.config)]);
-  return { copies: convertRuns({ site: source.site, items, runs }), unread };
+  const convert = (ids: readonly string[]): ConvertedRuns['copies'] | null => {
+    try {
+      return convertRuns({ site: source.site, items, runs: new Map(ids.map((id) => [id, runs.get(id)!])) });
+    } catch (error) {
+      console.warn('A run of an earlier release could not be converted:', error);
+      return null;
+    }
+  };
+  const ids = [...runs.keys()];
+  const copies = convert(ids);
+  if (copies !== null) return { copies, unread };
+  // One inconsistent run must not keep the others from their records.
+  const failed = ids.filter((id) => convert([id]) === null);
+  const others = new Map([...runs].filter(([id]) => !failed.includes(id)));
+  return { copies: convertRuns({ site: source.site, items, runs: others }), unread: [...unread, ...failed].sort() };
 }

@@ -19,8 +19,6 @@ const LABELS: Readonly<Record<ContentItemKind, Label | null>> = {
   recall: 'your progress',
   practice: 'your progress',
   restoring: null,
-  origin: null,
-  source: null,
 };
 
 const countAnswers = (copy: unknown): number => Object.keys((copy as ContentItem<'copy'> | null)?.answers ?? {}).length;

@@ -68,8 +68,6 @@ const ITEM_RULES: { readonly [Kind in ContentItemKind]: ItemRule<Kind> } = {
   mark: merged('mark'),
   gradebook: merged('gradebook'),
   restoring: omitted,
-  origin: omitted,
-  source: omitted,
 };
 
 const KINDS = Object.keys(ITEM_RULES) as ContentItemKind[];

@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { IDBFactory } from 'fake-indexeddb';
 import { afterEach, expect, it, vi } from 'vitest';
 import type { RunAnnotations } from '../../../core/history/run-annotations.ts';
+import { listReplacedKeys } from '../../../core/documents/migrations/released-items.ts';
 import { readBackup } from './backup-file.ts';
 import { convertReleasedRuns } from '../job/convert-runs.ts';
 import { serveJobsInProcess } from '../../../runtime/jobs/testing.ts';
@@ -18,6 +19,7 @@ import { BUILT_IN_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts
 interface BackupJson {
   readonly preferences: object;
   readonly drafts?: readonly { readonly data: unknown }[];
+  readonly items: readonly { readonly data: [string, unknown] }[];
   readonly runs: readonly { readonly data: { readonly id: string; readonly about: RunAnnotations; readonly cut: StorageCommitPoint } }[];
 }
 
@@ -36,6 +38,9 @@ it.each(readdirSync(FOLDER))('restores %s', async (name) => {
   const runs = saved.runs.map(({ data }) => data);
   const backup = unwrapOrReject(await readBackup(new Blob([text])));
   expect(backup).toMatchObject({ damaged: 0, preferences: saved.preferences });
+  const items = new Map(saved.items.map(({ data }) => data));
+  for (const key of listReplacedKeys(items)) items.delete(key);
+  expect(backup.items).toEqual(expect.arrayContaining([...items]));
   expect(backup.drafts).toEqual(saved.drafts?.map(({ data }) => data) ?? []);
 
   // A run's ID includes the folder of its site, and changes if the run is restored in another folder.

@@ -5,7 +5,7 @@ import type { JobResult } from '../../../runtime/jobs/job.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import type { FailedWrite } from '../../../runtime/storage/run-backup.ts';
 import { contentItemsOfKind } from '../../../ui/state/content/content-items.ts';
-import { contentStore } from '../../../ui/state/content/content.ts';
+import { contentStore, syncMigratedContent } from '../../../ui/state/content/content.ts';
 import { findCopy, listCopies } from '../../../ui/state/documents/copies.ts';
 import { enqueueDocumentTask } from '../../../ui/state/documents/open-document.ts';
 import { completeUpdate, recordUpdate } from '../../../ui/state/documents/update-run.ts';
@@ -54,7 +54,7 @@ export const restoreWork = (work: SiteWork, { isUndo = false } = {}): Promise<Re
 async function restore(work: SiteWork, isUndo: boolean): Promise<RestoredWork> {
   const [loadCarrier] = work.items.some(([key]) => key.startsWith('lesson/')) ? listFeatureHooks('loadLessonCarrier') : [];
   const carryLessonWork = await loadCarrier?.();
-  if (!(await contentStore.sync())) throw new Error(ITEMS_NOT_STORED);
+  if (!(await syncMigratedContent()) && !(await contentStore.sync())) throw new Error(ITEMS_NOT_STORED);
   const storedRuns = await engine.request('runs').catch(() => []);
   const ids = storedRuns.map(({ id }) => id);
   const plan = work.runs.length === 0 ? NO_PLAN : await makePlan(work, ids, isUndo);

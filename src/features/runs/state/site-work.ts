@@ -1,7 +1,7 @@
 // All work that belongs to one site: the content of a backup, and what a student copies to another site.
 import type { LastViewedPosition } from '../../../runtime/host/protocol.ts';
 import { randomId } from '../../../ui/state/content/content-store.ts';
-import { contentStore } from '../../../ui/state/content/content.ts';
+import { readItemsOfSite, syncMigratedContent } from '../../../ui/state/content/content.ts';
 import { engine } from '../../../ui/state/engine/engine-client.ts';
 import { readLocalJson, writeLocalJson } from '../../../ui/state/persistence/local-storage.ts';
 import { findLastPosition } from '../../../ui/state/runs/last-position.ts';
@@ -41,9 +41,9 @@ export async function collectWork(site: string, signal?: AbortSignal): Promise<{
   await engine.request('digest').catch(() => null);
   const [{ records, ids, problems }, isSynced] = await Promise.all([
     exportStoredRuns({ home: site, run: null }, signal),
-    contentStore.sync(),
+    syncMigratedContent(),
   ]);
-  const items = listItemsOfSite(contentStore.items, site, new Set(ids));
+  const items = listItemsOfSite(await readItemsOfSite(site), site, new Set(ids));
   return {
     work: { site, browser: getBrowserId(), savedAt: Date.now(), runs: records, items, positions: listPositions(ids, site) },
     problems: [...(isSynced ? [] : ['The storage failed, so only the lessons and answers that this tab shows are included.']), ...problems],

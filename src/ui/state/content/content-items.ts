@@ -4,16 +4,6 @@ import { sameJson, jsonChecksum } from '../../../base/index.ts';
 import { CountSchema, LessonPosition } from '../persistence/preferences.ts';
 import { CopySchema, mergeCopies } from '../../../core/documents/copy.ts';
 
-/** The published item that a lesson or a run is a copy of. */
-const CourseOriginSchema = v.object({
-  /** The site's URL path or its course's ID, as `currentSite` returns it. */
-  site: v.string(),
-  item: v.string(),
-  /** A checksum of the published text, or '' if that text is unknown. */
-  version: v.string(),
-});
-export type CourseOrigin = v.InferOutput<typeof CourseOriginSchema>;
-
 /** Item schemas by kind. The kind is the part of a key before the first slash. */
 const SCHEMAS = {
   /** Keyed by run, lecture or lesson. */
@@ -27,26 +17,6 @@ const SCHEMAS = {
     /** Milliseconds since 1970. Orders the list of lessons. */
     created: v.optional(v.number()),
   }),
-  /** Keyed by run. `trace` is the published text, which tells the student's work from the teacher's. */
-  origin: v.object({ ...CourseOriginSchema.entries, trace: v.string() }),
-  /** Keyed by run: where it came from. A preview or a graded submission has only a site, so no file continues it. */
-  source: v.object({
-    site: v.string(),
-    /** Fields of the `FileIdentity`. A file of another version with the same `subject` may update the run, unless that is ''. */
-    file: v.optional(
-      v.object({
-        kind: v.picklist(['run', 'assignment', 'submission']),
-        version: v.string(),
-        work: v.string(),
-        subject: v.string(),
-        base: v.string(),
-      }),
-    ),
-    /** Set on a new attempt at an assignment whose file is unknown. The file recognizes the run by its content. */
-    isAttempt: v.optional(v.boolean()),
-    /** The run from which “Break this line” derived this one. */
-    original: v.optional(v.string()),
-  }),
   /** A lecture with several parts. `parts` has the IDs of runs on `site`. */
   lecture: v.object({
     site: v.string(),
@@ -54,8 +24,6 @@ const SCHEMAS = {
     parts: v.array(v.string()),
     /** Milliseconds since 1970. Orders the list of lectures. */
     created: v.number(),
-    /** A checksum of the file or link from which the lecture came. */
-    file: v.optional(v.string()),
   }),
   /** Keyed by site: the backup file that a tab is restoring. It answers other tabs under `token`. */
   restoring: v.object({ name: v.string(), token: v.string() }),
@@ -191,9 +159,6 @@ export function applyContentImport(items: Map<string, unknown>, key: string, val
     items.set(key, { ...ours, column, maxGrade, matches: { ...theirs.matches, ...ours.matches } });
   }
 }
-
-/** `lecture` is a site followed by the ID of its published item. */
-export const lectureAnswersKey = (lecture: string): string => `progress/lecture:${lecture}`;
 
 /** The key of a version of a draft that an edit conflict, a backup or a reset would otherwise lose. */
 export const codeVersionKey = (key: string, source: unknown): string => `${key}~${jsonChecksum(source)}`;

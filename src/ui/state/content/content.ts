@@ -9,7 +9,7 @@ import { ContentStore } from './content-store.ts';
 import { selectItems, updateItemIndex, type ItemsById } from './item-index.ts';
 import { PREFERENCES_KEY, preferenceAutosave, readPreferences, pickCrossTabPreferences } from '../persistence/preferences.ts';
 import { toRecordOrEmpty } from '../persistence/local-storage.ts';
-import { migrateProfile, syncAndMigrate } from '../documents/migrations/migrate-profile.ts';
+import { convertUnlessMigrated, migrateProfile, syncAndMigrate } from '../documents/migrations/migrate-profile.ts';
 import { findUserLesson, useUserLessons } from './user-lessons.ts';
 import { watchAnnotationDrafts } from '../runs/run-drafts.ts';
 import { useContentFailure } from '../persistence/storage-failure.ts';
@@ -39,6 +39,9 @@ export async function initContentStore(mayHaveStoredRuns: Promise<boolean>): Pro
 
 /** Like `contentStore.sync`, but also repeats a migration that has failed. */
 export const syncMigratedContent = (): Promise<boolean> => syncAndMigrate(contentStore);
+
+/** Returns the items with any site's records in their current form. Those of a site that has not been migrated are converted, but not stored. */
+export const readItemsOfSite = (site: string): Promise<ContentItemMap> => convertUnlessMigrated(site, contentStore.items);
 
 function showPreferences(): void {
   preferenceAutosave.on = false;

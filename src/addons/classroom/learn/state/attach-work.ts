@@ -1,108 +1,96 @@
-// Makes earlier work the student's copies of this course's items. Another site keeps its own copies, and no answer is overwritten.
-import { jsonChecksum } from '../../../../base/index.ts';
-import { editItem, findItem, getItems } from '../../../../ui/state/content/item-access.ts';
+// Makes restored work the student's copies of this course's items. No answer is overwritten.
+import { rootOf } from '../../../../features/runs/model/restore-match.ts';
+import { contentStore } from '../../../../ui/state/content/content.ts';
+import { editItem, findItem } from '../../../../ui/state/content/item-access.ts';
+import { findUserLesson, type UserLesson } from '../../../../ui/state/content/user-lessons.ts';
+import { editCopy, findCopy, listCopies, mayHaveWork } from '../../../../ui/state/documents/copies.ts';
 import { engine } from '../../../../ui/state/engine/engine-client.ts';
 import { currentSite } from '../../../../ui/state/runs/tab-state.ts';
 import { leaveLesson, useUiState } from '../../../../ui/state/ui-state.ts';
-import { contentStore } from '../../../../ui/state/content/content.ts';
-import { findRunOrigin, setRunOrigin } from '../../lessons/state/run-origins.ts';
-import { findUserLesson, type UserLesson } from '../../../../ui/state/content/user-lessons.ts';
-import { findItemOfCopy, versionOf, type Course, type CourseItem } from '../model/course.ts';
-import { assignmentProgressId, findCourseOrigin, listStoredLessons } from './course-origin.ts';
-import { compareLessonTexts, isProgressDone, type CourseWork, type FoundLesson, type FoundRun } from './find-work.ts';
-import { copyLectureAnswers } from './lecture-answers.ts';
+import { isEdited, listLessonWork } from '../../lessons/state/lesson-work.ts';
+import { removeUserLesson } from '../../lessons/state/lesson-edits.ts';
+import type { Course, CourseItem } from '../model/course.ts';
+import { assignmentProgressId, listStoredLessons } from './course-origin.ts';
+import { findItemOf, listCourseCopies, type CourseWork, type WorkSource } from './find-work.ts';
 import { markPathItemDone } from './path-progress.ts';
-import { editCopy, findCopy, listCopies, mayHaveWork, setCopy } from '../../../../ui/state/documents/copies.ts';
 
-/** Maps the ID that a run had on the work's site to its ID on this site. */
-type StoredRunIds = ReadonlyMap<string, string>;
+/** Maps the ID that a run or a lesson had on the work's site to its ID on this site. */
+type StoredIds = ReadonlyMap<string, string>;
 
-export async function attachCourseWork({ site, lessons, runs }: CourseWork, storedIds: StoredRunIds): Promise<void> {
-  await attachRuns(
-    runs.filter(({ run }) => storedIds.has(run)),
-    storedIds,
-  );
-  for (const found of lessons) await attachLesson(found, site);
-  for (const item of new Set(lessons.map((found) => found.item))) await mergeLessonCopies(item);
-  redirectLessonPositions(storedIds);
+const isProgressDone = (progressId: string): boolean => findItem('progress', progressId)?.done === true;
+
+/** Whether a restored copy follows no course here, and the user has not made it something else since. */
+function isUnattached(id: string | undefined): id is string {
+  const [copy, lesson] = [findCopy(id), findUserLesson(id ?? '')];
+  return copy !== null && copy.item === undefined && copy.purpose !== 'earlier' && (lesson === undefined || !isEdited(lesson));
+}
+
+/** Two courses may publish the same content, so this one must not continue another site's course work until that is attached. */
+export function withholdCourseWork(source: WorkSource, storedIds: StoredIds): void {
+  for (const id of listCourseCopies(source).map(([from]) => storedIds.get(from)))
+    if (isUnattached(id)) editCopy(id, (copy) => (findUserLesson(id) === undefined ? (copy.purpose = 'own') : (copy.site = source.site)));
+}
+
+export async function attachCourseWork({ copies }: CourseWork, storedIds: StoredIds): Promise<void> {
+  for (const { id: from, copy: theirs, item, isDone } of copies) {
+    const id = storedIds.get(from);
+    if (isDone && id !== undefined) markPathItemDone({ id: assignmentProgressId(item.id) });
+    if (!isUnattached(id)) continue;
+    const checksum = findCopy(id)!.document?.checksum === theirs.document?.checksum ? theirs.item.checksum : '';
+    editCopy(id, (copy) => Object.assign(copy, { site: currentSite(), purpose: 'received', item: { id: item.id, checksum } }));
+  }
+  for (const item of new Set(copies.map((found) => found.item)))
+    await (item.kind === 'Lesson' ? mergeLessonCopies(item) : detachUntouchedRuns(item, new Set(storedIds.values())));
   if (!(await contentStore.sync())) throw new Error('The lessons and answers could not be stored.');
 }
 
-async function attachRuns(runs: readonly FoundRun[], storedIds: StoredRunIds): Promise<void> {
-  for (const { item, run, origin, isDone } of runs) {
-    const id = storedIds.get(run)!;
-    if (findRunOrigin(id) === null) setRunOrigin(id, { ...origin, site: currentSite(), item: item.id });
-    if (isDone) markPathItemDone({ id: assignmentProgressId(item.id) });
-    copyLectureAnswers(origin, item.id);
-  }
-  for (const item of new Set(runs.map((found) => found.item))) await detachUntouchedRuns(item);
+/**
+ * An item opens the copy that was used last, so a copy that the student has only looked at on one site would hide the work from the other.
+ * An untouched attempt that has come together with the work is one that the student has chosen to start.
+ */
+async function detachUntouchedRuns(item: CourseItem, restored: ReadonlySet<string>): Promise<void> {
+  const runs = (await engine.request('runs')).map(({ id }) => id).filter((id) => findCopy(id)?.item?.id === item.id);
+  const withWork: string[] = [];
+  for (const run of runs) if (await mayHaveWork(run)) withWork.push(run);
+  for (const run of runs)
+    if (withWork.length > 0 && withWork.every((other) => restored.has(other) !== restored.has(run)))
+      editCopy(run, (copy) => Object.assign(copy, { purpose: 'own', item: undefined }));
 }
 
-/** An item opens the copy that was used last, so a copy that the student has only looked at would hide one with work. */
-async function detachUntouchedRuns(item: CourseItem): Promise<void> {
-  const stored = await engine.request('runs');
-  const runs = stored.map(({ id }) => id).filter((id) => findRunOrigin(id)?.item === item.id);
-  if (runs.length < 2) return;
-  const untouched: string[] = [];
-  for (const run of runs) if (!(await mayHaveWork(run))) untouched.push(run);
-  if (untouched.length < runs.length) for (const run of untouched) setRunOrigin(run, null);
-}
+const hasLessonWork = (lesson: UserLesson): boolean => isProgressDone(lesson.id) || listLessonWork(lesson).length > 0;
 
-async function attachLesson({ item, lesson }: FoundLesson, site: string): Promise<void> {
-  const { id, ...stored } = lesson;
-  const courseItem = { id: item.id, checksum: versionOf(lesson) };
-  if (findCourseOrigin(id) === undefined) editCopy(id, (copy) => Object.assign(copy, { site, item: courseItem }));
-  if (site === currentSite()) return;
-  // With a derived ID, attaching the same work again adds no second copy.
-  const copyId = `own-${jsonChecksum([currentSite(), id])}`;
-  if (findUserLesson(copyId) === undefined) {
-    setCopy(copyId, { ...findCopy(id)!, item: courseItem, shared: undefined });
-    contentStore.edit(`lesson/${copyId}`, null, { ...stored, copy: undefined });
-  }
-  if (findUserLesson(copyId)?.text === lesson.text) await copyLessonProgress(id, copyId);
-}
-
-async function copyLessonProgress(from: string, to: string): Promise<void> {
-  const items = ['progress', 'position'].map((kind) => [`${kind}/${to}`, contentStore.items.get(`${kind}/${from}`) ?? null] as const);
-  await contentStore.import(items.filter(([, value]) => value !== null));
-}
-
-function hasAnswers({ id }: UserLesson): boolean {
-  return isProgressDone(id) || Object.keys(findItem('progress', id)?.answers ?? {}).length > 0;
-}
-
-/** Keeps the newest copy with answers, or else the oldest. A copy whose answers are for another version moves to My lessons. */
+/** Keeps the newest copy with work, or else the oldest. A copy whose work is on another version moves to My lessons. */
 async function mergeLessonCopies(item: CourseItem): Promise<void> {
   const copies = listStoredLessons(item);
-  const kept = copies.findLast(hasAnswers) ?? copies[0];
+  const kept = copies.findLast(hasLessonWork) ?? copies[0];
   if (kept === undefined) return;
   for (const other of copies.filter((copy) => copy !== kept)) {
-    const { id, ...stored } = other;
-    const hasSameSteps = compareLessonTexts(kept.text, other.text) === 'content';
-    if (hasSameSteps) await copyLessonProgress(id, kept.id);
+    const { id } = other;
+    const isSameVersion = findCopy(id)!.document?.checksum === findCopy(kept.id)!.document?.checksum && !isEdited(other);
     if (useUiState.getState().lesson === id) leaveLesson();
-    if (hasAnswers(other) && !hasSameSteps) editCopy(id, (copy) => Object.assign(copy, { purpose: 'earlier', item: undefined }));
-    else contentStore.edit(`lesson/${id}`, stored, null);
+    if (hasLessonWork(other) && !isSameVersion) {
+      editCopy(id, (copy) => Object.assign(copy, { purpose: 'earlier', item: undefined }));
+      continue;
+    }
+    if (isSameVersion && !(await copyLessonProgress(id, kept.id))) return;
+    // A second restore then finds the kept copy.
+    editCopy(kept.id, (copy) => (copy.restoredFrom ??= rootOf(id)));
+    removeUserLesson(id);
   }
 }
 
-/** Lets each lesson resume in this site's copy of its run, unless the lesson belongs to another site. */
-function redirectLessonPositions(storedIds: StoredRunIds): void {
-  for (const [lesson, { run, at }] of Object.entries(getItems('position'))) {
-    const site = findCourseOrigin(lesson)?.site ?? currentSite();
-    if (site === currentSite()) editItem('position', lesson, () => ({ run: storedIds.get(run) ?? run, at }));
-  }
+function copyLessonProgress(from: string, to: string): Promise<boolean> {
+  const items = (['progress', 'position'] as const).map((kind) => [`${kind}/${to}`, findItem(kind, from)] as const);
+  return contentStore.import(items.filter(([, value]) => value !== null));
 }
 
 /** Moves the work that this site has stored under an alias of an item to the item's ID. */
 export function moveWorkFromAliases(course: Course): void {
-  for (const [id, { item: stored, document }] of listCopies()) {
-    if (stored === undefined) continue;
-    const origin = { item: stored.id, version: stored.checksum, documentId: document?.stamp?.id };
-    const item = findItemOfCopy(course, document?.kind === 'lesson' ? 'lesson' : 'run', origin)?.id ?? origin.item;
-    if (item === origin.item) continue;
-    editCopy(id, (copy) => (copy.item = { ...stored, id: item }));
-    if (isProgressDone(assignmentProgressId(origin.item))) markPathItemDone({ id: assignmentProgressId(item) });
-    editItem('progress', assignmentProgressId(origin.item), () => null);
+  for (const [id, { item: stored, ...copy }] of listCopies()) {
+    const item = stored && findItemOf(course, { ...copy, item: stored })?.id;
+    if (stored === undefined || item === undefined || item === stored.id) continue;
+    editCopy(id, (draft) => (draft.item = { ...stored, id: item }));
+    if (isProgressDone(assignmentProgressId(stored.id))) markPathItemDone({ id: assignmentProgressId(item) });
+    editItem('progress', assignmentProgressId(stored.id), () => null);
   }
 }

@@ -1,6 +1,5 @@
 // Relates a student's lessons, runs and progress to the items of this site's course.
 import { create } from 'zustand';
-import type { CourseOrigin } from '../../../../ui/state/content/content-items.ts';
 import { useRunState } from '../../../../ui/state/engine/run-state.ts';
 import { currentSite } from '../../../../ui/state/runs/tab-state.ts';
 import { useUiState } from '../../../../ui/state/ui-state.ts';
@@ -9,6 +8,15 @@ import { versionOf, type Course, type CourseItem } from '../model/course.ts';
 import { useOpenCourseItem } from './open-item.ts';
 import { findCopy } from '../../../../ui/state/documents/copies.ts';
 import { useContentItems } from '../../../../ui/state/content/published-items.ts';
+
+/** The published item of which a lesson or a run is a copy. */
+interface CourseOrigin {
+  /** The site's URL path or its course's ID, as `currentSite` returns it. */
+  readonly site: string;
+  readonly item: string;
+  /** A checksum of the published text, or '' if that text is unknown. */
+  readonly version: string;
+}
 
 export const originOf = ({ id, text }: CourseItem): CourseOrigin => ({ site: currentSite(), item: id, version: versionOf({ text }) });
 

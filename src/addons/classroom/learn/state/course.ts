@@ -15,7 +15,7 @@ import { useOpenCourseItem } from './open-item.ts';
 import { findPartToResume, selectCourseLecture } from './course-lecture.ts';
 import { openCourseLesson } from './course-lessons.ts';
 import { openCourseRun } from './course-runs.ts';
-import { isCourseMigrated, migrateCourseWork } from './migrate-course.ts';
+import { claimWorkOfPath, hasUnclaimedPath } from './other-sites.ts';
 import { findLinkedStop } from '../../lessons/state/lesson-links.ts';
 import { findUserLesson } from '../../../../ui/state/content/user-lessons.ts';
 import { currentSite, listOtherSites } from '../../../../ui/state/runs/tab-state.ts';
@@ -23,7 +23,7 @@ import { preferenceAutosave } from '../../../../ui/state/persistence/preferences
 import { showCoursePage, closeCoursePage } from './course-page.ts';
 import { findCourseOrigin, findOpenOrigin, originOf } from './course-origin.ts';
 import type { RestoredBackup } from '../../../../ui/state/feature-registry.ts';
-import { moveWorkFromAliases } from './attach-work.ts';
+import { moveWorkFromAliases, withholdCourseWork } from './attach-work.ts';
 import { attachRestoredWork, COPIED_WORK_NOTICE_ID, listUnhandledPaths, offerWorkOfOtherPaths } from './earlier-work.ts';
 import { fetchOwnCourse } from './fetch-course.ts';
 import { findCopy } from '../../../../ui/state/documents/copies.ts';
@@ -55,15 +55,15 @@ function warnOfCachedCourse(): void {
   showNotice({ id: 'course-copy', tone: 'warning', title: 'The course may be out of date', text });
 }
 
-async function loadAndMigrateCourse(): Promise<Course | null> {
+async function loadCourseAndWork(): Promise<Course | null> {
   const course = await loadCourse();
-  if (course !== null) await migrateCourseWork(course);
+  if (course !== null) await claimWorkOfPath(course);
   return course;
 }
 
 /** Opens `#course=ID`. The front page shows any ID that is not an item's. A run opens at `event`, or else where it was left. */
 export async function openCourseLink(id: string, params: FragmentParams = new Map()): Promise<boolean> {
-  const course = await runTransition(loadAndMigrateCourse);
+  const course = await runTransition(loadCourseAndWork);
   const item = course === null ? undefined : await runTransition(() => findItemToOpen(course, id));
   if (item !== undefined) return runTransition(() => openCourseItem(item, params)).finally(closeCoursePage);
   if (course !== null || announcedCourse !== null) {
@@ -95,7 +95,7 @@ async function openCourseItem(item: CourseItem, params: FragmentParams): Promise
  */
 export async function resumeCourseItem(reloaded: FragmentParams): Promise<boolean> {
   await leaveLessonOfOtherSite();
-  if (!isCourseMigrated()) await loadAndMigrateCourse();
+  if (hasUnclaimedPath()) await loadCourseAndWork();
   const id = reloaded.get('course') ?? '';
   if (id !== '' && id !== useOpenCourseItem.getState().id) await openCourseLink(id, reloaded);
   else await correctOpenItem();
@@ -122,8 +122,10 @@ async function offerEarlierWork(): Promise<void> {
 }
 
 export async function attachBackupToCourse(backup: RestoredBackup): Promise<void> {
+  const { site, items, storedIds } = backup;
+  if (site !== currentSite()) withholdCourseWork({ site, items, ids: storedIds }, storedIds);
   try {
-    const course = await loadAndMigrateCourse();
+    const course = await loadCourseAndWork();
     if (course === null) throw new Error(useCourse.getState().error);
     await attachRestoredWork(course, backup, openCourseLink);
   } catch (error) {

@@ -9,8 +9,8 @@ import { useUiState } from '../../../../ui/state/ui-state.ts';
 import { listCopiedItems, findByCourseId, type Course } from '../model/course.ts';
 import { attachCourseWork } from './attach-work.ts';
 import { fetchCourse } from './fetch-course.ts';
-import { findCourseWork, listFoundWork, type CourseWork, type WorkSource } from './find-work.ts';
-import { copySiteWork, readOtherSite } from './migrate-course.ts';
+import { findCourseWork, type CourseWork } from './find-work.ts';
+import { copySiteWork, readOtherSite } from './other-sites.ts';
 import { useOpenCourseItem } from './open-item.ts';
 import { findPathOwner, listHandledSites, markSitesHandled } from './site-records.ts';
 
@@ -32,7 +32,7 @@ export const listUnhandledPaths = (): readonly string[] =>
 
 /** The work's path may still publish a course, which then decides. Otherwise the work must share more than an ID with an item. */
 async function mayBelongToCourse(work: CourseWork, course: Course): Promise<boolean> {
-  const found = listFoundWork(work);
+  const found = work.copies;
   if (found.length === 0) return false;
   const other = await fetchCourse(work.site, { cache: 'no-cache', signal: AbortSignal.timeout(OTHER_PATH_TIMEOUT_MS) }).catch(() => null);
   if (other === null) return found.some(({ matchedBy }) => matchedBy !== 'id');
@@ -43,16 +43,14 @@ async function mayBelongToCourse(work: CourseWork, course: Course): Promise<bool
 
 /** Offers the most recently used path first, and the next one after the student has decided. */
 export async function offerWorkOfOtherPaths(course: Course, openItem: OpenItem): Promise<void> {
-  const lastUseOf = ({ runs }: WorkSource): number => Math.max(0, ...[...runs.values()].map(({ used }) => used));
   const offerNext = (): void => void offerWorkOfOtherPaths(course, openItem);
   try {
-    const sources: WorkSource[] = [];
+    const sources: Awaited<ReturnType<typeof readOtherSite>>[] = [];
     for (const path of listUnhandledPaths()) sources.push(await readOtherSite(path));
-    for (const source of sources.sort((a, b) => lastUseOf(b) - lastUseOf(a))) {
+    for (const source of sources.sort((a, b) => b.lastUse - a.lastUse)) {
       const work = await findCourseWork(course, source);
       if (!(await mayBelongToCourse(work, course))) continue;
-      // The student may continue at the other path before accepting.
-      const transfer: WorkTransfer = async () => copySiteWork(await findCourseWork(course, await readOtherSite(work.site)));
+      const transfer: WorkTransfer = () => copySiteWork(course, work.site);
       return showOffer(work, {
         accept: () => void acceptOffer(transfer, openItem).then((isComplete) => isComplete && offerNext()),
         decline: () => {
@@ -68,25 +66,19 @@ export async function offerWorkOfOtherPaths(course: Course, openItem: OpenItem):
 
 /** Attaches a backup's work if it is from this site or clearly has this course's items. Work that is only similar is offered. */
 export async function attachRestoredWork(course: Course, backup: RestoredBackup, openItem: OpenItem): Promise<void> {
-  const { site, storedIds } = backup;
+  const { site, items, storedIds } = backup;
   if (site !== currentSite() && belongsToOtherId(site)) return;
-  const work = await findCourseWork(course, await readBackupSource(backup));
+  const work = await findCourseWork(course, { site, items, ids: storedIds });
   const transfer: WorkTransfer = () => attachCourseWork(work, storedIds).then(() => []);
   const isFromThisSite = [currentSite(), appBasePath()].includes(site);
   if (!isFromThisSite && !(await mayBelongToCourse(work, course))) return;
-  const evidence = listFoundWork(work).map(({ matchedBy }) => matchedBy);
+  const evidence = work.copies.map(({ matchedBy }) => matchedBy);
   if (isFromThisSite || (evidence.includes('content') && !evidence.includes('id'))) await transferAndReopen(transfer, openItem);
   else showOffer(work, { accept: () => void acceptOffer(transfer, openItem), decline: () => undefined });
 }
 
-async function readBackupSource({ site, storedIds }: RestoredBackup): Promise<WorkSource> {
-  const stored = await engine.request('runs').catch(() => []);
-  const runs = [...storedIds].flatMap(([key, storedId]) => stored.filter(({ id }) => id === storedId).map((run) => [key, run] as const));
-  return { site, storedAt: currentSite(), runs: new Map(runs) };
-}
-
 function showOffer(work: CourseWork, { accept, decline }: Readonly<Record<'accept' | 'decline', () => void>>): void {
-  const titles = [...new Set(listFoundWork(work).map(({ item }) => `“${item.title}”`))];
+  const titles = [...new Set(work.copies.map(({ item }) => `“${item.title}”`))];
   const shown =
     titles.length > MAX_TITLES_SHOWN ? [...titles.slice(0, MAX_TITLES_SHOWN), `${titles.length - MAX_TITLES_SHOWN} more`] : titles;
   showNotice({

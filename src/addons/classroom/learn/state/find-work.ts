@@ -1,80 +1,68 @@
-// Finds the stored lessons and runs of a site that are copies of this course's items. Nothing is changed.
-import { sameJson } from '../../../../base/index.ts';
-import type { StoredRunSummary } from '../../../../runtime/host/protocol.ts';
-import type { ContentItem } from '../../../../ui/state/content/content-items.ts';
-import { findItem } from '../../../../ui/state/content/item-access.ts';
-import { parseShownLesson } from '../../lessons/model/student-lesson.ts';
-import { findRunOrigin } from '../../lessons/state/run-origins.ts';
-import { useUserLessons, type UserLesson } from '../../../../ui/state/content/user-lessons.ts';
+// Finds the copies of this course's items among the records of another site or of a backup. Nothing is changed.
+import type { Copy, DocumentVersion } from '../../../../core/documents/copy.ts';
+import { contentItemsOfKind, type ContentItemMap } from '../../../../ui/state/content/content-items.ts';
+import { engine } from '../../../../ui/state/engine/engine-client.ts';
+import { identifyLesson } from '../../lessons/model/identify-lesson.ts';
 import { findItemOfCopy, versionOf, type Course, type CourseItem } from '../model/course.ts';
-import { assignmentProgressId, findCourseOrigin } from './course-origin.ts';
+import { assignmentProgressId } from './course-origin.ts';
 
 export interface WorkSource {
   /** The site on which the student did the work. */
   readonly site: string;
-  /** The site that stores `runs`. It differs from `site` for a backup that was restored elsewhere. */
-  readonly storedAt: string;
-  /** Keyed by the ID that a run had on `site`, to which origins and lessons refer. */
-  readonly runs: ReadonlyMap<string, StoredRunSummary>;
+  readonly items: ContentItemMap;
+  /** The IDs of its runs and lessons. */
+  readonly ids: Pick<ReadonlySet<string>, 'has'>;
 }
 
-interface FoundWork {
+/** A copy that a course keeps up to date. */
+type CourseCopy = Copy & { readonly item: NonNullable<Copy['item']> };
+
+export interface FoundCopy {
+  /** The ID on the source's site. */
+  readonly id: string;
+  readonly copy: CourseCopy;
   readonly item: CourseItem;
   /** The strongest evidence that this is a copy of the item. Different courses often use the same IDs, and sometimes the same titles. */
   readonly matchedBy: 'content' | 'title' | 'id';
-}
-
-export interface FoundLesson extends FoundWork {
-  readonly lesson: UserLesson;
-}
-
-export interface FoundRun extends FoundWork {
-  /** A key of the source's `runs`. */
-  readonly run: string;
-  readonly origin: ContentItem<'origin'>;
+  /** Whether the source has marked the assignment as done. */
   readonly isDone: boolean;
 }
 
 export interface CourseWork {
   readonly site: string;
-  readonly lessons: readonly FoundLesson[];
-  readonly runs: readonly FoundRun[];
+  readonly copies: readonly FoundCopy[];
 }
 
-export const listFoundWork = ({ lessons, runs }: CourseWork): readonly FoundWork[] => [...lessons, ...runs];
+export const listCourseCopies = ({ site, items, ids }: WorkSource): (readonly [id: string, copy: CourseCopy])[] =>
+  contentItemsOfKind(items, 'copy').flatMap(([id, { item, ...copy }]) =>
+    item !== undefined && copy.site === site && ids.has(id) ? [[id, { ...copy, item }] as const] : [],
+  );
 
-export const isProgressDone = (progressId: string): boolean => findItem('progress', progressId)?.done === true;
-
-export function findCourseWork(course: Course, source: WorkSource): Promise<CourseWork> {
-  const lessons = findLessonsByOrigin(course, source);
-  const runs = findRunsByOrigin(course, source);
-  return Promise.resolve({ site: source.site, lessons, runs });
-}
-
-export function compareLessonTexts(first: string, second: string): 'content' | 'title' | null {
-  const [a, b] = [parseShownLesson(first).lesson, parseShownLesson(second).lesson];
-  if (a === null || b === null) return null;
-  if (sameJson(a.stops, b.stops)) return 'content';
-  return a.title === b.title ? 'title' : null;
-}
-
-function findLessonsByOrigin(course: Course, { site }: WorkSource): FoundLesson[] {
-  return useUserLessons.getState().lessons.flatMap((lesson): FoundLesson[] => {
-    const origin = findCourseOrigin(lesson.id);
-    if (origin?.site !== site) return [];
-    const item = findItemOfCopy(course, 'lesson', origin);
-    return item === undefined ? [] : [{ item, lesson, matchedBy: compareLessonTexts(lesson.text, item.text) ?? 'id' }];
+export const findItemOf = (course: Course, { item, document }: CourseCopy): CourseItem | undefined =>
+  findItemOfCopy(course, document?.kind === 'lesson' ? 'lesson' : 'run', {
+    item: item.id,
+    version: item.checksum,
+    documentId: document?.stamp?.id,
   });
+
+export async function findCourseWork(course: Course, source: WorkSource): Promise<CourseWork> {
+  const progress = new Map(contentItemsOfKind(source.items, 'progress'));
+  const copies: FoundCopy[] = [];
+  for (const [id, copy] of listCourseCopies(source)) {
+    const item = findItemOf(course, copy);
+    const isDone = progress.get(assignmentProgressId(copy.item.id, source.site))?.done === true;
+    if (item !== undefined) copies.push({ id, copy, item, matchedBy: await compare(copy, item), isDone });
+  }
+  return { site: source.site, copies };
 }
 
-function findRunsByOrigin(course: Course, { runs }: WorkSource): FoundRun[] {
-  return [...runs].flatMap(([run, { title }]): FoundRun[] => {
-    const origin = findRunOrigin(run);
-    if (origin === null) return [];
-    const item = findItemOfCopy(course, 'run', origin);
-    if (item === undefined) return [];
-    // A default title of release 0.3.0 can have a suffix.
-    const matchedBy = origin.version === versionOf(item) ? 'content' : title.startsWith(item.title) ? 'title' : 'id';
-    return [{ item, run, origin, matchedBy, isDone: isProgressDone(assignmentProgressId(origin.item, origin.site)) }];
-  });
+async function compare({ document, item: { checksum } }: CourseCopy, item: CourseItem): Promise<FoundCopy['matchedBy']> {
+  if (checksum === versionOf(item)) return 'content';
+  const published = await identifyItem(item).catch(() => null);
+  if (document === undefined || published === null) return 'id';
+  if (document.checksum === published.checksum) return 'content';
+  return document.title === published.title ? 'title' : 'id';
 }
+
+const identifyItem = async ({ kind, title, text }: CourseItem): Promise<DocumentVersion> =>
+  kind === 'Lesson' ? identifyLesson(text) : (await engine.request('identify-file', { name: title, text })).document;

@@ -1,5 +1,7 @@
-// Converts data that this site only reads, exactly as the migrations convert its own: an old backup, or another site. Load it on demand.
+// Converts the items of an old backup, exactly as the migrations convert those of a browser. Load it on demand.
 import { listReplacedKeys, siteOfReleasedRun } from '../../../../core/documents/migrations/released-items.ts';
+import { contentItemsOfKind } from '../../content/content-items.ts';
+import { findItem } from '../../content/item-access.ts';
 import { toRecordOrEmpty } from '../../persistence/local-storage.ts';
 import { currentSite } from '../../runs/tab-state.ts';
 import { convertItems } from './run-migrations.ts';
@@ -14,5 +16,11 @@ export async function convertBackupItems({ items, runs }: { readonly items: Item
   const [site = currentSite()] = runs.flatMap((run) => siteOfReleasedRun(String(toRecordOrEmpty(run)['id'])) ?? []);
   const converted = new Map(await convertItems({ site, items: new Map(items), records: runs }, 0));
   for (const key of listReplacedKeys(converted)) converted.delete(key);
+  // Such a backup also has the lessons of other sites' courses. They must not join this one, and this browser may already have them.
+  for (const [id, { item, ...copy }] of contentItemsOfKind(converted, 'copy')) {
+    if (item === undefined || copy.site === site) continue;
+    converted.set(`copy/${id}`, copy);
+    if (findItem('lesson', id) !== null) for (const kind of ['copy', 'lesson', 'position']) converted.delete(`${kind}/${id}`);
+  }
   return [...converted];
 }

@@ -40,3 +40,10 @@ export function migrateProfile(store: ContentStore, mayHaveStoredRuns: Promise<b
 /** Syncs the store, and repeats a migration that has failed. Resolves to whether both have succeeded. */
 export const syncAndMigrate = async (store: ContentStore): Promise<boolean> =>
   (await (hasFailed ? migrateProfile(store, Promise.resolve(true)) : store.sync())) && !hasFailed;
+
+/** Another site may still have an earlier release, so only its own page migrates it. */
+export async function convertUnlessMigrated(site: string, items: ContentItemMap): Promise<ContentItemMap> {
+  const done = readMigrationNumber(items, site);
+  if (site === currentSite() || done >= LATEST_MIGRATION) return items;
+  return (await import('./run-migrations.ts')).convertItems({ site, items }, done);
+}
