@@ -36,7 +36,9 @@ export function openReceivedLecture(lecture: ReceivedLecture, route: 'file' | 'l
     received: { document },
     listCopies: () => summarizeLectures(document, route),
     create: () => createCopy(lecture, document).catch((error: unknown) => refuseLecture(lecture.name, error)),
-    adopt: (id) => adopt(id, lecture, document),
+    adopt(ids) {
+      for (const id of ids) adopt(id, lecture, document);
+    },
     show: showLecture,
     update: (ids) => updateCopies(ids, lecture, document),
   });

@@ -22,8 +22,8 @@ export interface Opener {
   readonly listCopies: () => Promise<readonly CopySummary[]>;
   /** Stores and shows a new copy. */
   readonly create: () => Promise<OpenRunResult>;
-  /** Records what is new about a version that the copy already has, such as its stamp or its item in the course. */
-  readonly adopt: (id: string) => void;
+  /** Records what is new about a version that the copies already have, such as its stamp or its item. The first copy continues. */
+  readonly adopt: (ids: readonly string[]) => void;
   /** Shows a copy, normally where the user has left it. */
   readonly show: (id: string) => Promise<ShownCopy>;
   /** Gives the copies the received version, shows the first one, and announces the changes. Rejects with a message for the user. */
@@ -58,7 +58,7 @@ async function planAndOpen(opener: Opener): Promise<OpenRunResult> {
   const ids = [copy, ...plan.others].map(({ id }) => id);
   if (plan.action === 'continue') {
     if (plan.isOutdated) return continueLaterVersion(opener, copy, noun);
-    for (const id of ids) opener.adopt(id);
+    opener.adopt(ids);
     return continueCopy(opener, copy, noun);
   }
   if (plan.action === 'ask') {

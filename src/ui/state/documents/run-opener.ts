@@ -46,7 +46,9 @@ export async function openReceivedRun(arrival: ReceivedRun): Promise<OpenRunResu
     received,
     listCopies: async () => [...(route === 'file' ? await findUnchangedOriginal(received) : []), ...(await summarizeRuns(received, trace))],
     create: () => arrival.openNewRun({ purpose: 'received', document, item, start: file.start }),
-    adopt: (id) => adoptVersion(id, { ...file, document }, item),
+    adopt(ids) {
+      for (const id of ids) adoptVersion(id, { ...file, document }, item);
+    },
     show: (id) => showCopy(id, file, arrival),
     async update(ids) {
       await engine.request('verify-trace', { name, text: trace });

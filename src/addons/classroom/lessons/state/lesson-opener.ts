@@ -37,11 +37,13 @@ export function openReceivedLesson({ text, route, show }: ReceivedLesson): Promi
     listCopies: async () =>
       (await listLessonsInOrder(route === 'file')).flatMap((stored) => summarize(stored, version, route === 'file') ?? []),
     create: () => show(addCopy(version)),
-    adopt: (id) => adoptVersion(findUserLesson(id)!, version),
+    adopt(ids) {
+      for (const stored of listAffectedLessons(ids)) adoptVersion(stored, version);
+    },
     show,
     async update(ids) {
-      // Another tab may have deleted a lesson while the dialog was open.
-      const updates = ids.flatMap((id) => findUserLesson(id) ?? []).map((stored) => updateUserLesson(stored, version));
+      const updates = listAffectedLessons(ids).map((stored) => updateUserLesson(stored, version));
+      // Another tab may have deleted the lesson while the dialog was open.
       if (updates[0] === undefined) return show(addCopy(version));
       const shown = await show(updates[0].id);
       announceUpdates(updates, item !== undefined);
@@ -49,6 +51,10 @@ export function openReceivedLesson({ text, route, show }: ReceivedLesson): Promi
     },
   });
 }
+
+/** A lesson has no attempts. Other lessons with its version, such as an author's student copy, change only if they follow the same item. */
+const listAffectedLessons = (ids: readonly string[]): readonly UserLesson[] =>
+  ids.filter((id, index) => index === 0 || findCopy(id)?.item !== undefined).flatMap((id) => findUserLesson(id) ?? []);
 
 /** Plays a lesson at `stop`, or else where the student has left it. */
 export async function playStoredLesson(id: string, stop: number | undefined): Promise<ShownCopy> {
