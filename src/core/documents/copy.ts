@@ -1,7 +1,8 @@
 // A document is a run, an assignment, a lecture or a lesson that somebody has shared. A copy is what one user has stored of it.
 import * as v from 'valibot';
-import { sameJson } from '../../base/index.ts';
+import { jsonChecksum, sameJson } from '../../base/index.ts';
 import { documentStampSchema } from '../trace/document-stamp.ts';
+import type { WorkFingerprint } from './work.ts';
 
 const DocumentVersionSchema = v.object({
   /** A submission is an assignment with somebody's work or student ID. A `lecture` has parts, each of which is a `run`. */
@@ -28,6 +29,9 @@ const CopyStartSchema = v.object({
 });
 
 export type CopyStart = v.InferOutput<typeof CopyStartSchema>;
+
+/** Any change to a lesson's stored text is work, even one that no student would see. The first stage needs this, but must not load work.ts. */
+export const fingerprintOfLesson = (text: string): WorkFingerprint => ({ steps: jsonChecksum(text) });
 
 /** The record of a stored run, lecture or lesson, under the same ID. One that the user has made and never shared needs none. */
 export const CopySchema = v.object({

@@ -69,9 +69,6 @@ export function fingerprintOf(run: StoredRun): WorkFingerprint {
   );
 }
 
-/** Any change to a lesson's stored text is work, even one that no student would see. */
-export const fingerprintOfLesson = (text: string): WorkFingerprint => ({ steps: jsonChecksum(text) });
-
 /**
  * Lists what the user has changed since the run had the fingerprint `start`. By default, the run has started from a scenario. Its first
  * title is then unknown, so no title counts as work.

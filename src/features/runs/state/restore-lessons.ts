@@ -1,6 +1,6 @@
 // Restores a lesson and its position. If the two sides have different texts, the answers carry over as they do in an update.
 import { jsonChecksum } from '../../../base/index.ts';
-import { makeCopy, type Copy } from '../../../core/documents/copy.ts';
+import { fingerprintOfLesson, makeCopy, type Copy } from '../../../core/documents/copy.ts';
 import {
   compareVersions,
   isAncestor,
@@ -9,7 +9,7 @@ import {
   type CopyState,
   type SavedState,
 } from '../../../core/documents/lineage.ts';
-import { fingerprintOfLesson, listWork } from '../../../core/documents/work.ts';
+import { listWork } from '../../../core/documents/work.ts';
 import { contentItemsOfKind, type ContentItem, type ContentItemMap } from '../../../ui/state/content/content-items.ts';
 import type { RunPosition } from '../../../ui/state/persistence/preferences.ts';
 import { idOnSite, rootOf } from '../model/restore-match.ts';

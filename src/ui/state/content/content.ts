@@ -1,6 +1,6 @@
 // Connects the content store to the page: publishes its items, and reports failures.
 import { sameJson } from '../../../base/index.ts';
-import { fingerprintOfLesson } from '../../../core/documents/work.ts';
+import { fingerprintOfLesson } from '../../../core/documents/copy.ts';
 import { showNotice } from '../page/notices.ts';
 import { standalonePageData } from '../sharing/standalone.ts';
 import { useUiState } from '../ui-state.ts';

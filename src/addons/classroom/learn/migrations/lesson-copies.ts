@@ -1,13 +1,12 @@
 // Gives the lessons that releases up to 0.6.0 have received their `Copy` records.
 import { sameJson } from '../../../../base/index.ts';
-import { makeCopy, type Copy } from '../../../../core/documents/copy.ts';
+import { fingerprintOfLesson, makeCopy, type Copy } from '../../../../core/documents/copy.ts';
 import {
   findCopyIn,
   listReleasedItems,
   siteOfReleasedRun,
   type ReleasedItem,
 } from '../../../../core/documents/migrations/released-items.ts';
-import { fingerprintOfLesson } from '../../../../core/documents/work.ts';
 import type { ContentItemMap } from '../../../../ui/state/content/content-items.ts';
 import type { Conversion, OldData } from '../../../../ui/state/documents/migrations/migration.ts';
 import { toRecordOrEmpty } from '../../../../ui/state/persistence/local-storage.ts';

@@ -1,7 +1,6 @@
 // Replaces a stored lesson with another version, together with the student's answers and position.
 import { formatWordList, sameJson } from '../../../../base/index.ts';
-import { setVersion, type Copy, type CopyStart, type DocumentVersion } from '../../../../core/documents/copy.ts';
-import { fingerprintOfLesson } from '../../../../core/documents/work.ts';
+import { fingerprintOfLesson, setVersion, type Copy, type CopyStart, type DocumentVersion } from '../../../../core/documents/copy.ts';
 import { removeEngineDirective } from '../../../../core/scenario/engine-line.ts';
 import { listDirectiveLines } from '../../../../core/scenario/parse-scenario.ts';
 import type { ContentItem, LessonProgress } from '../../../../ui/state/content/content-items.ts';
