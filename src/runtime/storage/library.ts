@@ -139,7 +139,7 @@ export class RunLibrary {
   async describe(id: string, run: RunWithoutDisks, used = 0): Promise<void> {
     const begun = this.platform.createdAt?.(id) || this.platform.now();
     await this.platform.list.update(id, (listed = { ...unknownRun(id), begun, used: begun, custom: true }) => {
-      const { isIncomplete, ...entry } = listed;
+      const { isIncomplete: _, ...entry } = listed;
       return { ...entry, ...summaryOf(run), used: Math.max(entry.used, used) };
     });
   }

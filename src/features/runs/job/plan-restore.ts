@@ -10,7 +10,7 @@ import type { LastViewedPosition } from '../../../runtime/host/protocol.ts';
 import { tokenOf } from '../../../runtime/storage/merge-runs.ts';
 import { contentChecksumOf, parseRunRecord, type LibraryRun, type RunWrite } from '../../../runtime/storage/run-backup.ts';
 import type { RunWithoutDisks } from '../../../runtime/storage/run-content.ts';
-import { deriveRunId, moveRunId, siteOfRunId } from '../../../runtime/storage/run-ids.ts';
+import { deriveRunId, moveRunId, siteOfRunId } from '../../../core/documents/run-ids.ts';
 import { originOf, type Match, type Side } from '../model/restore-match.ts';
 import { alignVersions, type Corrections, type Prerequisite } from './align-versions.ts';
 import { combineStates, type Combination, type RunState, type SavedRunState } from './combine-states.ts';

@@ -7,7 +7,7 @@ import type { NamedDraft } from '../../../ui/state/persistence/form-drafts.ts';
 import { decodeText, decodeTextStart, describeInvalidText } from '../../../runtime/files/decode-text.ts';
 import { parsePreferences, pickCrossTabPreferences, type StoredPreferences } from '../../../ui/state/persistence/preferences.ts';
 import { lastViewedPositionSchema } from '../../../runtime/host/position-schema.ts';
-import { siteOfRunId } from '../../../runtime/storage/run-ids.ts';
+import { siteOfRunId } from '../../../core/documents/run-ids.ts';
 import type * as Conversion from '../../../ui/state/documents/migrations/convert-backup.ts';
 import type { SiteWork } from './site-work.ts';
 

@@ -1,7 +1,7 @@
 // Says for each field of a `Copy` how a restore moves it to this site, and how it merges it with this browser's record.
 import type { Copy, CopyStart } from '../../../core/documents/copy.ts';
 import { laterStampOf } from '../../../core/trace/document-stamp.ts';
-import { moveRunId } from '../../../runtime/storage/run-ids.ts';
+import { moveRunId } from '../../../core/documents/run-ids.ts';
 import type { Match } from '../model/restore-match.ts';
 import type { RestoreDraft } from './restore-draft.ts';
 
@@ -24,7 +24,7 @@ const moveStart = (start: CopyStart, draft: RestoreDraft): CopyStart =>
   start.parts === undefined ? start : { ...start, parts: start.parts.map((run) => draft.runIdOf(run)) };
 
 const COPY_RULES: { readonly [Field in keyof Required<Copy>]: FieldRule<Copy[Field]> } = {
-  site: { move: (_site, _match, { site }) => site, merge: 'with-version' },
+  site: { move: (_site, { copy }, draft) => draft.siteOf(copy), merge: 'with-version' },
   purpose: { move: 'unchanged', merge: 'with-version' },
   maker: { move: 'unchanged', merge: 'with-version' },
   document: {
@@ -43,7 +43,7 @@ const COPY_RULES: { readonly [Field in keyof Required<Copy>]: FieldRule<Copy[Fie
   },
   // Another site may have another course. The hook `onBackupRestored` decides that.
   item: {
-    move: (item, _match, { site, source }) => (source.site === site ? item : undefined),
+    move: (item, { copy }, draft) => (draft.siteOf(copy) === copy!.site ? item : undefined),
     merge: ({ ours, current, isSameSite }) => (isSameSite ? current : ours).item,
   },
   start: { move: (start, _match, draft) => moveStart(start, draft), merge: 'with-version' },
@@ -90,7 +90,7 @@ export function restoreCopy(match: Match, draft: RestoreDraft): void {
     return;
   }
   const current = takesVersion || (isBlank(ours) && !isBlank(theirs)) ? theirs : ours;
-  const merging = { ours, theirs, current, isSameSite: draft.source.site === draft.site };
+  const merging = { ours, theirs, current, isSameSite: theirs.site === copy.site };
   draft.set(
     'copy',
     id,

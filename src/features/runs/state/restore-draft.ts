@@ -1,7 +1,8 @@
 // This browser's content items as a restore will leave them, and the IDs that the restored runs, lectures and lessons have here.
 import { sameJson } from '../../../base/index.ts';
+import type { Copy } from '../../../core/documents/copy.ts';
 import type { CopyState, SavedState } from '../../../core/documents/lineage.ts';
-import { moveRunId } from '../../../runtime/storage/run-ids.ts';
+import { moveRunId } from '../../../core/documents/run-ids.ts';
 import {
   applyContentImport,
   isValidContentItem,
@@ -14,7 +15,8 @@ import type { CarryLessonWork } from '../../../ui/state/feature-registry.ts';
 import { currentSite } from '../../../ui/state/runs/tab-state.ts';
 import type { RunMatch } from '../job/plan-restore.ts';
 import { originOf, type Side } from '../model/restore-match.ts';
-import { getBrowserId, type SiteWork } from './site-work.ts';
+import { getBrowserId } from './browser-id.ts';
+import type { SiteWork } from './site-work.ts';
 
 export type ItemEdit = readonly [key: string, before: unknown, after: unknown];
 
@@ -44,6 +46,11 @@ export class RestoreDraft {
     this.storedIds = new Map(this.runs.map(({ from, id }) => [from, id]));
     this.#storedRuns = storedRuns;
     this.carryLessonWork = carryLessonWork;
+  }
+
+  /** Backups of versions 1 and 2 also have the lessons of other sites' courses, which stay with those sites. */
+  siteOf(copy: Copy | undefined): string {
+    return copy?.item === undefined || copy.site === this.source.site ? this.site : copy.site;
   }
 
   /** A run that the backup lacks gets the ID that it would have. */

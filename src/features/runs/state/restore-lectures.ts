@@ -11,7 +11,7 @@ import {
   type SavedState,
 } from '../../../core/documents/lineage.ts';
 import { DUPLICATE_SUFFIX, withTitleSuffix } from '../../../core/documents/title-suffix.ts';
-import { moveRunId } from '../../../runtime/storage/run-ids.ts';
+import { moveRunId } from '../../../core/documents/run-ids.ts';
 import { contentItemsOfKind, type ContentItem } from '../../../ui/state/content/content-items.ts';
 import { idOnSite, rootOf } from '../model/restore-match.ts';
 import { restoreCopy } from './copy-rules.ts';

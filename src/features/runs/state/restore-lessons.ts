@@ -25,8 +25,8 @@ export function isLessonOnSite(items: ContentItemMap, id: string, site: string):
 }
 
 export function restoreLesson(from: string, lesson: Lesson, draft: RestoreDraft): void {
-  const { site } = draft;
   const theirs = draft.theirState(from, fingerprintOfLesson(lesson.text));
+  const site = draft.siteOf(theirs.copy);
   const family = theirs.copy?.restoredFrom ?? rootOf(from);
   const stored = contentItemsOfKind(draft.before, 'lesson').flatMap(([id]) => (isLessonOnSite(draft.before, id, site) ? id : []));
   const main = stored.includes(from) ? from : stored.find((id) => rootOf(id) === rootOf(from));

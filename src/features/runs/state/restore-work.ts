@@ -3,7 +3,6 @@ import { errorMessageOf } from '../../../base/index.ts';
 import { formatRunTitle } from '../../../core/history/run-annotations.ts';
 import type { JobResult } from '../../../runtime/jobs/job.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
-import type { FailedWrite } from '../../../runtime/storage/run-backup.ts';
 import { contentItemsOfKind } from '../../../ui/state/content/content-items.ts';
 import { contentStore, syncMigratedContent } from '../../../ui/state/content/content.ts';
 import { findCopy, listCopies } from '../../../ui/state/documents/copies.ts';
@@ -15,14 +14,16 @@ import { listFeatureHooks } from '../../../ui/state/feature-registry.ts';
 import { refreshPartTitles } from '../../../ui/state/lecture/follow-stored-lecture.ts';
 import { setLastPosition } from '../../../ui/state/runs/last-position.ts';
 import { announceRunChange } from '../../../ui/state/runs/other-tabs.ts';
+import { endRunScope, keepDialogDuring } from '../../../ui/state/runs/run-scope.ts';
 import { currentSite } from '../../../ui/state/runs/tab-state.ts';
 import type { Prerequisite } from '../job/align-versions.ts';
 import type { RestorePlan, RunMatch } from '../job/plan-restore.ts';
+import { getBrowserId } from './browser-id.ts';
 import { restoreCopy } from './copy-rules.ts';
 import { restoreItems } from './item-rules.ts';
 import { RestoreDraft, type ItemEdit } from './restore-draft.ts';
 import { describeStorageJobError } from './run-storage.ts';
-import { getBrowserId, listPositions, type SiteWork } from './site-work.ts';
+import { listPositions, type SiteWork } from './site-work.ts';
 
 export interface RestoredWork {
   /** Maps the ID of each restored run, lecture and lesson to its ID on this site. */
@@ -57,6 +58,7 @@ async function restore(work: SiteWork, isUndo: boolean): Promise<RestoredWork> {
   if (!(await syncMigratedContent()) && !(await contentStore.sync())) throw new Error(ITEMS_NOT_STORED);
   const storedRuns = await engine.request('runs').catch(() => []);
   const ids = storedRuns.map(({ id }) => id);
+  const shown = useRunState.getState().run?.session;
   const plan = work.runs.length === 0 ? NO_PLAN : await makePlan(work, ids, isUndo);
   const makeDraft = (): RestoreDraft => new RestoreDraft(work, plan.matches, new Set(ids), carryLessonWork);
 
@@ -75,6 +77,8 @@ async function restore(work: SiteWork, isUndo: boolean): Promise<RestoredWork> {
   const laterEdits = second.listEdits();
   const isStored = await contentStore.editAll(laterEdits);
   await refreshPartTitles();
+  // The open run has other events now, so the results that were computed for it are outdated.
+  if (shown !== useRunState.getState().run?.session) await keepDialogDuring(() => Promise.resolve(endRunScope([])));
   const failed = new Set(failures.map(({ id }) => id));
   return {
     storedIds: new Map([...first.storedIds].filter(([, id]) => !failed.has(id) || rewritten.has(id))),
@@ -120,13 +124,14 @@ async function meet(prerequisite: Prerequisite, corrections: Map<string, JobResu
 }
 
 /** Only the engine may write the open run, so it stops while that run gets other content or another position. */
-async function writeRuns({ matches, writes }: RestorePlan): Promise<readonly FailedWrite[]> {
+async function writeRuns({ matches, writes }: RestorePlan): Promise<JobResult<'writeRuns'>> {
   const { run } = useRunState.getState();
   const isAffected =
     writes.some(({ facts }) => facts.id === run?.id) || matches.some(({ id, position }) => id === run?.id && position !== undefined);
   const stopsEngine = isAffected && run?.storage.kind === 'indexeddb' && !run.readOnly;
   if (stopsEngine) engine.leave();
-  const failAll = (error: unknown): FailedWrite[] => writes.map(({ facts: { id } }) => ({ id, problem: describeStorageJobError(error) }));
+  const failAll = (error: unknown): JobResult<'writeRuns'> =>
+    writes.map(({ facts: { id } }) => ({ id, problem: describeStorageJobError(error) }));
   const failures = writes.length === 0 ? [] : await runJob('writeRuns', { home: currentSite(), writes }).catch(failAll);
   for (const { id, position } of matches)
     if (position !== undefined && !failures.some((failure) => failure.id === id)) setLastPosition(id, position);

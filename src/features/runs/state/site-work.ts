@@ -1,12 +1,11 @@
 // All work that belongs to one site: the content of a backup, and what a student copies to another site.
 import type { LastViewedPosition } from '../../../runtime/host/protocol.ts';
-import { randomId } from '../../../ui/state/content/content-store.ts';
 import { readItemsOfSite, syncMigratedContent } from '../../../ui/state/content/content.ts';
 import { engine } from '../../../ui/state/engine/engine-client.ts';
-import { readLocalJson, writeLocalJson } from '../../../ui/state/persistence/local-storage.ts';
 import { findLastPosition } from '../../../ui/state/runs/last-position.ts';
 import { currentSite } from '../../../ui/state/runs/tab-state.ts';
 import type { Side } from '../model/restore-match.ts';
+import { getBrowserId } from './browser-id.ts';
 import { listItemsOfSite } from './item-rules.ts';
 import { exportStoredRuns } from './run-storage.ts';
 
@@ -16,17 +15,6 @@ export interface SiteWork extends Side {
   /** Valid content items. */
   readonly items: readonly (readonly [key: string, value: unknown])[];
   readonly positions: readonly (readonly [run: string, position: LastViewedPosition])[];
-}
-
-const BROWSER_KEY = 'synod browser';
-
-/** If the ID is lost, a restore only keeps both states of an edited run. */
-export function getBrowserId(): string {
-  const stored = readLocalJson(BROWSER_KEY);
-  if (typeof stored === 'string') return stored;
-  const id = randomId();
-  writeLocalJson(BROWSER_KEY, id);
-  return id;
 }
 
 export const listPositions = (runs: readonly string[], site = currentSite()): SiteWork['positions'] =>

@@ -1,4 +1,4 @@
-// Starts the eviction of runs, the updates that wait for their runs, and the code for stored lectures once there is one.
+// Starts the eviction of runs, the updates that wait for their runs, the notice of an interrupted restore, and the code for stored lectures.
 import { contentItemsOfKind } from '../../../ui/state/content/content-items.ts';
 import { contentStore } from '../../../ui/state/content/content.ts';
 import { useRunState } from '../../../ui/state/engine/run-state.ts';

@@ -25,8 +25,8 @@ const SCHEMAS = {
     /** Milliseconds since 1970. Orders the list of lectures. */
     created: v.number(),
   }),
-  /** Keyed by site: the backup file that a tab is restoring. It answers other tabs under `token`. */
-  restoring: v.object({ name: v.string(), token: v.string() }),
+  /** Keyed by site: the name of the backup file that is being restored. */
+  restoring: v.string(),
   /** Keyed by draft: the source of rule code. See `codeVersionKey` for a draft's other versions. */
   code: v.string(),
   /** Keyed by lesson: the furthest lesson stop reached, and the answer chosen at each stop. */

@@ -1,0 +1,65 @@
+// A browser that is killed during a restore lists only whole runs, says what has happened, and gets the rest from a second restore.
+import { readFileSync } from 'node:fs';
+import { jsonChecksum } from '../../src/base/index.ts';
+import { CHROMIUM_OPTIONS } from '../playwright-config.ts';
+import { dropFiles } from '../support/drop-files.ts';
+import { LabPage } from '../support/lab.ts';
+import { expect, test } from '../support/new-user.ts';
+import { makeBrowserProfile, removeBrowserProfile, startKillableBrowser } from '../support/real-browser.ts';
+
+const RUNS = 20;
+
+interface RunRecord {
+  readonly head: object;
+  readonly about: object;
+}
+
+/** Returns a backup of version 2 with numbered runs, three lessons, and a lecture of three parts. */
+function makeBackup(): string {
+  const released = readFileSync('src/features/runs/state/testdata/backup-0.6.0.json', 'utf8');
+  const template = (JSON.parse(released) as { runs: { data: RunRecord }[] }).runs[0]!.data;
+  const runs = Array.from({ length: RUNS }, (_, i) => {
+    const token = String(i + 1).padStart(16, '0');
+    const [head, about] = [
+      { ...template.head, session: `00000001-${token}` },
+      { ...template.about, title: `Run ${i}`, notes: `Notes ${i}` },
+    ];
+    return { ...template, id: `synod %2F 2026-01-01T000000000 ${token}`, head, about };
+  });
+  const items = [
+    ...[1, 2, 3].map((i) => [`lesson/own-${i}`, { name: `l${i}`, text: `# Lesson ${i}\n\n## One\n\nText.\n`, imported: true }]),
+    ['lecture/1', { site: '/', title: 'Big lecture', parts: runs.slice(1, 4).map(({ id }) => id), created: 1 }],
+  ];
+  const withSums = (entries: readonly unknown[]): unknown[] => entries.map((data) => ({ sum: jsonChecksum(data), data }));
+  return JSON.stringify({ format: 'synod-backup', version: 2, preferences: {}, items: withSums(items), runs: withSums(runs) });
+}
+
+test('SIGKILL during a restore', async ({ baseURL }) => {
+  const [profile, files] = [await makeBrowserProfile(), [['backup.json', makeBackup()]] as const];
+  let browser = await startKillableBrowser(CHROMIUM_OPTIONS.executablePath, profile);
+  try {
+    await new LabPage(browser.page).open(baseURL);
+    await dropFiles(browser.page, files);
+    await browser.page.evaluate(async () => {
+      while (!(await indexedDB.databases()).some(({ name }) => name?.endsWith('0000000000000004')));
+    });
+    await browser.kill();
+
+    browser = await startKillableBrowser(CHROMIUM_OPTIONS.executablePath, profile);
+    const lab = new LabPage(browser.page);
+    await lab.open(baseURL);
+    await expect(lab.notice('Restoring the backup was interrupted')).toContainText('backup.json');
+    const drawer = await lab.openDrawer('My runs');
+    const runs = drawer.locator('.run', { hasText: /Run \d/ });
+    await expect(runs.first()).toBeVisible();
+    await expect(drawer).not.toContainText('Untitled run');
+
+    await dropFiles(browser.page, files);
+    await expect(lab.notice('The backup was restored')).toContainText(/Added \d+ runs\./);
+    await expect(runs).toHaveCount(RUNS);
+    await expect(drawer).not.toContainText(/Untitled run|Missing run|from backup/);
+  } finally {
+    await browser.kill();
+    await removeBrowserProfile(profile);
+  }
+});
