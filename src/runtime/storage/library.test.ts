@@ -56,6 +56,16 @@ describe('run library', () => {
     expect((await openBrowserRunLibrary('/a/').all()).map((r) => r.title)).toEqual(['Of a']);
   });
 
+  it('completes the list after a kill between a new store and its entry', async () => {
+    const library = openBrowserRunLibrary('/a/');
+    await (await library.create({ replay: replayStoredRun })).store.close();
+    const lab = await StoreHarness.start(HEADER, (options) => library.create(options));
+    await lab.run(20);
+    await lab.store.close();
+    expect(await library.all()).toHaveLength(2);
+    expect((await library.reviewed()).map(({ begun }) => begun > 0)).toEqual([true]);
+  });
+
   it('finds runs by their stores when the run list is lost', async () => {
     const library = openBrowserRunLibrary('/a/');
     const { id } = await createRun(library, 'First');

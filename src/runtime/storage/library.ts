@@ -102,7 +102,9 @@ export class RunLibrary {
     await this.platform.list.update(id, (entry) => ({ ...(entry ?? unknownRun(id)), title }));
   }
 
+  /** The entry goes first, so that a kill leaves no entry without a run. Another tab may list the run again until its store is gone. */
   async remove(id: string): Promise<void> {
+    await tryOrDefault(() => this.platform.list.remove(id), undefined);
     await this.platform.drop(id);
     await this.platform.list.remove(id);
   }
@@ -149,10 +151,24 @@ export class RunLibrary {
     const unwritten = new Map<string, StoredRunEntry>();
     for (const entry of await this.listed()) if (!entry.isIncomplete) await this.confirmEvictable(entry, unwritten);
     // Read the list again, because runs may have been added, renamed or deleted during the checks.
-    const entries = (await this.all()).map((entry) => unwritten.get(entry.id) ?? entry);
+    const entries: StoredRunEntry[] = [];
+    for (const entry of await this.all()) {
+      const reviewed = entry.begun === 0 ? await this.reviewUnlisted(entry) : (unwritten.get(entry.id) ?? entry);
+      if (reviewed !== null) entries.push(reviewed);
+    }
     // The owner of a run updates its entry only when it lists or leaves the run.
     const run = openElsewhere === null ? null : await tryOrDefault(() => this.read(openElsewhere), null);
     return entries.map((entry) => (run !== null && entry.id === openElsewhere ? { ...entry, ...summaryOf(run) } : entry));
+  }
+
+  /** A browser that is killed while it stores a new run leaves a store without an entry. Resolves to null if that store has no run yet. */
+  private reviewUnlisted(placeholder: StoredRunEntry): Promise<StoredRunEntry | null> {
+    return tryOrDefault(async () => {
+      const run = await this.read(placeholder.id);
+      if (run === null) return null;
+      await this.describe(placeholder.id, run);
+      return (await this.listed()).find(({ id }) => id === placeholder.id) ?? placeholder;
+    }, placeholder);
   }
 
   /** Evicts the oldest runs of unchanged built-in scenarios, except those in `keep` and those open in other tabs. Returns their IDs. */
