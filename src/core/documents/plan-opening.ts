@@ -65,7 +65,7 @@ export function planOpening(received: Received, copies: readonly CopySummary[]):
   for (const relation of RELATIONS) {
     const copy = copies.find((each) => relate(received, each) === relation);
     if (copy === undefined) continue;
-    const others = copies.filter((each) => each !== copy && areSiblings(copy, each));
+    const others = copies.filter((each) => each !== copy && each.item === copy.item && areSiblings(copy, each));
     switch (relation) {
       case 'same-item':
         return [copy, ...others].every(({ document }) => document.checksum === received.document.checksum)
@@ -85,6 +85,8 @@ export function planOpening(received: Received, copies: readonly CopySummary[]):
   return { action: 'new' };
 }
 
-/** Whether two copies follow the same item of the course, or else have the same version. */
+/** Whether two copies follow the same item of the course. Unless both follow one, it is whether they have the same version. */
 export const areSiblings = (a: Pick<CopySummary, 'item' | 'document'>, b: Pick<CopySummary, 'item' | 'document'>): boolean =>
-  a.item === b.item && (a.item !== undefined || (a.document.checksum !== '' && a.document.checksum === b.document.checksum));
+  a.item !== undefined && b.item !== undefined
+    ? a.item === b.item
+    : a.document.checksum !== '' && a.document.checksum === b.document.checksum;

@@ -27,7 +27,10 @@ export const unstartVariant = (trace: string): Promise<string> => runJob('unstar
  */
 export async function openAttempt(name: string, text: string): Promise<boolean> {
   const [isPreview, earlier] = [isPreviewOpen(), findCopy(useRunState.getState().run?.id)];
-  const { ok } = await openTraceFile({ name, text: withTitleOfAssignment(text) }, { copy: earlier?.document && toNewAttempt(earlier, earlier.document) });
+  const { ok } = await openTraceFile(
+    { name, text: withTitleOfAssignment(text) },
+    { copy: earlier?.document && toNewAttempt(earlier, earlier.document) },
+  );
   if (ok && isPreview) recordPreview(useRunState.getState().run!.id);
   return ok;
 }
