@@ -106,7 +106,11 @@ describe('a lesson', () => {
       }),
       setAnswers: (id: string, answers: Record<number, number>) =>
         modules.editItem('progress', id, () => ({ stop: 1, answers, done: false })),
-      list: () => modules.useUserLessons.getState().lessons.map(({ id, text }) => [text, modules.findItem('progress', id)?.answers]),
+      list: () =>
+        modules.useUserLessons
+          .getState()
+          .lessons.toSorted((a, b) => a.text.localeCompare(b.text))
+          .map(({ id, text }) => [text, modules.findItem('progress', id)?.answers]),
     };
   }
 
@@ -116,7 +120,9 @@ describe('a lesson', () => {
     ['the backup', 'another step', LONGER, [[LONGER, { 0: 0, 2: 1 }]]],
     ['this browser', 'another step', LONGER, [[LONGER, { 0: 0, 2: 1 }]]],
     [
-      'the backup', 'another question', CHANGED,
+      'the backup',
+      'another question',
+      CHANGED,
       [
         [CHANGED, { 0: 0 }],
         [FIRST, { 1: 1 }],
@@ -173,5 +179,19 @@ describe('a lesson', () => {
     const [, other] = Object.keys(getItems('lesson')) as [string, string];
     expect([browser.findCopy(id)!.item?.id, browser.findCopy(other)!.item]).toEqual(['quorums', undefined]);
     expect(getItems('position')).toEqual({ [id]: { run, at }, [other]: { run: run.replace('%2Fa%2F', '%2Fb%2F'), at } });
+  });
+
+  it('of a third site’s course, which an old backup has too, stays with that site', async () => {
+    const profile = makeProfile();
+    await profile('/a/');
+    const lessons = await loadLessons();
+    const id = lessons.addReceivedLesson(lessons.versionOf(FIRST, 'quorums'));
+    const text = JSON.stringify({ ...(JSON.parse(await (await backUp()).text()) as object), site: '/b/', runs: [] });
+    for (const start of [profile, makeProfile()]) {
+      const browser = await start('/b/');
+      await restore(browser, new File([text], 'backup.json'));
+      expect((await loadLessons()).list()).toHaveLength(1);
+      expect(browser.findCopy(id)).toMatchObject({ site: '/a/', item: { id: 'quorums' } });
+    }
   });
 });

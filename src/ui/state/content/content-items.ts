@@ -164,7 +164,7 @@ export function applyContentImport(items: Map<string, unknown>, key: string, val
 export const codeVersionKey = (key: string, source: unknown): string => `${key}~${jsonChecksum(source)}`;
 
 /** Returns `key`, or a deterministically derived key if `key` already holds a lesson with different text. */
-export function uniqueLessonKey(items: ContentItemMap, key: string, text: string): string {
+function uniqueLessonKey(items: ContentItemMap, key: string, text: string): string {
   const current = itemAt<'lesson'>(items, key);
   return current === null || current.text === text ? key : uniqueLessonKey(items, `lesson/own-${jsonChecksum([key, text])}`, text);
 }
