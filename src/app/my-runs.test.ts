@@ -65,6 +65,19 @@ it('labels the copies of the user’s own run for as long as the original exists
   expect((await readEntry(browser, studentCopy))[0]).toBe('Run 1 of 2');
 });
 
+it('finds the originals of a lecture and of its parts', async () => {
+  const browser = await restartBrowser();
+  const { findOriginal } = await import('../ui/state/documents/originals.ts');
+  const { makeSharedLecture } = await import('../ui/state/sharing/shared-lecture.ts');
+  await browser.openScenarioPaused('Week 3', START);
+  browser.addOpenRun(null);
+  const readIds = (): string[] => [browser.run().id, browser.getOpenPart()!.lecture.storedId!];
+  const originals = readIds();
+  await browser.follow((await makeSharedLecture().build({ audience: 'students', privateContent: [] })).fragment);
+  const runs = await browser.engine.request('runs');
+  expect(readIds().map((id) => findOriginal(id, runs)?.id)).toEqual(originals);
+});
+
 it('finds the run in which an assignment was made, but not for a student’s submission', async () => {
   const browser = await restartBrowser();
   const { findOriginal } = await import('../ui/state/documents/originals.ts');
