@@ -10,6 +10,7 @@ import { findLeftPart, showPart } from '../lecture/show-part.ts';
 import { findStoredLecture, formatLectureTitle, listStoredLectures, storeLecture, type StoredLecture } from '../lecture/stored-lectures.ts';
 import { showNotice } from '../page/notices.ts';
 import { discardRun } from '../runs/discard-run.ts';
+import { findLastPosition } from '../runs/last-position.ts';
 import type { OpenRunResult } from '../runs/open-run.ts';
 import { announceUpdate } from './announce-update.ts';
 import { editCopy, findCopy, mayHaveWork, setCopy } from './copies.ts';
@@ -39,7 +40,7 @@ export function openReceivedLecture(lecture: ReceivedLecture, route: 'file' | 'l
     adopt(ids) {
       for (const id of ids) adopt(id, lecture, document);
     },
-    show: showLecture,
+    show: async (id) => showLeftPart(id, await selectLecture(id)),
     update: (ids) => updateCopies(ids, lecture, document),
   });
 }
@@ -72,13 +73,18 @@ async function hasWorkOn({ id, title, parts }: StoredLecture): Promise<boolean> 
   return title !== document!.title || !sameJson(parts, start.parts) || (await Promise.all(parts.map(mayHaveWork))).includes(true);
 }
 
-/** The user's own lecture opens at its start, as it does for students. */
-async function showLecture(id: string): Promise<ShownCopy> {
+/** Resolves to the part in which the user has left the lecture. The user's own lecture opens at its start, as it does for students. */
+async function selectLecture(id: string): Promise<number | undefined> {
   await refreshPartTitles();
   selectStoredLecture(id);
-  const left = findCopy(id)?.purpose === 'received' ? await findLeftPart() : undefined;
-  if (!(await (left === undefined ? showPart(0) : showPart(left, 'as left')))) return { ok: false, error: 'The part was not opened.' };
-  return { ok: true, as: left === undefined ? 'moved' : 'resumed' };
+  return findCopy(id)?.purpose === 'received' ? findLeftPart() : undefined;
+}
+
+/** A part that an update has restarted no longer has a position. */
+async function showLeftPart(id: string, left: number | undefined): Promise<ShownCopy> {
+  const isResumed = left !== undefined && findLastPosition(findStoredLecture(id)!.parts[left]!) !== null;
+  if (!(await showPart(left ?? 0, isResumed ? 'as left' : 'start'))) return { ok: false, error: 'The part was not opened.' };
+  return { ok: true, as: isResumed ? 'resumed' : 'moved' };
 }
 
 async function createCopy(lecture: ReceivedLecture, document: DocumentVersion): Promise<OpenRunResult> {
@@ -134,9 +140,11 @@ async function updateCopies(ids: readonly string[], lecture: ReceivedLecture, do
   }
   const removedById = new Map([...partsById].map(([id, parts]) => [id, recordNewVersion(id, parts, lecture, document)]));
   const [id] = ids as [string];
+  const left = await selectLecture(id);
   const updates: CompletedUpdate[] = [];
   for (const run of partsById.get(id)!) updates.push(...[await completeUpdate(run)].filter((update) => update !== null));
-  const shown = await showLecture(id);
+  await refreshPartTitles();
+  const shown = await showLeftPart(id, left);
   let removedWork = 0;
   for (const run of [...removedById.values()].flat())
     if (await mayHaveWork(run)) removedWork++;
