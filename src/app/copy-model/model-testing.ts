@@ -202,8 +202,9 @@ export function openRun(profile: Profile, version: RunVersion, arrival: Arrival)
   const asksAboutTitle = profile.kind === 'lesson' && !isCourse ? (): boolean => true : hasWork;
   const [action, copy] = resolve(profile, plan(version, isCourse, copies, asksAboutTitle), arrival);
   if (action === 'cancel') return;
+  // A lesson has no attempts, so only a course changes several copies of it.
   if (action === 'continue' || action === 'update')
-    for (const sibling of listSiblings(copies, copy)) {
+    for (const sibling of profile.kind === 'lesson' && !copy.isFromCourse ? [copy] : listSiblings(copies, copy)) {
       receive(sibling, version);
       sibling.isFromCourse ||= isCourse;
     }
