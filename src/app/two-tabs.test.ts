@@ -208,7 +208,8 @@ const ACTIONS: Readonly<Record<string, (step: Step) => unknown>> = {
     await tab.deleteRunWithUndo(run);
     expect(await openBrowserRunLibrary('/').read(run.id)).toBeNull();
     if (pick([true, false])) return void expected.runs.delete(run.id);
-    tab.notice().action!.run();
+    const { notices } = tab.useRunState.getState();
+    notices.find(({ id }) => id === `deleted:${run.id}`)!.action!.run();
     await new Promise((listed) => tab.useStoredRuns.subscribe(listed));
   },
   async backUpOrRestore({ tab, expected }) {
