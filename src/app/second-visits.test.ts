@@ -8,6 +8,7 @@ import { HostTestPage } from '../runtime/host/testing.ts';
 import { resetBrowserProfile } from '../ui/state/persistence/storage-testing.ts';
 import { startProfile } from '../ui/state/persistence/write-log-testing.ts';
 import { quitBrowser, restartBrowser, type Browser } from './browser-testing.ts';
+import { RunStore } from '../runtime/storage/persistent-store.ts';
 
 const START = 'cluster 5 exact election=lazy\ntimeout n1\nrun until leader n1\ncommand x=1\nrun until applied 1 everywhere\n';
 const QUESTION = { ask: 'Who leads?', why: '', answers: ['n1', 'n2'].map((text) => ({ text, right: text === 'n1' })) };
@@ -23,9 +24,9 @@ async function selectSteps(engine: Requester, caption: string): Promise<void> {
 }
 
 /** Returns a file without a stamp. */
-async function writeLecture(caption: string): Promise<string> {
+async function writeLecture(caption: string, start = START): Promise<string> {
   const page = await HostTestPage.open();
-  await page.request('open-trace', { name: 'file', text: `title Week 3\n${START}` });
+  await page.request('open-trace', { name: 'file', text: `title Week 3\n${start}` });
   await selectSteps(page, caption);
   return (await page.request('save')).text;
 }
@@ -88,6 +89,21 @@ describe('a file', () => {
     await student.openFile(file);
     await student.openFile(file);
     expect([student.notice()?.title, await student.readWork(student.run().id)]).toEqual(['You have opened this run before', []]);
+  });
+
+  it('keeps the work that was done between a failed update and its repetition', async () => {
+    let browser = await restartBrowser();
+    await browser.openFile(await writeLecture('Five nodes'));
+    await browser.write('Before the update');
+    const corrected = new File([await writeLecture('Three nodes', START.replace('cluster 5', 'cluster 3'))], 'file');
+    chooseUpdate(browser);
+    vi.spyOn(RunStore.prototype, 'begin').mockRejectedValueOnce(new Error('The disk is full.'));
+    expect(await browser.openTraceFile(corrected)).toMatchObject({ ok: false });
+    await browser.write('After the update');
+    browser = await restartBrowser();
+    await vi.waitFor(() => expect(browser.notice()?.action?.label).toBe('Open my earlier work'), { timeout: 60_000 });
+    browser.notice()!.action!.run();
+    await vi.waitFor(() => expect(browser.run().notes).toBe('After the update'), { timeout: 60_000 });
   });
 
   it('leaves one updated run, after whichever transaction of the update the browser is killed', async () => {

@@ -60,12 +60,6 @@ export function findCopyIn(items: Items, id: string): Copy | undefined {
   return v.is(CopySchema, copy) ? copy : undefined;
 }
 
-/** Returns the site that a run's ID names. That of the first release names none. */
-export function siteOfReleasedRun(id: string): string | undefined {
-  const [, encoded] = /^synod ((?:[^ %]|%[0-7][\dA-F])+) /.exec(id) ?? [];
-  return encoded && decodeURIComponent(encoded);
-}
-
 /** Followed by the ID of a run, or by a site and the ID of its course's item. */
 export const ANSWERS_ID_PREFIX = 'lecture:';
 

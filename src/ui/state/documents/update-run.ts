@@ -1,7 +1,7 @@
 // Updates a copy of a run or an assignment in two steps. The first records the new version. The second merges it into the run, and is
 // repeated whenever the run opens, until it has succeeded. The run keeps its ID, and is rewritten in one transaction.
 import { setVersion, type Copy, type DocumentVersion } from '../../../core/documents/copy.ts';
-import { listWork } from '../../../core/documents/work.ts';
+import { type WorkFingerprint, listWork } from '../../../core/documents/work.ts';
 import type { JobResult } from '../../../runtime/jobs/job.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { contentStore } from '../content/content.ts';
@@ -31,6 +31,13 @@ export function recordUpdate(id: string, document: DocumentVersion, trace: strin
 const listOwnLectures = (run: string): StoredLecture[] =>
   listLecturesWithRun(run).filter(({ id }) => findCopy(id)?.start.parts?.includes(run) !== true);
 
+/** A failed rewrite may have stored its archive already. That one is used again, unless the run or the archive has changed since. */
+async function chooseArchive(work: WorkFingerprint, earlier: string | undefined): Promise<string> {
+  const stored = earlier === undefined ? null : await engine.request('identify-work', { run: earlier });
+  const isOutdated = stored !== null && listWork(work, stored.work).some((kind) => kind !== 'title');
+  return earlier === undefined || isOutdated ? engine.request('reserve-run') : earlier;
+}
+
 /** Takes the run over from another tab. Resolves to null if there is nothing to do. Rejects with a message for the user. */
 export async function completeUpdate(id: string): Promise<CompletedUpdate | null> {
   const copy = findCopy(id);
@@ -47,7 +54,7 @@ export async function completeUpdate(id: string): Promise<CompletedUpdate | null
   const base = start.trace || (hasWork ? '' : text);
   const correction = await runJob('correctRun', { copy: text, base, published, answers: copy.answers });
   const { outcome } = correction;
-  const archive = rewrite?.archive ?? (await engine.request('reserve-run'));
+  const archive = wasRewritten && outcome === 'unchanged' ? rewrite.archive : await chooseArchive(before.work, rewrite?.archive);
   const losesWork = hasWork && outcome === 'restarted';
   if (outcome !== 'unchanged') {
     // Without the received version, a merge cannot be sure which parts of a run are the user's.

@@ -1,20 +1,16 @@
 // Gives the lessons that releases up to 0.6.0 have received their `Copy` records.
 import { sameJson } from '../../../../base/index.ts';
 import { fingerprintOfLesson, makeCopy, type Copy } from '../../../../core/documents/copy.ts';
-import {
-  findCopyIn,
-  listReleasedItems,
-  siteOfReleasedRun,
-  type ReleasedItem,
-} from '../../../../core/documents/migrations/released-items.ts';
+import { findCopyIn, listReleasedItems, type ReleasedItem } from '../../../../core/documents/migrations/released-items.ts';
 import type { ContentItemMap } from '../../../../ui/state/content/content-items.ts';
 import type { Conversion, OldData } from '../../../../ui/state/documents/migrations/migration.ts';
 import { toRecordOrEmpty } from '../../../../ui/state/persistence/local-storage.ts';
 import { identifyLesson } from '../../lessons/model/identify-lesson.ts';
+import { siteOfRunId } from '../../../../core/documents/run-ids.ts';
 
 /** All sites shared their lessons, but each had its own runs. A lesson's run therefore identifies its site. */
 export const findSiteOfLessonRun = (items: ContentItemMap, lesson: string): string | undefined =>
-  siteOfReleasedRun(String(toRecordOrEmpty(items.get(`position/${lesson}`))['run']));
+  siteOfRunId(String(toRecordOrEmpty(items.get(`position/${lesson}`))['run'])) ?? undefined;
 
 /** An edit removed `imported`, so such a lesson has no known start, like one that the user has written. */
 function convertLesson({ text, imported, copy, origin }: ReleasedItem<'lesson'>, site: string): Copy | null {
