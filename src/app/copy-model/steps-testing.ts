@@ -65,12 +65,20 @@ export function makeSequence(seed: number, length: number): Sequence {
   const mayBeKilled = (step: UserStep | RestoreStep, odds: number): Step =>
     below(odds) === 0 ? ['kill', below(100), pick(0, 0, 2, 20), step] : step;
   const usesCourse = below(2) === 0;
+  const correction = (): Step[] => [
+    ...(below(3) > 0 ? [work()] : []),
+    ['correct', pick(...CORRECTIONS, 'start', 'start'), pick(0, 0, 1), below(4) > 0],
+    mayBeKilled(open(0), 4),
+    ...(below(2) === 0 ? [open(pick(1, 1, 2))] : []),
+  ];
   const episodes: (() => Step[])[] = [
     () => [mayBeKilled(open(), 6)],
     () => [mayBeKilled(work(), 10)],
     () => [mayBeKilled(work(), 10), move()],
     () => [move(), move()],
-    () => [['correct', pick(...CORRECTIONS, 'start'), below(2), below(4) > 0], mayBeKilled(open(0), 3)],
+    correction,
+    correction,
+    correction,
     () => [mayBeKilled(['open from list', below(6)], 8)],
     () => (below(2) === 0 ? [['restart']] : [['correct', pick(...CORRECTIONS), below(2), true]]),
     () => (kind === 'assignment' ? [mayBeKilled(attempt(), 6), work()] : [open()]),
