@@ -30,7 +30,7 @@ async function expectAgreement(name: string, sequence: Sequence): Promise<void> 
 // A seed's remainder by 4 selects the kind of document.
 for (const { seeds, label, tags } of seedRangesByTier({ slow: 4, soak: 60 }))
   it(`agrees with the model, with ${label}`, { tags, timeout: 3_600_000 }, async () => {
-    for (const seed of seeds) await expectAgreement(`Seed ${seed}`, makeSequence(seed, tags.includes('soak') ? 40 : 20));
+    for (const seed of seeds) await expectAgreement(`Seed ${seed}`, makeSequence(seed, tags.includes('soak') ? 40 : 24));
   });
 
 /** Sequences that random seeds rarely reach. */
