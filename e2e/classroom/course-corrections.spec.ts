@@ -198,7 +198,7 @@ test('a variant in a frame of another site says where it is stored, and is resum
   }
 });
 
-test('a tab that is corrected after another tab offers the work of that tab', async ({ lab, page, server, publish }) => {
+test('a second tab takes the run over to correct it, and the first tab gets its work', async ({ lab, page, server, publish }) => {
   await publish({ 'course.txt': 'publish homework.txt\n', 'homework.txt': ASSIGNMENT });
   await lab.open(`${server.address}#course=homework`);
   await publish(CORRECTED_FILES);
@@ -207,6 +207,5 @@ test('a tab that is corrected after another tab offers the work of that tab', as
   await writeAnswer(second);
   await second.page.close();
   await reloadPage(page);
-  await lab.pressInNotice('You have another corrected copy', 'Open my earlier work');
   await expectHomework(page, '0 of 2');
 });

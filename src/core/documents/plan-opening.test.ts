@@ -73,6 +73,12 @@ describe('a file or a link', () => {
     expect(summarize({ document: unstamped('c') }, ...copies)).toBe('ask a0, a2');
   });
 
+  it('updates the student copy of the user’s own document without asking, unless that copy has work', () => {
+    const received = { document: stamped('b', 2), isOwn: true };
+    expect(summarize(received, copyOf(stamped('a', 1), { hasWork: false }))).toBe('update copy');
+    expect(summarize(received, copyOf(stamped('a', 1)))).toBe('ask copy');
+  });
+
   it('opens only an untouched copy if it must be exact', () => {
     const received = { document: unstamped('a'), isExact: true };
     expect(summarize(received, copyOf(unstamped('a')))).toBe('new');

@@ -10,6 +10,8 @@ export interface Received {
   readonly isExact?: boolean;
   /** Set if people edit such a file in a text editor. That changes no revision, and usually leaves only a title as evidence. */
   readonly isEditedByHand?: boolean;
+  /** Set if the user has shared this version, and is now trying it out. */
+  readonly isOwn?: boolean;
 }
 
 export interface CopySummary {
@@ -76,8 +78,10 @@ export function planOpening(received: Received, copies: readonly CopySummary[]):
       case 'later-version':
         return { action: 'continue', copy, others, isOutdated: true };
       case 'same-document':
+        if (received.item !== undefined) return { action: 'update', copy, others };
+        if (received.isOwn && ![copy, ...others].some(({ hasWork }) => hasWork)) return { action: 'update', copy, others };
         // A file or a link may come from a classmate, or from a teacher who has turned last week's lecture into this week's.
-        return received.item === undefined ? { action: 'ask', copy, others, isSameDocument: true } : { action: 'update', copy, others };
+        return { action: 'ask', copy, others, isSameDocument: true };
       case 'same-subject':
         return { action: 'ask', copy, others, isSameDocument: false };
     }

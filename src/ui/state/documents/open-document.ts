@@ -11,6 +11,8 @@ import { runTransition } from '../playback/transitions.ts';
 import type { OpenRunResult } from '../runs/open-run.ts';
 import { askToUpdate, useUpdatePrompt } from './update-prompt.ts';
 import { announceRunChange } from '../runs/other-tabs.ts';
+import { listCopies } from './copies.ts';
+import { isOriginalOf } from './originals.ts';
 
 /** `resumed`: where the user left it. `moved`: at another place. `self-evident`: the page itself says whose work it shows. */
 export type ShownCopy = Extract<OpenRunResult, { ok: false }> | { readonly ok: true; readonly as: 'resumed' | 'moved' | 'self-evident' };
@@ -52,7 +54,8 @@ async function planAndOpen(opener: Opener): Promise<OpenRunResult> {
   const noun = nounOf(document.kind, item !== undefined);
   // Another tab may have stored or updated a copy.
   await syncMigratedContent();
-  const plan = planOpening(opener.received, await opener.listCopies());
+  const isOwn = listCopies().some(([, copy]) => isOriginalOf(copy, document));
+  const plan = planOpening({ ...opener.received, isOwn }, await opener.listCopies());
   if (plan.action === 'new') return opener.create();
   const { copy } = plan;
   const ids = [copy, ...plan.others].map(({ id }) => id);

@@ -15,7 +15,7 @@ import { fingerprintOf } from '../../../../core/documents/work.ts';
 /** Three traces. `base` is the version from which the copy was made, or '' if that is unknown. */
 export type Versions = Readonly<Record<'copy' | 'base' | 'published', string>> & { readonly answers?: Copy['answers'] };
 
-export type RunChange = 'goals' | 'question' | 'questions' | 'deadline' | 'points' | 'allowed';
+type RunChange = 'goals' | 'question' | 'questions' | 'deadline' | 'points' | 'allowed';
 
 export interface RunCorrection {
   /** `merged`: the trace has all of the student's work. `restarted`: the histories cannot be in one run. */

@@ -17,7 +17,7 @@ export interface WorkSource {
 /** A copy that a course keeps up to date. */
 type CourseCopy = Copy & { readonly item: NonNullable<Copy['item']> };
 
-export interface FoundCopy {
+interface FoundCopy {
   /** The ID on the source's site. */
   readonly id: string;
   readonly copy: CourseCopy;
