@@ -24,11 +24,12 @@ export const setCopy = (id: string, copy: NewCopy | null): void =>
 export const editCopy = (id: string, edit: (copy: Draft<Copy>) => void): void =>
   editItem('copy', id, (copy) => copy && produce(copy, (draft) => void edit(draft)));
 
-/** Only a received copy stores an answer. The author of a question answers it to try it out. */
+/** Only a received copy, or its earlier version, stores an answer. The author of a question answers it to try it out. */
 export async function storeAnswer(run: string, question: string, answer: number): Promise<void> {
   // The page may still be loading or migrating the record.
   if (findCopy(run) === null) await contentStore.sync();
-  if (findCopy(run)?.document !== undefined) editCopy(run, ({ answers }) => (answers[question] = answer));
+  const { document, purpose } = findCopy(run) ?? {};
+  if (document !== undefined || purpose === 'earlier') editCopy(run, ({ answers }) => (answers[question] = answer));
 }
 
 /**
