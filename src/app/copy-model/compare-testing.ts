@@ -151,6 +151,7 @@ async function compareEffect(before: Profile, student: Student, effect: Effect, 
   await effect.onPage(student);
   const errors: unknown[] = [];
   for (const profile of [before, after]) {
+    for (const run of profile.runs) if (seen.some(({ id }) => id === run.id)) completeUpdate(profile, run);
     const shown = profile.runs.find(({ id }) => id === previous);
     if (shown !== undefined) show(profile, shown);
     learnOrder(profile, seen, (id) => kill[2] > 0 || id === affected);

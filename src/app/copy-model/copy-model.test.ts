@@ -44,6 +44,10 @@ const REPLAYS: Readonly<Record<string, Sequence>> = {
     ['open', 'course', 0, 'update', false, 0], ['correct', 'caption', 0, true], ['open', 'link', 0, 'update', false, 0],
     ['change ID', 'bob'], ['work', 'note', 1], ['open', 'course', 0, 'update', false, 0], ['change ID', 'bob'],
   ] },
+  'the student answers in an earlier version': { kind: 'run', stampedFrom: 0, steps: [
+    ['open', 'file', 0, 'update', false, 0], ['work', 'note', 1], ['correct', 'start', 0, true], ['open', 'file', 0, 'update', false, 0],
+    ['open from list', 1], ['work', 'answer', 1], ['open from list', 1],
+  ] },
   'the course has a later part than the corrected lecture file': { kind: 'lecture', stampedFrom: 0, steps: [
     ['open', 'file', 0, 'update', false, 0], ['correct', 'caption', 0, true], ['correct', 'caption', 0, true],
     ['open', 'course', 0, 'update', false, 0], ['open', 'file', 1, 'update', false, 0], ['correct', 'title', 0, true],

@@ -317,6 +317,6 @@ function mergeWork(kind: DocumentKind, ours: RunCopy, theirs: RunCopy): boolean 
   if (!includesWork(ours, theirs)) Object.assign(ours, { work: theirs.work, suffix: theirs.suffix });
   ours.content = ours.content === ours.version || isSame(theirs.content, ours.version) ? ours.version : ours.content;
   ours.answers = { ...theirs.answers, ...ours.answers };
-  if (ours.place?.digest !== theirs.place?.digest) ours.place = {};
+  if (JSON.stringify(ours.place) !== JSON.stringify(theirs.place)) ours.place = {};
   return true;
 }
