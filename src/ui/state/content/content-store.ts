@@ -232,9 +232,15 @@ export class ContentStore {
     this.remember(rows);
     this.mirrorChecked = true;
     for (const key of erased) removeLocalItem(BACKUP_PREFIX + key);
+    const mirroredRevisions = new Map(mirrored.map(({ key, revision }) => [key, revision]));
+    this.mirror(
+      rows.filter(({ key, revision }) => !key.startsWith('applied/') && !erased.has(key) && mirroredRevisions.get(key) !== revision),
+    );
+  }
+
+  private mirror(rows: readonly UserContentRow[]): void {
     const isMigrationRow = ({ key }: UserContentRow): boolean => key.startsWith(MIGRATED_PREFIX);
-    if (!writeUserContentBackup(rows.filter((row) => !row.key.startsWith('applied/') && !isMigrationRow(row) && !erased.has(row.key))))
-      this.isMirrorComplete = false;
+    if (!writeUserContentBackup(rows.filter((row) => !isMigrationRow(row)))) this.isMirrorComplete = false;
     // If the database is discarded and the results of a migration are lost, the migration must run again.
     if (this.isMirrorComplete) writeUserContentBackup(rows.filter(isMigrationRow));
   }
