@@ -116,9 +116,9 @@ async function connect(name: string): Promise<Connection> {
 }
 
 /** Opening and the first transaction can hang while a suspended tab holds the database. */
-function withTimeout<T>(operation: Promise<T>): Promise<T> {
+export function withTimeout<T>(operation: Promise<T>, millis = OPEN_TIMEOUT_MS): Promise<T> {
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const timeout = new Promise<never>((_, reject) => (timer = setTimeout(() => reject(new StorageFailure('blocked')), OPEN_TIMEOUT_MS)));
+  const timeout = new Promise<never>((_, reject) => (timer = setTimeout(() => reject(new StorageFailure('blocked')), millis)));
   return Promise.race([operation, timeout]).finally(() => clearTimeout(timer));
 }
 

@@ -1,6 +1,7 @@
 // Reads all runs of a site at once, from this browser's storage or from the records of a backup.
 import type { Run } from '../../core/history/run.ts';
 import { openBrowserRunLibrary } from './browser.ts';
+import { withTimeout } from './indexeddb.ts';
 import { parseRunRecord } from './run-backup.ts';
 import type { RunWithoutDisks } from './run-content.ts';
 
@@ -24,6 +25,9 @@ interface SiteRuns {
 /** Each run has a database of its own, so most of a read is spent waiting. */
 const CONCURRENT_READS = 8;
 
+/** Some browsers never answer while a sleeping tab holds a database. */
+const READ_TIMEOUT_MS = 15_000;
+
 const toDatedRun = (run: RunWithoutDisks, begun: number): DatedRun => ({
   ...run,
   current: run.cut.branch,
@@ -37,7 +41,7 @@ export async function readSiteRuns({ site, records, only }: SiteRunSource): Prom
   const [runs, unread]: [Map<string, DatedRun>, string[]] = [new Map(), []];
   async function readWaiting(): Promise<void> {
     for (const { id, begun } of waiting)
-      await library.read(id).then(
+      await withTimeout(library.read(id), READ_TIMEOUT_MS).then(
         (run) => run && runs.set(id, toDatedRun(run, begun)),
         () => unread.push(id),
       );
