@@ -55,4 +55,6 @@ const REPLAYS: Readonly<Record<string, Sequence>> = {
   ] },
 };
 
-it.each(Object.entries(REPLAYS))('agrees with the model if %s', (_, sequence) => expectAgreement('The sequence', sequence));
+it.each(Object.entries(REPLAYS))('agrees with the model if %s', { tags: ['soak'] }, (_, sequence) =>
+  expectAgreement('The sequence', sequence),
+);

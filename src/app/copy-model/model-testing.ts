@@ -24,7 +24,7 @@ export interface Version {
   readonly parts: readonly RunVersion[];
 }
 
-export interface Work {
+interface Work {
   note?: string;
   name?: string;
   code?: string;
@@ -64,7 +64,7 @@ export interface RunCopy extends Copy<RunVersion> {
   place: Place | null;
 }
 
-export interface LectureCopy extends Copy<Version> {
+interface LectureCopy extends Copy<Version> {
   readonly key: string;
   parts: RunCopy[];
 }

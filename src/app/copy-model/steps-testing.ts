@@ -16,7 +16,7 @@ const WORK_BY_KIND: Readonly<Record<model.DocumentKind, readonly WorkKind[]>> = 
 const MOVES = ['next', 'previous', 'play'] as const;
 
 /** Any number is valid as an index, and a step that is not possible is skipped. A sequence thus stays valid if steps are removed. */
-export type UserStep =
+type UserStep =
   /** `age` 0 is the latest version. The course has the version that was published last. */
   | readonly [type: 'open', route: (typeof ROUTES)[number], age: number, choice: model.Choice, wantsNewCopy: boolean, part: number]
   | readonly [type: 'open from list', index: number]

@@ -9,7 +9,7 @@ import { quitBrowser, restartBrowser, type Browser } from '../browser-testing.ts
 import { hasWork, type Arrival, type Place, type Profile, type RunCopy } from './model-testing.ts';
 
 /** What the user can see of a stored run. */
-export interface RunView {
+interface RunView {
   readonly title: string;
   /** The teacher's texts, and the seed of the starting run. */
   readonly content: string;
