@@ -28,6 +28,8 @@ export interface Opener {
   readonly adopt: (ids: readonly string[]) => void;
   /** Shows a copy, normally where the user has left it. */
   readonly show: (id: string) => Promise<ShownCopy>;
+  /** Offered instead of a new copy if the continued one has no work. */
+  readonly goToStart?: () => void;
   /** Gives the copies the received version, shows the first one, and announces the changes. Rejects with a message for the user. */
   readonly update: (ids: readonly string[]) => Promise<OpenRunResult>;
 }
@@ -86,7 +88,10 @@ async function continueCopy(opener: Opener, { id, hasWork }: CopySummary, noun: 
   const shown = await opener.show(id);
   // A student expects a course to continue.
   if (!shown.ok || shown.as === 'self-evident' || opener.received.item !== undefined) return shown;
-  const notice = { id: 'continued-copy', action: newCopyAction(opener, 'Open a new copy') };
+  const { goToStart } = opener;
+  const action =
+    hasWork || goToStart === undefined ? newCopyAction(opener, 'Open a new copy') : { label: 'Go to the start', run: goToStart };
+  const notice = { id: 'continued-copy', action };
   if (hasWork) showNotice({ ...notice, title: `Your copy of this ${noun} is open`, text: 'It has your work from an earlier visit.' });
   else if (shown.as === 'resumed')
     showNoticeUntilMove({ ...notice, title: `You have opened this ${noun} before`, text: 'It continues where you left it.' });

@@ -6,6 +6,7 @@ import { useRunState } from '../engine/run-state.ts';
 import type { OpenRunResult } from '../runs/open-run.ts';
 import { listPrivateTraceContent, traceForAudience } from '../sharing/shared-copy.ts';
 import { useOpenLecture, type LecturePart } from './open-lecture.ts';
+import { useGivenResponses } from './responses.ts';
 
 export const namePart = (index: number, { title }: Pick<LecturePart, 'title'>): string => `Part ${index + 1}, “${title}”`;
 
@@ -23,7 +24,10 @@ export async function openPart(index: number): Promise<OpenRunResult> {
 export function markOpenRunAsPart(index: number): void {
   const { lecture } = useOpenLecture.getState();
   if (lecture?.parts[index] === undefined || lecture.storedId !== undefined) return;
-  const parts = lecture.parts.with(index, { ...lecture.parts[index], run: useRunState.getState().run!.id });
+  const [{ run: earlier }, { id: run }] = [lecture.parts[index], useRunState.getState().run!];
+  // A part that is not stored opens as a new run each time.
+  if (earlier !== null) useGivenResponses.setState((given) => ({ [run]: given[earlier] }));
+  const parts = lecture.parts.with(index, { ...lecture.parts[index], run });
   useOpenLecture.setState({ lecture: { ...lecture, parts } });
 }
 

@@ -7,6 +7,7 @@ import { importLocalContent } from './local-content.ts';
 import { migrationKeyOf, readMigrationNumber } from './migrate-profile.ts';
 import type { Migration, OldData } from './migration.ts';
 import { recordRunCopies } from './run-copies.ts';
+import { dismissNotice, showNotice } from '../../page/notices.ts';
 
 /** The classroom has numbers 2 and 3. */
 const MIGRATIONS: readonly Migration[] = [
@@ -22,8 +23,22 @@ export async function listMigrations(): Promise<readonly Migration[]> {
 /** A conversion is outdated if another tab has changed one of its rows meanwhile, usually by the same migration. */
 const MAX_ATTEMPTS = 3;
 
-/** Stores the results of each migration together with its number. */
+/** A small profile is converted before a notice could be read. */
+const NOTICE_DELAY_MS = 1_500;
+
 export async function runMigrations(site: string, store: Pick<ContentStore, 'items'>, replace: ReplaceRows): Promise<void> {
+  const notice = { id: 'migration', title: 'Preparing your stored work', text: 'This new version of Synod does that only once.' };
+  const timer = setTimeout(() => showNotice({ ...notice, progress: { done: 0, total: 0 } }), NOTICE_DELAY_MS);
+  try {
+    await storeConversions(site, store, replace);
+  } finally {
+    clearTimeout(timer);
+    dismissNotice(notice.id);
+  }
+}
+
+/** Stores the results of each migration together with its number. */
+async function storeConversions(site: string, store: Pick<ContentStore, 'items'>, replace: ReplaceRows): Promise<void> {
   for (const { number, convert } of await listMigrations())
     for (let attempt = 0; readMigrationNumber(store.items, site) < number; attempt++) {
       if (attempt === MAX_ATTEMPTS) throw new Error(`The data keeps changing during migration ${number}.`);
