@@ -41,6 +41,7 @@ export function openReceivedLecture(lecture: ReceivedLecture, route: 'file' | 'l
       for (const id of ids) adopt(id, lecture, document);
     },
     show: async (id) => showLeftPart(id, await selectLecture(id)),
+    goToStart: () => void showPart(0),
     update: (ids) => updateCopies(ids, lecture, document),
   });
 }
