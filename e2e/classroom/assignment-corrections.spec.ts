@@ -70,32 +70,36 @@ test('a draft whose start has moved says so, and goes back', async ({ lab, page 
   expect(await saveDraft(lab)).toMatch(/"tip":0[^]*variants nodes:123,213/);
 });
 
-test('students who share a computer keep their attempts, and a link has none of them', async ({ lab, page, openInNewProfile }) => {
-  await lab.openPaused();
-  await dropFiles(page, [['table.txt', ASSIGNMENT]]);
-  await enterId(lab, 'ada');
-  await solve(lab);
-  await page.getByLabel('Your answer').fill('Promises decide.');
-  await page.getByLabel('Your name').fill('Ada Lovelace');
-  await page.getByLabel('Your name').blur();
-  await expect(page.getByText('Work of Ada Lovelace')).toBeVisible();
+test(
+  'students who share a computer keep their attempts, and a link has none of them',
+  { tag: '@ci' },
+  async ({ lab, page, openInNewProfile }) => {
+    await lab.openPaused();
+    await dropFiles(page, [['table.txt', ASSIGNMENT]]);
+    await enterId(lab, 'ada');
+    await solve(lab);
+    await page.getByLabel('Your answer').fill('Promises decide.');
+    await page.getByLabel('Your name').fill('Ada Lovelace');
+    await page.getByLabel('Your name').blur();
+    await expect(page.getByText('Work of Ada Lovelace')).toBeVisible();
 
-  await lab.openShare();
-  const link = await lab.copyLink(page.getByRole('button', { name: 'Copy a link' }));
-  const other = await openInNewProfile(link);
-  await expect(other.page.getByLabel('Student ID')).toHaveValue('');
-  expect(await other.run()).toMatchObject({ author: '', notes: '', acts: 0 });
+    await lab.openShare();
+    const link = await lab.copyLink(page.getByRole('button', { name: 'Copy a link' }));
+    const other = await openInNewProfile(link);
+    await expect(other.page.getByLabel('Student ID')).toHaveValue('');
+    expect(await other.run()).toMatchObject({ author: '', notes: '', acts: 0 });
 
-  await page.getByRole('button', { name: 'Change ID' }).click();
-  await enterId(lab, 'ben');
-  await expect(page.getByLabel('Your answer')).toHaveValue('');
-  await page.getByRole('button', { name: 'Change ID' }).click();
-  await enterId(lab, 'ada');
-  await expect(page.getByLabel('Your answer')).toHaveValue('Promises decide.');
+    await page.getByRole('button', { name: 'Change ID' }).click();
+    await enterId(lab, 'ben');
+    await expect(page.getByLabel('Your answer')).toHaveValue('');
+    await page.getByRole('button', { name: 'Change ID' }).click();
+    await enterId(lab, 'ada');
+    await expect(page.getByLabel('Your answer')).toHaveValue('Promises decide.');
 
-  await page.getByRole('button', { name: 'Start again' }).click();
-  await expect(page.getByLabel('Your answer')).toHaveValue('');
-  expect(await lab.run()).toMatchObject({ student: 'ada', acts: 0 });
-  await page.getByRole('button', { name: 'Back to that attempt' }).click();
-  await expect(page.getByLabel('Your answer')).toHaveValue('Promises decide.');
-});
+    await page.getByRole('button', { name: 'Start again' }).click();
+    await expect(page.getByLabel('Your answer')).toHaveValue('');
+    expect(await lab.run()).toMatchObject({ student: 'ada', acts: 0 });
+    await page.getByRole('button', { name: 'Back to that attempt' }).click();
+    await expect(page.getByLabel('Your answer')).toHaveValue('Promises decide.');
+  },
+);

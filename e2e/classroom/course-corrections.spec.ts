@@ -131,54 +131,48 @@ test('corrections reach a student who has started, and no work is lost', async (
   });
 });
 
-test(
-  'a profile of release 0.2.0 opens whole, and shares nothing with another course',
-  { tag: '@ci' },
-  async ({ browser, server, publish }) => {
-    const releasedCourse = readRecord('0.2.0', 'course.json');
-    const lecture = (JSON.parse(releasedCourse) as { items: { id: string; text: string }[] }).items.find(
-      ({ id }) => id === 'lecture',
-    )!.text;
-    await publish({ ...COURSE_FILES, 'lecture.synod.json': lecture });
-    const files = [...server.files, ['course.json', Buffer.from(releasedCourse)] as const];
-    const otherCourse = ['course.json', Buffer.from(releasedCourse.replace('Distributed Systems', 'Databases'))] as const;
-    const otherFiles = [...files, otherCourse].map(([name, file]) => [`/other/${name}`, file] as const);
-    server.files = new Map([...files, ...otherFiles]);
-    const profile = await openReleasedProfile(browser, '0.2.0', server.address);
-    const page = await profile.newPage();
-    const [student, errors] = [new LabPage(page), watchErrors(page)];
+test('a profile of release 0.2.0 opens whole, and shares nothing with another course', async ({ browser, server, publish }) => {
+  const releasedCourse = readRecord('0.2.0', 'course.json');
+  const lecture = (JSON.parse(releasedCourse) as { items: { id: string; text: string }[] }).items.find(({ id }) => id === 'lecture')!.text;
+  await publish({ ...COURSE_FILES, 'lecture.synod.json': lecture });
+  const files = [...server.files, ['course.json', Buffer.from(releasedCourse)] as const];
+  const otherCourse = ['course.json', Buffer.from(releasedCourse.replace('Distributed Systems', 'Databases'))] as const;
+  const otherFiles = [...files, otherCourse].map(([name, file]) => [`/other/${name}`, file] as const);
+  server.files = new Map([...files, ...otherFiles]);
+  const profile = await openReleasedProfile(browser, '0.2.0', server.address);
+  const page = await profile.newPage();
+  const [student, errors] = [new LabPage(page), watchErrors(page)];
 
-    const expectOtherCourseUntouched = async (): Promise<void> => {
-      const other = new URL('/other/index.html', server.address).href;
-      await visit(student, `${other}#event=0`);
-      await expect(page.locator('.lesson')).toHaveCount(0);
-      await visit(student, `${other}#course=lesson`);
-      await expect(page.locator('.lesson-where')).toContainText('step 1 of 3');
-      await expect(student.notice('You have work from another address')).toHaveCount(0);
-    };
-    const expectWork = async (bookmark: string, goals: string, step: string): Promise<void> => {
-      await visit(student, `${server.address}#course=lecture`);
-      expect(await listBookmarks(student)).toEqual([bookmark, 'My experiment']);
-      await page.goto(`${server.address}#course=homework`);
-      await expectHomework(page, goals);
-      expect(await student.digest()).toMatchObject({ disksMatchStore: true });
-      await page.goto(`${server.address}#course=lesson`);
-      await expectLessonAnswer(page, step);
-    };
+  const expectOtherCourseUntouched = async (): Promise<void> => {
+    const other = new URL('/other/index.html', server.address).href;
+    await visit(student, `${other}#event=0`);
+    await expect(page.locator('.lesson')).toHaveCount(0);
+    await visit(student, `${other}#course=lesson`);
+    await expect(page.locator('.lesson-where')).toContainText('step 1 of 3');
+    await expect(student.notice('You have work from another address')).toHaveCount(0);
+  };
+  const expectWork = async (bookmark: string, goals: string, step: string): Promise<void> => {
+    await visit(student, `${server.address}#course=lecture`);
+    expect(await listBookmarks(student)).toEqual([bookmark, 'My experiment']);
+    await page.goto(`${server.address}#course=homework`);
+    await expectHomework(page, goals);
+    expect(await student.digest()).toMatchObject({ disksMatchStore: true });
+    await page.goto(`${server.address}#course=lesson`);
+    await expectLessonAnswer(page, step);
+  };
 
-    await expectOtherCourseUntouched();
-    await visit(student, `${server.address}#course=lesson`);
-    await expectDoneItems(student, 1);
-    await expectWork(TEACHER_BOOKMARK, '1 of 1', 'step 2 of 3');
-    await expectOtherCourseUntouched();
-    await expectDoneItems(student, 0);
-    await publish({ ...CORRECTED_FILES, 'lecture.synod.json': correctLecture(lecture) });
-    server.files = new Map([...server.files, ...otherFiles]);
-    await expectWork(CORRECTED_BOOKMARK, '1 of 2', 'step 3 of 4');
-    await profile.close();
-    expect(errors).toEqual([]);
-  },
-);
+  await expectOtherCourseUntouched();
+  await visit(student, `${server.address}#course=lesson`);
+  await expectDoneItems(student, 1);
+  await expectWork(TEACHER_BOOKMARK, '1 of 1', 'step 2 of 3');
+  await expectOtherCourseUntouched();
+  await expectDoneItems(student, 0);
+  await publish({ ...CORRECTED_FILES, 'lecture.synod.json': correctLecture(lecture) });
+  server.files = new Map([...server.files, ...otherFiles]);
+  await expectWork(CORRECTED_BOOKMARK, '1 of 2', 'step 3 of 4');
+  await profile.close();
+  expect(errors).toEqual([]);
+});
 
 test('a variant in a frame of another site says where it is stored, and is resumed there', async ({ page, server, publish }) => {
   await publish({ 'course.txt': 'publish homework.txt\n', 'homework.txt': ASSIGNMENT.replace('from below', 'variants on\nfrom below') });

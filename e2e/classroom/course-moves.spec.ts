@@ -71,19 +71,23 @@ for (const release of ['0.2.0', '0.3.0']) {
     await profile.close();
   });
 
-  test(`the work of release ${release} follows a new ID, and no other`, async ({ browser, server, publish }) => {
-    await publish(releasedFiles(release, 'id ds\n'));
-    const profile = await openReleasedProfile(browser, release, server.address);
-    const lab = new LabPage(await profile.newPage());
-    await lab.open(`${server.address}#course=homework`);
-    await expectHomework(lab.page, '1 of 1');
-    await lab.page.goto('about:blank');
-    await expectWork(lab, moveToRevision(server, 2));
-    await publish(releasedFiles(release, 'id other\n'));
-    await expectNoWork(lab, `${server.address}index.html`);
-    await expect(lab.notice(OFFER)).toHaveCount(0);
-    await profile.close();
-  });
+  test(
+    `the work of release ${release} follows a new ID, and no other`,
+    { tag: release === '0.2.0' ? '@ci' : [] },
+    async ({ browser, server, publish }) => {
+      await publish(releasedFiles(release, 'id ds\n'));
+      const profile = await openReleasedProfile(browser, release, server.address);
+      const lab = new LabPage(await profile.newPage());
+      await lab.open(`${server.address}#course=homework`);
+      await expectHomework(lab.page, '1 of 1');
+      await lab.page.goto('about:blank');
+      await expectWork(lab, moveToRevision(server, 2));
+      await publish(releasedFiles(release, 'id other\n'));
+      await expectNoWork(lab, `${server.address}index.html`);
+      await expect(lab.notice(OFFER)).toHaveCount(0);
+      await profile.close();
+    },
+  );
 }
 
 test('a backup does not join a course with the same material and another title', async ({ lab, page, server, publish }) => {

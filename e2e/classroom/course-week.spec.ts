@@ -49,7 +49,7 @@ async function solveVariant(lab: LabPage): Promise<void> {
   await expectHomework(page, '1 of 1');
 }
 
-test('work, corrections and grades last through a week of a course', async ({ restart, at, server, publish }) => {
+test('work, corrections and grades last through a week of a course', { tag: '@ci' }, async ({ restart, at, server, publish }) => {
   test.slow();
   const item = (id: string): string => `${server.address}#course=${id}`;
   const startTeacher = (): Promise<LabPage> => restart('#world=calm', 'teacher');

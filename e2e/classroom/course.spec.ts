@@ -70,26 +70,22 @@ test('no export that people read has a default node name', async ({ lab, page, a
   }
 });
 
-test(
-  'an assignment that is saved as a web page opens ready to work, and its submission is graded',
-  { tag: '@ci' },
-  async ({ lab, page, at }) => {
-    await lab.openWorld(`title Start\n${START}`);
-    await lab.choose('Teach', 'Make an assignment');
-    const dialog = page.getByRole('dialog', { name: 'Make an assignment' });
-    await dialog.getByRole('combobox', { name: 'Goal type' }).click();
-    await page.getByRole('option', { name: 'Custom condition' }).click();
-    await dialog.getByLabel('Condition').fill('leader n5');
-    await page.keyboard.press('Enter');
-    await dialog.getByText('More options', { exact: true }).click();
-    await dialog.getByRole('switch', { name: 'A variant for each student' }).uncheck();
-    await saveDownload(dialog.getByRole('button', { name: 'Save as a file' }), at('task.synod.json'));
-    await lab.open(await saveDownload(dialog.getByRole('button', { name: 'Save as a web page' }), at('task.html')));
-    await expect(lab.drawer('Lecture and notes')).toHaveCount(0);
-    await solveAndSubmit(lab, 5, at('ada.synod.json'));
-    expect(await synod('grade', at('task.synod.json'), at('ada.synod.json'))).toContain('Every goal is reached');
-  },
-);
+test('an assignment that is saved as a web page opens ready to work, and its submission is graded', async ({ lab, page, at }) => {
+  await lab.openWorld(`title Start\n${START}`);
+  await lab.choose('Teach', 'Make an assignment');
+  const dialog = page.getByRole('dialog', { name: 'Make an assignment' });
+  await dialog.getByRole('combobox', { name: 'Goal type' }).click();
+  await page.getByRole('option', { name: 'Custom condition' }).click();
+  await dialog.getByLabel('Condition').fill('leader n5');
+  await page.keyboard.press('Enter');
+  await dialog.getByText('More options', { exact: true }).click();
+  await dialog.getByRole('switch', { name: 'A variant for each student' }).uncheck();
+  await saveDownload(dialog.getByRole('button', { name: 'Save as a file' }), at('task.synod.json'));
+  await lab.open(await saveDownload(dialog.getByRole('button', { name: 'Save as a web page' }), at('task.html')));
+  await expect(lab.drawer('Lecture and notes')).toHaveCount(0);
+  await solveAndSubmit(lab, 5, at('ada.synod.json'));
+  expect(await synod('grade', at('task.synod.json'), at('ada.synod.json'))).toContain('Every goal is reached');
+});
 
 test('a lesson that is saved as a web page opens at its first step, also after a reload', async ({ lab, page, at }) => {
   await lab.open('#notation=names=S1+ballots=2.5');

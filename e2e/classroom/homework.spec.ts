@@ -40,7 +40,7 @@ test('a built-in assignment disables a locked setting, and refuses it from the c
   await expect(page.getByText('Decide which three nodes must promise')).toHaveCount(0);
 });
 
-test('a class ZIP is graded, and a student who sent a PDF is listed', { tag: '@ci' }, async ({ lab, page }) => {
+test('a class ZIP is graded, and a student who sent a PDF is listed', async ({ lab, page }) => {
   await lab.openPaused();
   const zip = await readFile(new URL('../../src/cli/testdata/grading/moodle-docx-first-stored.zip', import.meta.url));
   await dropFiles(page, [['Homework 1.zip', zip]]);

@@ -83,7 +83,7 @@ test('parts are reordered, renamed and removed, and every tab and visit shows th
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true });
 
-  test('a lecture is built, reordered and presented', async ({ lab, page }) => {
+  test('a lecture is built, reordered and presented', { tag: '@ci' }, async ({ lab, page }) => {
     await lab.open();
     for (const scenario of [CALM, CASES]) {
       await openScenarioForLecture(lab, scenario);

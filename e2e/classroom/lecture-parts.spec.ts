@@ -181,7 +181,7 @@ test('a second visit by the link continues where the student left, in the same r
   expect(await countDatabases(), 'only the new run has added its events and keyframes').toBeLessThanOrEqual(databases + 2);
 });
 
-test('a course lists the lecture once, resumes it, and corrects it', async ({ lab, page, open, publish, server }) => {
+test('a course lists the lecture once, resumes it, and corrects it', { tag: '@ci' }, async ({ lab, page, open, publish, server }) => {
   await open('course');
   const caption = page.getByRole('region', { name: 'Explanation' });
   await lab.button('Part 1 of 3').click();

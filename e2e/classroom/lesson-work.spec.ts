@@ -63,7 +63,7 @@ for (const seed of propertySeeds(1))
     await expectWork(await restart(server.address + linkTo(TEXT)), 2, options[0]!);
   });
 
-test('a built-in lesson continues from its link, also in a second tab', async ({ restart, baseURL }) => {
+test('a built-in lesson continues from its link, also in a second tab', { tag: '@ci' }, async ({ restart, baseURL }) => {
   const first = await restart(`${baseURL}#lesson=one-log`);
   await first.page.locator('.answer').first().click();
   await stepUntilVisible(first.page.locator('.lesson-where', { hasText: 'step 2 of' }));

@@ -8,7 +8,7 @@ import { expect, test } from '../support/new-user.ts';
 
 const REPAIR = `\n${REFERENCE_FUNCTIONS.isDuplicate} // Repaired by Ada`;
 
-test('levels go from the assignment link to the grades', { tag: '@ci' }, async ({ lab, page, openInNewProfile }) => {
+test('levels go from the assignment link to the grades', async ({ lab, page, openInNewProfile }) => {
   await lab.open('#world=failover');
   await lab.choose('Teach', 'Make an assignment');
   const dialog = page.getByRole('dialog', { name: 'Make an assignment' });

@@ -75,7 +75,7 @@ async function chooseStep(dialog: Locator, name: 'First step' | 'Last step', pos
   await (await options.all()).at(position)!.click();
 }
 
-test('exports the current space-time diagram as a figure in every format', { tag: ['@shared', '@ci'] }, async ({ lab, page }) => {
+test('exports the current space-time diagram as a figure in every format', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(WORLD);
   await page.keyboard.press('q');
   await expect(page.getByRole('application', { name: 'Space–time diagram' })).toBeVisible();

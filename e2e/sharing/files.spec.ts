@@ -19,44 +19,40 @@ async function openViaPicker(lab: LabPage, name: string, text: string): Promise<
   await (await choosing).setFiles({ name, mimeType: 'application/json', buffer: Buffer.from(text) });
 }
 
-test(
-  'a run with a crash and a branch has the same digests after saving and reopening',
-  { tag: ['@shared', '@ci'] },
-  async ({ lab, page }) => {
-    await lab.openWorld(HEALTHY_SCENARIO);
-    const early = await lab.digest();
-    await page.keyboard.press('x');
-    await lab.until('leader n2 or leader n3');
-    const first = await lab.digest();
-    await page.evaluate((event) => window.synod.seek(event), early.event);
-    await page.evaluate(() => window.synod.input({ kind: 'isolate', node: 3 }));
-    await lab.until('acknowledged 6');
-    const second = await lab.digest();
-    const file = await save(lab);
-    expect(file.name).toBe('a-calm-cluster.synod.json');
-    await expect(lab.notice(`Saved as ${file.name}`)).toBeVisible();
+test('a run with a crash and a branch has the same digests after saving and reopening', { tag: '@shared' }, async ({ lab, page }) => {
+  await lab.openWorld(HEALTHY_SCENARIO);
+  const early = await lab.digest();
+  await page.keyboard.press('x');
+  await lab.until('leader n2 or leader n3');
+  const first = await lab.digest();
+  await page.evaluate((event) => window.synod.seek(event), early.event);
+  await page.evaluate(() => window.synod.input({ kind: 'isolate', node: 3 }));
+  await lab.until('acknowledged 6');
+  const second = await lab.digest();
+  const file = await save(lab);
+  expect(file.name).toBe('a-calm-cluster.synod.json');
+  await expect(lab.notice(`Saved as ${file.name}`)).toBeVisible();
 
-    await lab.world(OTHER_SCENARIO);
-    await openViaPicker(lab, file.name, file.text);
-    await expect.poll(async () => (await lab.run()).title).toBe('A calm cluster');
-    await lab.waitForFrame();
-    expect(await lab.digest()).toEqual(second);
-    await expect(lab.notice(/was only partly opened/)).toHaveCount(0);
-    await page
-      .getByRole('list', { name: 'Branches' })
-      .getByRole('button', { name: /^Switch to the branch/ })
-      .click();
-    await expect.poll(async () => (await lab.digest()).event).toBe(first.event);
-    expect((await lab.digest()).digest).toBe(first.digest);
-    // Saving the reopened run must produce an identical file.
-    await page
-      .getByRole('list', { name: 'Branches' })
-      .getByRole('button', { name: /^Switch to the branch/ })
-      .click();
-    await expect.poll(async () => (await lab.digest()).event).toBe(second.event);
-    expect((await save(lab)).text).toBe(file.text);
-  },
-);
+  await lab.world(OTHER_SCENARIO);
+  await openViaPicker(lab, file.name, file.text);
+  await expect.poll(async () => (await lab.run()).title).toBe('A calm cluster');
+  await lab.waitForFrame();
+  expect(await lab.digest()).toEqual(second);
+  await expect(lab.notice(/was only partly opened/)).toHaveCount(0);
+  await page
+    .getByRole('list', { name: 'Branches' })
+    .getByRole('button', { name: /^Switch to the branch/ })
+    .click();
+  await expect.poll(async () => (await lab.digest()).event).toBe(first.event);
+  expect((await lab.digest()).digest).toBe(first.digest);
+  // Saving the reopened run must produce an identical file.
+  await page
+    .getByRole('list', { name: 'Branches' })
+    .getByRole('button', { name: /^Switch to the branch/ })
+    .click();
+  await expect.poll(async () => (await lab.digest()).event).toBe(second.event);
+  expect((await save(lab)).text).toBe(file.text);
+});
 
 interface BadFile {
   readonly name: string;

@@ -146,27 +146,23 @@ async function expectDrawnRecords(page: Page, rows: readonly StoredRow[]): Promi
   }
 }
 
-test(
-  'the latest run is resumed if a crash loses IndexedDB and the last writes to localStorage',
-  { tag: '@ci' },
-  async ({ page, baseURL }) => {
-    await page.goto(baseURL!);
-    await waitForApp(page);
-    const earlierItems = await page.evaluate(() => Object.entries<string>(localStorage));
-    await page.evaluate((text) => window.synod.openScenario('A loaded run', text), HIGH_LOAD_SCENARIO);
-    const db = await databaseOf(page);
-    await openBlankPage(page, baseURL!);
-    await page.evaluate((items) => {
-      sessionStorage.clear();
-      for (const [key, value] of items) localStorage.setItem(key, value);
-    }, earlierItems);
-    for (const { name } of await page.evaluate(() => indexedDB.databases()))
-      await expect(() => page.evaluate(deleteDatabase, { name: name! })).toPass();
-    await page.goto(baseURL!);
-    await waitForApp(page);
-    expect(await databaseOf(page)).toBe(db);
-  },
-);
+test('the latest run is resumed if a crash loses IndexedDB and the last writes to localStorage', async ({ page, baseURL }) => {
+  await page.goto(baseURL!);
+  await waitForApp(page);
+  const earlierItems = await page.evaluate(() => Object.entries<string>(localStorage));
+  await page.evaluate((text) => window.synod.openScenario('A loaded run', text), HIGH_LOAD_SCENARIO);
+  const db = await databaseOf(page);
+  await openBlankPage(page, baseURL!);
+  await page.evaluate((items) => {
+    sessionStorage.clear();
+    for (const [key, value] of items) localStorage.setItem(key, value);
+  }, earlierItems);
+  for (const { name } of await page.evaluate(() => indexedDB.databases()))
+    await expect(() => page.evaluate(deleteDatabase, { name: name! })).toPass();
+  await page.goto(baseURL!);
+  await waitForApp(page);
+  expect(await databaseOf(page)).toBe(db);
+});
 
 /** Name of the current run's database. */
 const databaseOf = (page: Page): Promise<string> => page.evaluate(() => window.synod.run()!.id);

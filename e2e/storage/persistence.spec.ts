@@ -3,7 +3,7 @@ import { chromium } from '@playwright/test';
 import { CHROMIUM_OPTIONS } from '../playwright-config.ts';
 import { HEALTHY_SCENARIO, expect, LabPage, test, findPageText } from '../support/lab.ts';
 
-test('reloading resumes the run at the same event', { tag: '@ci' }, async ({ lab, page }) => {
+test('reloading resumes the run at the same event', async ({ lab, page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await lab.openWorld(HEALTHY_SCENARIO);
   await page.keyboard.press('x');

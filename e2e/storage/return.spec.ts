@@ -44,35 +44,37 @@ test('a run reopens at its step from the plain address, its own address and My r
   await expect.poll(() => readPlace(lab.page)).toEqual(place);
 });
 
-test('the link and the file of an assignment continue it, and a corrected file updates it', async ({ restart, baseURL }) => {
-  let lab = await restart();
-  await dropFiles(lab.page, [['homework.txt', ASSIGNMENT]]);
-  await expect(lab.page.locator('.assignment-progress')).toContainText('0 of 1');
-  const { text } = await lab.page.evaluate(() => window.synod.save());
-  const link = `#trace=${deflateRawSync(text).toString('base64url')}&event=${(await lab.run()).tipEvent}`;
-  await elect(lab, 5);
-  await writeAnswer(lab);
-  const place = await readPlace(lab.page);
-  await lab.world('title Another run\ncluster 3');
+test(
+  'the link and the file of an assignment continue it, and a corrected file updates it',
+  { tag: '@ci' },
+  async ({ restart, baseURL }) => {
+    let lab = await restart();
+    await dropFiles(lab.page, [['homework.txt', ASSIGNMENT]]);
+    await expect(lab.page.locator('.assignment-progress')).toContainText('0 of 1');
+    const { text } = await lab.page.evaluate(() => window.synod.save());
+    const link = `#trace=${deflateRawSync(text).toString('base64url')}&event=${(await lab.run()).tipEvent}`;
+    await elect(lab, 5);
+    await writeAnswer(lab);
+    const place = await readPlace(lab.page);
+    await lab.world('title Another run\ncluster 3');
 
-  lab = await restart(link);
-  await expectHomework(lab.page, '1 of 1');
-  await expect.poll(() => readPlace(lab.page)).toEqual(place);
+    lab = await restart(link);
+    await expectHomework(lab.page, '1 of 1');
+    await expect.poll(() => readPlace(lab.page)).toEqual(place);
 
-  await dropFiles(lab.page, [['homework.txt', ASSIGNMENT.replace('from below', 'goal leader n4\nfrom below')]]);
-  await lab.page.getByRole('dialog', { name: 'Update “A new leader”?' }).getByRole('button', { name: 'Update' }).click();
-  await expect(lab.notice('The new version changed the goals')).toContainText('Your work is kept.');
-  await expectHomework(lab.page, '1 of 2');
-  await expect((await lab.openDrawer('My runs')).getByRole('button', { name: /^A new leader/ })).toHaveCount(1);
+    await dropFiles(lab.page, [['homework.txt', ASSIGNMENT.replace('from below', 'goal leader n4\nfrom below')]]);
+    await lab.page.getByRole('dialog', { name: 'Update “A new leader”?' }).getByRole('button', { name: 'Update' }).click();
+    await expect(lab.notice('The new version changed the goals')).toContainText('Your work is kept.');
+    await expectHomework(lab.page, '1 of 2');
+    await expect((await lab.openDrawer('My runs')).getByRole('button', { name: /^A new leader/ })).toHaveCount(1);
 
-  // The earlier link is now other content.
-  await lab.page.goto('about:blank');
-  await lab.page.goto(baseURL! + link);
-  await lab.button('Keep both').click();
-  await expect(lab.page.locator('.assignment-progress')).toContainText('0 of 1');
-  await visit(lab, baseURL! + link);
-  await expect((await lab.openDrawer('My runs')).getByRole('button', { name: /^A new leader/ })).toHaveCount(2);
-});
+    await visit(lab, baseURL! + link);
+    await expectHomework(lab.page, '1 of 2');
+    await lab.pressInNotice('Your updated copy of this assignment is open', 'Open the earlier version');
+    await expect(lab.page.locator('.assignment-progress')).toContainText('0 of 1');
+    await expect((await lab.openDrawer('My runs')).getByRole('button', { name: /^A new leader/ })).toHaveCount(2);
+  },
+);
 
 test('a broken run leads back to its original until that is deleted', async ({ restart }) => {
   let lab = await restart();

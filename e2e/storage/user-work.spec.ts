@@ -63,7 +63,7 @@ test('restarting a lesson keeps a run with notes, and clearing the answers can b
   await expect((await lab.openDrawer('My runs')).getByRole('listitem').filter({ hasText: lesson.title })).toHaveCount(2);
 });
 
-test('a backup that was played further extends the open run', async ({ lab, browser }) => {
+test('a backup that was played further extends the open run', { tag: '@ci' }, async ({ lab, browser }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   const drawer = await lab.openDrawer('My runs');
   const backUp = async (): Promise<string> =>
