@@ -55,6 +55,24 @@ for (const id of ['prof', null])
     expect(saved).toContain('"value":"4"');
   });
 
+test('a shared assignment can be corrected after its run has moved on, and keeps its document ID', async ({ lab, page }) => {
+  const documentIdOf = (file: string): string => /"document":\{"id":"(\w+)"/.exec(file)![1]!;
+  await lab.openPaused();
+  await dropFiles(page, [['table.txt', ASSIGNMENT]]);
+  await page.getByRole('button', { name: 'Edit', exact: true }).click();
+  const shared = await saveDraft(lab);
+  await lab.world('title Another run\ncluster 3');
+  await lab.choose('Teach', 'Make an assignment');
+  await expect(editorOf(lab).getByText('This is a new assignment.')).toBeVisible();
+  await reloadPage(page);
+  await lab.ready();
+  await lab.choose('Teach', 'Make an assignment');
+  await editorOf(lab).getByRole('button', { name: 'Correct “Table” instead' }).click();
+  await expect(editorOf(lab).getByText('Earlier submissions still count.')).toBeVisible();
+  await editorOf(lab).getByLabel('Title').fill('Corrected');
+  expect(documentIdOf(await saveDraft(lab))).toBe(documentIdOf(shared));
+});
+
 test('a draft whose start has moved says so, and goes back', async ({ lab, page }) => {
   await lab.openPaused();
   await dropFiles(page, [['table.txt', ASSIGNMENT]]);

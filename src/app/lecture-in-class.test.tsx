@@ -24,6 +24,7 @@ import { showPart } from '../ui/state/lecture/show-part.ts';
 import { showStep } from '../ui/state/playback/step-playback.ts';
 import { traceForAudience } from '../ui/state/sharing/shared-copy.ts';
 import { closePage, currentFrame, openScenario, renderPage, settle } from './page-testing.tsx';
+import { withStamp } from '../core/trace/document-stamp.ts';
 
 const SCENARIOS = ['torn-write', 'slow-minority', 'four-cases', 'calm', 'busy', 'phantom', 'late-proposer', 'raft-five-chapters'];
 const PREPARATIONS = ['nothing', 'edited', 'selected', 'range'] as const;
@@ -78,7 +79,7 @@ async function exportOpenRun() {
 async function exportParts() {
   const sources = (await collectLecture('teacher')).parts.map((text) => ({ name: 'A part', text }));
   const deck = planLectureDeck('Week 3', sources, { audience: 'teacher', hasTitleSlides: true }, () => undefined);
-  return { studentCopy: (await collectLecture('students')).parts, slides: listSlides(deck) };
+  return { studentCopy: (await collectLecture('students')).parts.map((text) => withStamp(text, undefined)), slides: listSlides(deck) };
 }
 
 const crashLeader = () => act(() => engine.request('run-script', { script: 'crash-leader' }));

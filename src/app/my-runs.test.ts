@@ -91,6 +91,16 @@ it('finds the run in which an assignment was made, but not for a student’s sub
   expect(findOriginal(browser.run().id, [{ id: source }])).toBeNull();
 });
 
+it('does not number the attempts of two students together', async () => {
+  const browser = await restartBrowser();
+  const { openVariant } = await import('../addons/classroom/homework/state/attempts.ts');
+  await browser.openFile(TASK.replace('from below', 'variants on\nfrom below'));
+  for (const student of ['ann', 'bob']) {
+    await openVariant('Task', student);
+    expect((await readEntry(browser))[0]).toBe(student);
+  }
+});
+
 it('numbers the attempts at one assignment, whatever their titles', async () => {
   const browser = await restartBrowser();
   const { startAgain } = await import('../addons/classroom/homework/state/attempts.ts');

@@ -161,7 +161,7 @@ describe('a link', () => {
     await student.follow(second);
     await student.follow(first);
     expect([captionOf(student), student.run().acts, await student.titles()]).toEqual(['Typo', 1, ['Week 3']]);
-    expect(student.notice()!.text).toBe('What you have just opened is an earlier version.');
+    expect(student.notice()!.text).toBe('That link or file has an earlier version.');
   });
 });
 

@@ -72,7 +72,7 @@ it('slows down one disk in two clicks from a short menu, and names the branch th
     { id: 1, name: 'First run', current: false },
     { id: 2, name: 'Slow disk', current: true },
   ];
-  useRunState.setState({ run: { branches, bookmarks: [] } as unknown as RunViewModel });
+  useRunState.setState({ run: { branches, bookmarks: [], storage: {} } as unknown as RunViewModel });
   await clickNode(2);
   expect(screen.getAllByRole('menuitem')).toHaveLength(9);
   choose(/^Slow down its disk/);

@@ -55,7 +55,7 @@ function viewOfRun(run: RunWithoutDisks, answers: Readonly<Partial<Record<string
 
 const NOTICES = {
   'It has your work from an earlier visit.': 'your work',
-  'What you have just opened is an earlier version.': 'earlier version',
+  'That link or file has an earlier version.': 'earlier version',
 };
 
 const withoutSite = (id: string): string => id.split(' ').at(-1)!;

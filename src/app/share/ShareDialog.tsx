@@ -1,5 +1,5 @@
 // Finds what the user shares, and names it: the given item, or else the lesson, lecture, assignment or run on screen.
-import { useEffect, useState } from 'react';
+import { useEffect, useState, type ReactNode } from 'react';
 import { pluralize } from '../../base/index.ts';
 import { describeLectureCounts, type SharedExtent } from '../../core/view/board/shared-steps.ts';
 import { EXPORT_ENTRIES } from '../../features/export/ui/export-formats.ts';
@@ -21,6 +21,8 @@ import { findStartingPoint, listStartingPoints, shareScopeOf, toSharedRun, type 
 import { useUiState } from '../../ui/state/ui-state.ts';
 import { useSettledText } from './use-settled-text.ts';
 import { ShareForm, type ShareSubject } from './ShareForm.tsx';
+import { findCopy } from '../../ui/state/documents/copies.ts';
+import type { Copy } from '../../core/documents/copy.ts';
 
 export function ShareDialog({ request }: { readonly request: ShareRequest }) {
   const hasRun = useRunState(({ run }) => run !== null);
@@ -85,6 +87,7 @@ function useLectureSubject(part: OpenPart | null): ShareSubject {
       <LectureTitleField title={title} />
       <ShareFact label="Starting point">The first step of part 1</ShareFact>
       <ShareFact label="Content">{content ?? 'Reading the parts.'}</ShareFact>
+      <UpdateFact id={part?.lecture.storedId} />
     </>
   );
   const exports = EXPORT_ENTRIES.filter(({ formats }) => formats[0]!.id === 'slides');
@@ -114,10 +117,18 @@ function useRunSubject(): ShareSubject {
           {otherBranches > 0 && ` Includes ${pluralize(otherBranches, 'other branch', 'other branches')}.`}
         </ShareFact>
       )}
+      <UpdateFact id={run.id}>For a separate run, duplicate this one in My runs.</UpdateFact>
       <OtherBranchWarning />
     </>
   );
   return { ...subject, fields };
+}
+
+/** Appears if somebody may already have a version. Building the dialog's link stamps the run, so the record is read only once. */
+function UpdateFact({ id, children }: { readonly id: string | undefined; readonly children?: ReactNode }): ReactNode {
+  const [{ shared, document }] = useState((): Partial<Copy> => findCopy(id) ?? {});
+  if ((shared ?? document)?.stamp === undefined) return null;
+  return <ShareFact label="Updates">Anyone with an earlier version is offered this one. {children}</ShareFact>;
 }
 
 const START_LABELS: Readonly<Record<StartingPoint['kind'], string>> = {

@@ -36,7 +36,7 @@ function BannerOfCopies({ ids }: { readonly ids: readonly string[] }) {
   const action = { label: 'Open the original', run: () => void openOriginal(original, runs) };
   return (
     <Banner tone="warn" icon={Copy} title={`${name}.`} shortTitle={name} action={action}>
-      Changes here do not reach your original.
+      {original.kind === 'assignment' ? 'To correct your assignment, press Edit.' : 'Changes here do not reach your original.'}
     </Banner>
   );
 }

@@ -20,7 +20,7 @@ const copyOf = (document: DocumentVersion, fields: Partial<CopySummary> = {}): C
 function summarize(received: Received, ...copies: CopySummary[]): string {
   const plan = planOpening(received, copies);
   if (plan.action === 'new') return 'new';
-  if (plan.action === 'continue') return `${plan.isOutdated ? 'continue the later' : 'continue'} ${plan.copy.id}`;
+  if (plan.action === 'continue') return `${plan.later === plan.copy ? 'continue the later' : 'continue'} ${plan.copy.id}`;
   return `${plan.action} ${[plan.copy, ...plan.others].map(({ id }) => id).join(', ')}`;
 }
 
@@ -66,6 +66,7 @@ describe('a file or a link', () => {
   it('continues the copy of its own version, if the user has kept both', () => {
     const copies = [copyOf(stamped('b', 2), { id: 'second' }), copyOf(stamped('a', 1), { id: 'first' })];
     expect(summarize({ document: stamped('a', 1) }, ...copies)).toBe('continue first');
+    expect(planOpening({ document: stamped('a', 1) }, copies)).toMatchObject({ later: { id: 'second' } });
   });
 
   it('updates all attempts that have the version of the latest one', () => {

@@ -23,12 +23,17 @@ export interface CopySummary {
 }
 
 /**
- * With `isOutdated`, the copy has a later version than the one that was received. `ask` offers to update the copy or to keep both. The
- * `others`, such as earlier attempts, get the same version and the same item in the course.
+ * `later` is a copy with a later version than the one that was received: the continued copy itself, or another one if the user has kept both.
+ * `ask` offers to update the copy or to keep both. The `others`, such as earlier attempts, get the same version and the same item in the course.
  */
 export type OpeningPlan =
   | { readonly action: 'new' }
-  | { readonly action: 'continue'; readonly copy: CopySummary; readonly others: readonly CopySummary[]; readonly isOutdated: boolean }
+  | {
+      readonly action: 'continue';
+      readonly copy: CopySummary;
+      readonly others: readonly CopySummary[];
+      readonly later?: CopySummary | undefined;
+    }
   | { readonly action: 'update'; readonly copy: CopySummary; readonly others: readonly CopySummary[] }
   | { readonly action: 'ask'; readonly copy: CopySummary; readonly others: readonly CopySummary[]; readonly isSameDocument: boolean };
 
@@ -71,12 +76,11 @@ export function planOpening(received: Received, copies: readonly CopySummary[]):
     switch (relation) {
       case 'same-item':
         return [copy, ...others].every(({ document }) => document.checksum === received.document.checksum)
-          ? { action: 'continue', copy, others, isOutdated: false }
+          ? { action: 'continue', copy, others }
           : { action: 'update', copy, others };
       case 'same-version':
-        return { action: 'continue', copy, others, isOutdated: false };
       case 'later-version':
-        return { action: 'continue', copy, others, isOutdated: true };
+        return { action: 'continue', copy, others, later: copies.find((each) => relate(received, each) === 'later-version') };
       case 'same-document':
         if (received.item !== undefined) return { action: 'update', copy, others };
         if (received.isOwn && ![copy, ...others].some(({ hasWork }) => hasWork)) return { action: 'update', copy, others };

@@ -50,6 +50,8 @@ interface ReplyValues {
   /** Null if the run cannot be read. */
   'identify-work': { readonly session: string; readonly work: WorkFingerprint; readonly student: string | undefined } | null;
   'reserve-run': string;
+  /** The ID of the new run. */
+  'duplicate-run': string;
   /** The IDs of the deleted runs. */
   'evict-runs': readonly string[];
   /** `position` is where the run should reopen. */
@@ -144,8 +146,8 @@ export interface StoredRunSummary {
   readonly hasPrivateNotes?: boolean;
   /** True unless the run is an unchanged built-in scenario. Custom runs are never evicted. */
   readonly custom?: boolean;
-  /** Set if the run has an assignment. `student` is the name or the ID that the student has entered, or ''. */
-  readonly attempt?: { readonly student: string } | undefined;
+  /** Set if the run has an assignment. `student` is the name or the ID that the student has entered, or '', and `variant` that ID. */
+  readonly attempt?: { readonly student: string; readonly variant?: string | undefined } | undefined;
 }
 
 /** Result of checking the client history up to `event`. It is linearizable if `window` is null and `undecided` is empty. */

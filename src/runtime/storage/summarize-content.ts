@@ -17,7 +17,7 @@ export function summarizeContent(
   return {
     title,
     ...summarizeWork(run),
-    attempt: others.length < bookmarks.length ? { student: author || (header.student ?? '') } : undefined,
+    attempt: others.length < bookmarks.length ? { student: author || (header.student ?? ''), variant: header.student } : undefined,
     hasPrivateNotes: privateNotes !== '' || others.some(({ text }) => text !== ''),
   };
 }

@@ -81,10 +81,16 @@ const DUPLICATE_SUFFIX = ' (copy)';
 export const duplicateStoredRun = (run: StoredRunSummary): Promise<void> =>
   withRunBusy(run, async () => {
     const title = truncateText(formatRunTitle(run.title), ANNOTATION_LIMITS.title - DUPLICATE_SUFFIX.length) + DUPLICATE_SUFFIX;
-    const duplicate = (): Promise<boolean> => engine.request('duplicate-run', { run: run.id, title }).then(() => true);
-    if ((await requestOrShowError('The run was not duplicated', duplicate)) === null) return;
+    const duplicate = await requestOrShowError('The run was not duplicated', () => engine.request('duplicate-run', { run: run.id, title }));
+    if (duplicate === null) return;
     announceRunChange();
-    showNotice({ id: 'duplicated', title: 'The run was duplicated', text: `“${title}” is in My runs.` });
+    const action = { label: 'Open the duplicate', run: () => void openStoredRun(duplicate, title) };
+    showNotice({
+      id: 'duplicated',
+      title: 'The run was duplicated',
+      text: `“${title}” is in My runs. Sharing it does not update the original’s recipients.`,
+      action,
+    });
   });
 
 /**

@@ -6,7 +6,7 @@ import type { UpdateQuestion } from '../../../ui/state/documents/update-prompt.t
 
 export function UpdateDialog({ title, newTitle, noun, isSameDocument, answer }: UpdateQuestion): ReactNode {
   const situation = isSameDocument
-    ? `This is another version of a${noun === 'assignment' ? 'n' : ''} ${noun} that you have opened before.${newTitle === title ? '' : ` Its title is “${newTitle}”.`} Update your copy to it, or keep both.`
+    ? `This is another version of a${noun === 'assignment' ? 'n' : ''} ${noun} that you have opened before.${newTitle === title ? '' : ` This version has the title “${newTitle}”.`} Update your copy to it, or keep both.`
     : `This ${noun} differs from the one with the same title that you already have. If it is a new version, update yours. If it is another ${noun}, keep both.`;
   return (
     <Dialog

@@ -51,16 +51,18 @@ export const describeParts = (run: string, lectures: readonly StoredLecture[]): 
 
 /** Says what the record of a run or a lecture makes it, or returns ''. */
 export function describeCopy(id: string, runs: readonly StoredRunSummary[]): string {
-  const purpose = findCopy(id)?.purpose;
+  const { purpose, update } = findCopy(id) ?? {};
   if (purpose === 'graded') return 'A student’s submission';
   if (purpose === 'earlier') return 'Earlier version';
+  if (update !== undefined) return 'Updated when you open it';
   const original = findOriginal(id, runs);
   return original === null ? '' : `${nameOwnCopy([id], runs)} of your ${original.kind}`;
 }
 
+/** The students who share a computer each have their own attempts. */
 function isSiblingAttempt(run: StoredRunSummary, other: StoredRunSummary): boolean {
   const [a, b] = [summarize(run.id), summarize(other.id)];
-  return a !== null && b !== null && areSiblings(a, b);
+  return a !== null && b !== null && areSiblings(a, b) && run.attempt?.variant === other.attempt?.variant;
 }
 
 /** Tells a run from similar ones: by its record, by its number among the attempts, or else among the runs with its title. */
@@ -68,9 +70,11 @@ export function describeAmongOthers(run: StoredRunSummary, runs: readonly Stored
   const label = describeCopy(run.id, runs);
   const dated = runs.filter(({ begun }) => begun !== 0).sort((a, b) => a.begun - b.begun);
   const attempts = run.attempt === undefined ? [] : dated.filter((other) => isSiblingAttempt(run, other));
-  const group = attempts.length > 1 ? attempts : dated.filter(({ id, title }) => title === run.title && describeCopy(id, runs) === label);
+  const isNamesake = ({ id, title, attempt }: StoredRunSummary): boolean =>
+    title === run.title && attempt?.variant === run.attempt?.variant && describeCopy(id, runs) === label;
+  const group = attempts.length > 1 ? attempts : dated.filter(isNamesake);
   const number = group.length < 2 ? 0 : group.findIndex(({ id }) => id === run.id) + 1;
-  if (number === 0) return label && [label, run.attempt?.student].filter(Boolean).join(' · ');
+  if (number === 0) return [label, run.attempt?.student].filter(Boolean).join(' · ');
   const rank = `${group === attempts ? 'Attempt' : 'Run'} ${number} of ${group.length}`;
   return [label, rank, run.attempt?.student, `started ${formatRelativeDay(run.begun, now)}`].filter(Boolean).join(' · ');
 }

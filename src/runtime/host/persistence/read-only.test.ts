@@ -85,7 +85,7 @@ describe('a tab that does not own its run', () => {
   it('lists the run, and identifies its work, as they are stored', async () => {
     const { owner, other } = await openOutdatedTab('read-only');
     expect(await other.request('runs')).toMatchObject([{ title: 'Later', events: owner.run.tipEvent }]);
-    expect(await other.request('identify-work', { run: 'run 1' })).toBe(await owner.request('identify-work', { run: 'run 1' }));
+    expect(await other.request('identify-work', { run: 'run 1' })).toEqual(await owner.request('identify-work', { run: 'run 1' }));
   });
 
   it('stays at the branch and the event that its user has chosen', async () => {

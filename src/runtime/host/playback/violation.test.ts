@@ -107,9 +107,9 @@ describe('at a violation', () => {
     await page.request('show-step', { to: 'next' });
     await page.advance(PAINT_WAIT_MS);
     expect(page.run.branches).toMatchObject([{ tipEvent: end }, { forkEvent: end, current: true }]);
-    expect(await readWork()).toBe(work);
+    expect(await readWork()).toEqual(work);
     await page.request('input', { input: crash });
-    expect(await readWork()).not.toBe(work);
+    expect(await readWork()).not.toEqual(work);
   });
 
   it('a read-only run says why it ends', async () => {

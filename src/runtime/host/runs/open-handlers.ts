@@ -141,6 +141,7 @@ export const openHandlers = {
       const facts = { id: library.reserveId(), begun: Date.now(), used: Date.now(), bytes: entry.bytes };
       const errors = await library.add([{ facts, run: { ...run, title, session: nextStorageSessionId([]) } }]);
       for (const error of errors.values()) throw error;
+      return facts.id;
     }),
 
   'remove-run': (context, { run: id }) =>

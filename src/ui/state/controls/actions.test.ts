@@ -8,7 +8,7 @@ import { toBookmarkViewModel } from '../../../runtime/host/queries/bookmark-view
 const request = vi.spyOn(engine, 'request');
 const START = toBookmarkViewModel({ branch: 1, event: 9, at: 0, title: 'Task', text: 'goal leader' });
 const showEvent = (event: number): void =>
-  useRunState.setState({ notices: [], run: { bookmarks: [START], branches: [] } as never, frame: { event } as never });
+  useRunState.setState({ notices: [], run: { bookmarks: [START], branches: [], storage: {} } as never, frame: { event } as never });
 
 beforeEach(() => void request.mockReset().mockResolvedValue({} as never));
 

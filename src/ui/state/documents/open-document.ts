@@ -62,9 +62,11 @@ async function planAndOpen(opener: Opener): Promise<OpenRunResult> {
   const { copy } = plan;
   const ids = [copy, ...plan.others].map(({ id }) => id);
   if (plan.action === 'continue') {
-    if (plan.isOutdated) return continueLaterVersion(opener, copy, noun);
+    if (plan.later === copy) return continueLaterVersion(opener, copy, noun);
     opener.adopt(ids);
-    return continueCopy(opener, copy, noun);
+    const shown = await continueCopy(opener, copy, noun);
+    if (shown.ok && plan.later !== undefined) offerLaterVersion(opener, plan.later, noun);
+    return shown;
   }
   if (plan.action === 'ask') {
     const question = { title: copy.document.title, newTitle: document.title, noun, isSameDocument: plan.isSameDocument };
@@ -104,8 +106,17 @@ async function continueLaterVersion(opener: Opener, { id }: CopySummary, noun: s
     showNotice({
       id: 'continued-copy',
       title: `Your updated copy of this ${noun} is open`,
-      text: 'What you have just opened is an earlier version.',
+      text: 'That link or file has an earlier version.',
       action: newCopyAction(opener, 'Open the earlier version'),
     });
   return shown;
+}
+
+function offerLaterVersion({ show }: Opener, { id }: CopySummary, noun: string): void {
+  showNotice({
+    id: 'later-version',
+    title: `This is an earlier version of the ${noun}`,
+    text: 'You also have a later one, which is a separate copy.',
+    action: { label: 'Open the later version', run: () => void enqueueDocumentTask(() => show(id)) },
+  });
 }

@@ -9,7 +9,7 @@ vi.mock('../engine/frame-source.ts', () => ({ latestSimFrame: () => ({ event: 40
 
 function listHidden(ask: string, event = 40): string[] {
   const bookmarks = [{ branch: 1, event, title: '', text: '', question: { ask, answers: [], why: '' } }];
-  useRunState.setState({ run: { bookmarks, branches: [{ id: 1, current: true, forkEvent: 0 }] } as unknown as RunViewModel });
+  useRunState.setState({ run: { bookmarks, storage: {}, branches: [{ id: 1, current: true, forkEvent: 0 }] } as unknown as RunViewModel });
   return (['explanation', 'global-view', 'events'] as const).filter(isHiddenByQuestion);
 }
 

@@ -21,7 +21,7 @@ import { findCopy } from '../../../../ui/state/documents/copies.ts';
 
 const WordsSchema = v.pipe(v.array(v.string()), v.readonly());
 /** The defaults are the values of a new draft. */
-const DraftStateSchema = v.object({
+const DraftSchema = v.object({
   /** Students either reach `goals` in the run, or write code that passes `levels`. */
   kind: v.optional(v.picklist(['run', 'levels']), 'run'),
   levels: v.optional(v.array(v.object({ id: v.string(), points: v.number() })), []),
@@ -70,9 +70,12 @@ const DraftStateSchema = v.object({
   /** True once the teacher has changed a field. */
   edited: v.boolean(),
 });
+/** `replaced` is the shared draft whose place this one has taken. It has the ID that a correction needs. */
+const DraftStateSchema = v.object({ ...DraftSchema.entries, replaced: v.nullish(DraftSchema, null) });
+
 type AssignmentDraftState = Readonly<v.InferOutput<typeof DraftStateSchema>>;
 
-export interface AssignmentDraft extends Omit<AssignmentDraftState, 'shared' | 'edited'> {
+export interface AssignmentDraft extends Omit<AssignmentDraftState, 'shared' | 'edited' | 'replaced'> {
   /** The `variants` option that the variant check has found. It counts only if the draft does not keep those of `original`. */
   readonly checkedVariants?: string;
 }
@@ -169,7 +172,9 @@ export function listChangedOptions(draft: AssignmentDraft): readonly string[] {
 
 /** The assignment being edited. It outlives the dialog, the run and the page. */
 export const useAssignmentDraft = create<AssignmentDraftState>()(() => EMPTY);
-persistDraft('assignment', useAssignmentDraft, DraftStateSchema, (draft) => (draft.edited || draft.previews.length > 0 ? draft : null));
+persistDraft('assignment', useAssignmentDraft, DraftStateSchema, (draft) =>
+  draft.edited || draft.previews.length > 0 || draft.replaced !== null ? draft : null,
+);
 
 export const editAssignmentDraft = (change: Partial<AssignmentDraft>): void =>
   useAssignmentDraft.setState({ ...change, edited: true, shared: false });
@@ -242,7 +247,9 @@ export function startAssignmentDraft(startKey: string): void {
   if (draft.edited && (isUnmoved || !draft.shared)) return;
   const { run: id, session, branch, event } = useAssignmentDraft.getState();
   const previews = draft.startKey === startKey ? draft.previews : [];
-  const blank = { ...EMPTY, run: id, session, branch, event, startKey, previews, title: suggestTitle() };
+  const { replaced: earlier, ...latest } = draft;
+  const replaced = draft.shared ? latest : earlier;
+  const blank = { ...EMPTY, replaced, run: id, session, branch, event, startKey, previews, title: suggestTitle() };
   const bookmark = bookmarkAt(run, frame) ?? bookmarkAt(run, { event: frame.event });
   if (bookmark === undefined) return useAssignmentDraft.setState(blank);
   const existing = bookmark.assignment;

@@ -89,6 +89,13 @@ export async function restoreDraftStart(start: DraftStart): Promise<void> {
   });
 }
 
+/** Returns to the shared draft that a new one has replaced, and to its start. */
+export function resumeReplacedDraft(): Promise<void> {
+  const replaced = useAssignmentDraft.getState().replaced!;
+  useAssignmentDraft.setState({ ...replaced, replaced: null });
+  return restoreDraftStart(replaced);
+}
+
 const readOpenRun = async (): Promise<string> => (await engine.request('save')).text;
 
 /** The new run remembers the open run's document, so that the edited assignment becomes a version of it. */

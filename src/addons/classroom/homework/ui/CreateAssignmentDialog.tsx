@@ -1,7 +1,7 @@
 // Creates an assignment (question, goals, time limit) at the playhead, shared as a link or file. Later events are not included.
 import { Download, Eye, FileCode, Link, Trash2 } from 'lucide-react';
-import { useEffect, useState } from 'react';
-import { formatTime, pluralize } from '../../../../base/index.ts';
+import { useEffect, useState, type ReactNode } from 'react';
+import { truncateText, formatTime, pluralize } from '../../../../base/index.ts';
 import { ANNOTATION_LIMITS } from '../../../../core/history/run-annotations.ts';
 import { findGoalWarnings } from '../../../../core/scenario/warnings.ts';
 import { Button, IconButton } from '../../../../ui/kit/Button.tsx';
@@ -28,7 +28,14 @@ import {
   type AssignmentDraft,
 } from '../state/assignment-draft.ts';
 import { parseTimeLimit } from '../model/time-limit.ts';
-import { prepareDraft, restartAssignmentDraft, restoreDraftStart, type DraftStart, type PreparedDraft } from '../state/draft-start.ts';
+import {
+  resumeReplacedDraft,
+  prepareDraft,
+  restartAssignmentDraft,
+  restoreDraftStart,
+  type DraftStart,
+  type PreparedDraft,
+} from '../state/draft-start.ts';
 import { useBlindCheck, useVariantCheck, type CheckResult } from './draft-checks.ts';
 import { BlindCheckStatus, CorrectionStatus, VariantCheckStatus } from './DraftStatus.tsx';
 import { AssignmentOptions } from './AssignmentOptions.tsx';
@@ -115,6 +122,7 @@ function AssignmentEditor({ movedFrom }: PreparedDraft) {
       }
     >
       <StartOver movedFrom={movedFrom} />
+      <ReplacedDraft />
       <CorrectionStatus draft={draft} />
       <Select label="Task" value={draft.kind} options={KIND_OPTIONS} onChange={setAssignmentKind} />
       <TextField label="Title" maxLength={120} value={draft.title} data-first onChange={(e) => change({ title: e.target.value })} />
@@ -186,6 +194,20 @@ function StartOver({ movedFrom }: { readonly movedFrom: DraftStart | null }) {
       )}
       <Button size="sm" onClick={() => (isEdited ? setDiscarded({ undo: restartAssignmentDraft() }) : discarded?.undo())}>
         {isEdited ? 'Start over' : 'Undo'}
+      </Button>
+    </div>
+  );
+}
+
+/** Shown while a new draft is untouched, because the teacher may have come to correct the previous assignment. */
+function ReplacedDraft(): ReactNode {
+  const title = useAssignmentDraft(({ edited, original, replaced }) => (edited || original !== null ? undefined : replaced?.title));
+  if (title === undefined) return null;
+  return (
+    <div className="kit-row-wrap">
+      <Status className="kit-sentence">This is a new assignment.</Status>
+      <Button size="sm" onClick={() => void resumeReplacedDraft()}>
+        Correct “{truncateText(title, 30)}” instead
       </Button>
     </div>
   );

@@ -141,8 +141,8 @@ export function findItemOfCopy(
   origin: { readonly item: string; readonly version: string; readonly documentId?: string | undefined },
 ): CourseItem | undefined {
   const items = listCopiedItems(course).filter(({ kind }) => (kind === 'Lesson') === (storedAs === 'lesson'));
-  const [sameDocument, other] = items.filter((item) => findItemStamp(item)?.id === origin.documentId);
-  if (origin.documentId !== undefined && sameDocument !== undefined && other === undefined) return sameDocument;
+  const [sameDocument, other] = items.filter((item) => origin.documentId !== undefined && findItemStamp(item)?.id === origin.documentId);
+  if (sameDocument !== undefined && other === undefined) return sameDocument;
   const candidates = items.filter(({ id, aliases = [] }) => [id, ...aliases].includes(origin.item));
   if (candidates.length <= 1) return candidates[0];
   return candidates.find((item) => versionOf(item) === origin.version) ?? findByCourseId(candidates, origin.item);
