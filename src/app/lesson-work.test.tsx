@@ -173,6 +173,16 @@ it.each([
   expect(storedTexts()).toEqual([TEXT.replace('Is a', 'Was a'), TEXT]);
 });
 
+it('offers the later version to a student who has kept both, and reopens the earlier link', async () => {
+  const earlier = await open(stamped(TEXT, 1));
+  await answer(1);
+  const later = await open(stamped(TEXT.replace('Is a', 'Was a'), 2), 'keep-both');
+  expect(await open(stamped(TEXT, 1), undefined, { route: 'link' })).toBe(earlier);
+  expect(useRunState.getState().notices.map(({ title }) => title)).toEqual(['This is an earlier version of the lesson']);
+  runNoticeAction('Open the later version');
+  await waitFor(() => expect(openId()).toBe(later));
+});
+
 it('opens a new copy without the answers', async () => {
   const id = await open(TEXT);
   await answer(1);

@@ -88,7 +88,7 @@ export const duplicateStoredRun = (run: StoredRunSummary): Promise<void> =>
     showNotice({
       id: 'duplicated',
       title: 'The run was duplicated',
-      text: `“${title}” is in My runs. Sharing it does not update the original’s recipients.`,
+      text: 'Sharing the duplicate updates nobody’s copy of the original.',
       action,
     });
   });
