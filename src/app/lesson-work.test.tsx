@@ -178,7 +178,10 @@ it('offers the later version to a student who has kept both, and reopens the ear
   await answer(1);
   const later = await open(stamped(TEXT.replace('Is a', 'Was a'), 2), 'keep-both');
   expect(await open(stamped(TEXT, 1), undefined, { route: 'link' })).toBe(earlier);
-  expect(useRunState.getState().notices.map(({ title }) => title)).toEqual(['This is an earlier version of the lesson']);
+  expect(useRunState.getState().notices.map(({ title }) => title)).toEqual([
+    'Your copy of this lesson is open',
+    'This is an earlier version of the lesson',
+  ]);
   runNoticeAction('Open the later version');
   await waitFor(() => expect(openId()).toBe(later));
 });

@@ -64,7 +64,9 @@ async function planAndOpen(opener: Opener): Promise<OpenRunResult> {
   if (plan.action === 'continue') {
     if (plan.later === copy) return continueLaterVersion(opener, copy, noun);
     opener.adopt(ids);
-    return plan.later === undefined ? continueCopy(opener, copy, noun) : continueEarlierVersion(opener, copy, plan.later, noun);
+    const shown = await continueCopy(opener, copy, noun);
+    if (shown.ok && plan.later !== undefined) offerLaterVersion(opener, plan.later, noun);
+    return shown;
   }
   if (plan.action === 'ask') {
     const question = { title: copy.document.title, newTitle: document.title, noun, isSameDocument: plan.isSameDocument };
@@ -110,14 +112,11 @@ async function continueLaterVersion(opener: Opener, { id }: CopySummary, noun: s
   return shown;
 }
 
-async function continueEarlierVersion({ show }: Opener, { id }: CopySummary, later: CopySummary, noun: string): Promise<OpenRunResult> {
-  const shown = await show(id);
-  if (shown.ok)
-    showNotice({
-      id: 'continued-copy',
-      title: `This is an earlier version of the ${noun}`,
-      text: 'You also have a later one, which is a separate copy.',
-      action: { label: 'Open the later version', run: () => void enqueueDocumentTask(() => show(later.id)) },
-    });
-  return shown;
+function offerLaterVersion({ show }: Opener, { id }: CopySummary, noun: string): void {
+  showNotice({
+    id: 'later-version',
+    title: `This is an earlier version of the ${noun}`,
+    text: 'You also have a later one, which is a separate copy.',
+    action: { label: 'Open the later version', run: () => void enqueueDocumentTask(() => show(id)) },
+  });
 }
