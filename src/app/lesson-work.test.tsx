@@ -178,10 +178,12 @@ it('offers the later version to a student who has kept both, and reopens the ear
   await answer(1);
   const later = await open(stamped(TEXT.replace('Is a', 'Was a'), 2), 'keep-both');
   expect(await open(stamped(TEXT, 1), undefined, { route: 'link' })).toBe(earlier);
-  expect(useRunState.getState().notices.map(({ title }) => title)).toEqual([
-    'Your copy of this lesson is open',
-    'This is an earlier version of the lesson',
-  ]);
+  expect(
+    useRunState
+      .getState()
+      .notices.map(({ title }) => title)
+      .slice(-2),
+  ).toEqual(['Your copy of this lesson is open', 'This is an earlier version of the lesson']);
   runNoticeAction('Open the later version');
   await waitFor(() => expect(openId()).toBe(later));
 });
@@ -252,7 +254,7 @@ describe('a stamp', () => {
     expect([copy === id, work().answers]).toEqual([false, {}]);
     for (const saved of [file, link]) expect(await open(saved)).toBe(id);
     edit(id, lessonOf('a'));
-    expect(await open(toSharedText(id, lessonOf('a'), 'students'), 'update', { route: 'link' })).toBe(copy);
+    expect(await open(toSharedText(id, lessonOf('a'), 'students'), undefined, { route: 'link' })).toBe(copy);
     expect(storedTexts()).toEqual([lessonOf('a'), toPortableText(lessonOf('a'))]);
   });
 

@@ -81,7 +81,10 @@ async function expectEqual(profile: Profile, student: Student): Promise<void> {
   expect(student.said, 'what the page has said').toEqual(profile.said);
   const seen = await student.listRuns();
   for (const run of profile.runs) if (seen.some(({ id, awaitsUpdate }) => id === run.id && !awaitsUpdate)) completeUpdate(profile, run);
+  const hasUnopenedPart = profile.lectures.some(({ parts }) => parts.some((part) => part.id === null && part !== profile.open));
   learnIds(profile, student, seen);
+  // The model does not say whether such a part counts as used before or after the run that the user has just left.
+  if (hasUnopenedPart) sortLikePage(profile, seen);
   const expected = profile.runs.map((run) => ({ id: run.id, ...viewOfCopy(run) }));
   expect(listViews(seen), 'the runs').toEqual(sortById(expected));
   const lectures = profile.lectures.map(({ version, parts }) => [version.title, ...parts.map(({ id }) => id)].join(' '));
@@ -107,11 +110,16 @@ function learnIds({ runs, lectures, open }: Profile, student: Student, seen: rea
   }
 }
 
+function sortLikePage({ runs }: Profile, seen: readonly SeenRun[]): void {
+  const ids: readonly (string | null)[] = seen.map(({ id }) => id);
+  runs.sort((a, b) => ids.indexOf(a.id) - ids.indexOf(b.id));
+}
+
 /** After a kill or a restore, the model does not say which run was used last. A kill may also lose the places of the `unsure` runs. */
-function learnOrder({ runs }: Profile, seen: readonly SeenRun[], isUnsure: (id: string | null) => boolean): void {
-  const indexOf = (id: string | null): number => seen.findIndex((run) => run.id === id);
-  runs.sort((a, b) => indexOf(a.id) - indexOf(b.id));
-  for (const run of runs) if (isUnsure(run.id) || run.place?.event === undefined) run.place = seen[indexOf(run.id)]?.hasPlace ? {} : null;
+function learnOrder(profile: Profile, seen: readonly SeenRun[], isUnsure: (id: string | null) => boolean): void {
+  sortLikePage(profile, seen);
+  for (const run of profile.runs)
+    if (isUnsure(run.id) || run.place?.event === undefined) run.place = seen.find(({ id }) => id === run.id)?.hasPlace ? {} : null;
 }
 
 /** `start` is the length that the log had before the step. */

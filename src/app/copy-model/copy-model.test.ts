@@ -53,6 +53,10 @@ const REPLAYS: Readonly<Record<string, Sequence>> = {
     ['open', 'course', 0, 'update', false, 0], ['open', 'file', 1, 'update', false, 0], ['correct', 'title', 0, true],
     ['open', 'course', 0, 'update', false, 0],
   ] },
+  'the course opens a part of which the student has an unopened copy': { kind: 'lecture', stampedFrom: 0, steps: [
+    ['open', 'link', 0, 'update', false, 0], ['open', 'course', 0, 'update', false, 1], ['work', 'answer', 1], ['back up'],
+    ['switch', 'both'], ['restore', 0], ['open', 'link', 0, 'update', true, 0], ['open', 'course', 0, 'update', false, 1],
+  ] },
 };
 
 it.each(Object.entries(REPLAYS))('agrees with the model if %s', { tags: ['soak'] }, (_, sequence) =>
