@@ -21,7 +21,7 @@ interface Backup {
 type Kill = Extract<Step, { 0: 'kill' }>;
 
 export async function findFailure({ kind, stampedFrom, steps }: Sequence): Promise<Failure | null> {
-  // A killed browser answers no other tab.
+  // Without a channel, the page from before a simulated kill cannot reply to the restarted page.
   vi.stubGlobal('BroadcastChannel', undefined);
   const first = makeFirstVersion(kind, stampedFrom === 0);
   const teacher: Teacher = { versions: [first], published: first };

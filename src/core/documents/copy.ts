@@ -60,7 +60,7 @@ export const CopySchema = v.object({
   shared: v.optional(v.object({ stamp: documentStampSchema, content: v.string() })),
   /** The run from which this one was made. */
   source: v.optional(v.string()),
-  /** The state that a restore has last brought, and where it came from. `lineage.ts` explains the fields. */
+  /** The origin, time and work fingerprint of the most recently restored state. `lineage.ts` explains the fields. */
   restored: v.optional(v.object({ origin: v.string(), savedAt: v.number(), work: v.record(v.string(), v.string()) })),
   /** Set if a restore has stored the copy under another ID than this one, as it does with a duplicate. */
   restoredFrom: v.optional(v.string()),

@@ -34,14 +34,14 @@ export const hasSameWork = (a: Fingerprint, b: Fingerprint | undefined): boolean
 const findRestored = (child: CopyState, parent: CopyState): Copy['restored'] =>
   parent.origin !== '' && child.copy?.restored?.origin === parent.origin ? child.copy.restored : undefined;
 
-/** Whether `theirs` is known to have developed from exactly what `ours` has, so that its edits and deletions count too. */
+/** Whether `theirs` is known to be an edited descendant of `ours`. It can then replace `ours`, even where it has deleted something. */
 export function supersedes(theirs: SavedState, ours: CopyState): boolean {
   const [taken, given] = [findRestored(ours, theirs), findRestored(theirs, ours)];
   if (taken !== undefined && taken.savedAt >= theirs.savedAt) return false;
   return !isAncestor(theirs, ours) && (hasSameWork(ours.work, taken?.work) || hasSameWork(ours.work, given?.work));
 }
 
-/** Whether `ours` has once had exactly what `theirs` has. */
+/** Whether `theirs` is an earlier state of `ours`, according to the records of previous restores. */
 export const isAncestor = (theirs: CopyState, ours: CopyState): boolean =>
   hasSameWork(theirs.work, ours.copy?.restored?.work) || hasSameWork(theirs.work, findRestored(theirs, ours)?.work);
 
@@ -53,8 +53,8 @@ export function hasNewerTitle(theirs: SavedState, ours: CopyState, isUsedLater: 
   return known === undefined ? isUsedLater : ours.work['title'] === known;
 }
 
-/** Returns what `ours` remembers after it has received `theirs`. `ours` is null for a new copy. */
-export function recordRestore(theirs: SavedState, ours: CopyState | null): Copy['restored'] {
+/** Returns the value of `Copy.restored` after `theirs` is restored into `ours`. `ours` is null for a new copy. */
+export function makeRestoreRecord(theirs: SavedState, ours: CopyState | null): Copy['restored'] {
   const { origin, savedAt, work } = theirs;
   const known = ours?.copy?.restored;
   const isNew = ours?.origin !== origin && (known?.origin !== origin || known.savedAt < savedAt);

@@ -93,7 +93,7 @@ export function planOpening(received: Received, copies: readonly CopySummary[]):
   return { action: 'new' };
 }
 
-/** Whether two copies follow the same item of the course. Unless both follow one, it is whether they have the same version. */
+/** Compares the course items of two copies if both come from a course, and otherwise their document versions. */
 export const areSiblings = (a: Pick<CopySummary, 'item' | 'document'>, b: Pick<CopySummary, 'item' | 'document'>): boolean =>
   a.item !== undefined && b.item !== undefined
     ? a.item === b.item

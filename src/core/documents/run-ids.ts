@@ -13,5 +13,5 @@ export const moveRunId = (id: string, site: string): string =>
   id.replace(RUN_ID, (_id, _site, time: string, token: string) => `synod ${encodeURIComponent(site)} ${time} ${token}`);
 
 /** Returns an ID on `site` that has the time of `id`, and another token of 16 hexadecimal digits. */
-export const deriveRunId = (id: string, site: string, token: string): string =>
+export const makeRunIdWithToken = (id: string, site: string, token: string): string =>
   `synod ${encodeURIComponent(site)} ${RUN_ID.exec(id)?.[2] ?? '1970-01-01T000000000'} ${token}`;

@@ -1,4 +1,4 @@
-// The titles that tell a run or a lecture from the one beside which Synod has added it.
+// Title suffixes that distinguish a run or a lecture that Synod has added from its original.
 import { truncateText } from '../../base/index.ts';
 import { ANNOTATION_LIMITS } from '../history/run-annotations.ts';
 

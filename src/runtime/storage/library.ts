@@ -102,7 +102,7 @@ export class RunLibrary {
     await this.platform.list.update(id, (entry) => ({ ...(entry ?? unknownRun(id)), title }));
   }
 
-  /** The entry goes first, so that a kill leaves no entry without a run. Another tab may list the run again until its store is gone. */
+  /** The entry is deleted first, so that a kill leaves no entry without a run. Another tab may list the run again until its store is gone. */
   async remove(id: string): Promise<void> {
     await tryOrDefault(() => this.platform.list.remove(id), undefined);
     await this.platform.drop(id);
@@ -153,7 +153,7 @@ export class RunLibrary {
     // Read the list again, because runs may have been added, renamed or deleted during the checks.
     const entries: StoredRunEntry[] = [];
     for (const entry of await this.all()) {
-      const reviewed = entry.begun === 0 ? await this.reviewUnlisted(entry) : (unwritten.get(entry.id) ?? entry);
+      const reviewed = entry.begun === 0 ? await this.recoverUnlistedRun(entry) : (unwritten.get(entry.id) ?? entry);
       if (reviewed !== null) entries.push(reviewed);
     }
     // The owner of a run updates its entry only when it lists or leaves the run.
@@ -161,8 +161,8 @@ export class RunLibrary {
     return entries.map((entry) => (run !== null && entry.id === openElsewhere ? { ...entry, ...summaryOf(run) } : entry));
   }
 
-  /** A browser that is killed while it stores a new run leaves a store without an entry. Resolves to null if that store has no run yet. */
-  private reviewUnlisted(placeholder: StoredRunEntry): Promise<StoredRunEntry | null> {
+  /** Adds the list entry that is missing if the browser was killed while storing a run. Resolves to null if the run was not stored. */
+  private recoverUnlistedRun(placeholder: StoredRunEntry): Promise<StoredRunEntry | null> {
     return tryOrDefault(async () => {
       const run = await this.read(placeholder.id);
       if (run === null) return null;

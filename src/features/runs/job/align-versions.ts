@@ -10,7 +10,7 @@ import type { JobInput, JobResult } from '../../../runtime/jobs/job.ts';
 import { hasSameBase, isReplacedBy, movePosition, type RunState, type SavedRunState } from './combine-states.ts';
 import { traceOf } from './rescue-run.ts';
 
-/** The results of the prerequisites of the type `correct`, by their keys. */
+/** The results of the `correctRun` jobs that the restore has requested, by `Prerequisite.key`. */
 export type Corrections = ReadonlyMap<string, JobResult<'correctRun'>>;
 
 /** What the page must do before the run `from` of the backup can be planned. */

@@ -35,7 +35,7 @@ export const hasSameBase = (ours: RunState, theirs: RunState): boolean =>
 const findCommonStart = (ours: RunState, theirs: RunState): WorkFingerprint | null =>
   sameJson(ours.copy?.start.work ?? {}, theirs.copy?.start.work ?? {}) ? (ours.copy?.start.work ?? {}) : null;
 
-/** Whether `ours` has no work that `theirs` has not had. */
+/** Whether `theirs` contains all work of `ours`, or has superseded it. */
 export function isReplacedBy(ours: RunState, theirs: SavedRunState): boolean {
   const order = compareVersions(ours.copy, theirs.copy);
   if (supersedes(theirs, ours)) return order !== 'earlier' || hasSameBase(ours, theirs);
@@ -72,7 +72,7 @@ function chooseTitle(ours: RunState, theirs: SavedRunState): string {
   return (!isDuplicate && hasNewerTitle(theirs, ours, theirs.facts.used > ours.facts.used) ? theirs : ours).run.title;
 }
 
-/** Other events need a later session, which invalidates the run's keyframes and its backup journal. */
+/** Changed events need a later session ID, which invalidates the run's keyframes and its backup journal. */
 function chooseSession(before: RunWithoutDisks, after: RunWithoutDisks): string {
   if (tokenOf(before) === tokenOf(after) && onlyAddsEvents(before, after)) return before.session;
   return `${String(Number.parseInt(before.session, 10) + 1).padStart(8, '0')}-${tokenOf(after)}`;

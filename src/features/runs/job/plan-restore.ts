@@ -1,7 +1,7 @@
 // Decides which stored run each run of a backup becomes, and with what content. Nothing is written here.
 import { errorMessageOf, jsonChecksum, sameJson } from '../../../base/index.ts';
 import { makeCopy, type Copy } from '../../../core/documents/copy.ts';
-import { recordRestore } from '../../../core/documents/lineage.ts';
+import { makeRestoreRecord } from '../../../core/documents/lineage.ts';
 import { DUPLICATE_SUFFIX, EARLIER_SUFFIX, withTitleSuffix } from '../../../core/documents/title-suffix.ts';
 import { fingerprintOf } from '../../../core/documents/work.ts';
 import { pickAnnotations } from '../../../core/history/run-annotations.ts';
@@ -10,12 +10,12 @@ import type { LastViewedPosition } from '../../../runtime/host/protocol.ts';
 import { tokenOf } from '../../../runtime/storage/merge-runs.ts';
 import { contentChecksumOf, parseRunRecord, type LibraryRun, type RunWrite } from '../../../runtime/storage/run-backup.ts';
 import type { RunWithoutDisks } from '../../../runtime/storage/run-content.ts';
-import { deriveRunId, moveRunId, siteOfRunId } from '../../../core/documents/run-ids.ts';
-import { originOf, type Match, type Side } from '../model/restore-match.ts';
+import { makeRunIdWithToken, moveRunId, siteOfRunId } from '../../../core/documents/run-ids.ts';
+import { originOf, type Match, type WorkSource } from '../model/restore-match.ts';
 import { alignVersions, type Corrections, type Prerequisite } from './align-versions.ts';
 import { combineStates, type Combination, type RunState, type SavedRunState } from './combine-states.ts';
 
-interface RunSide extends Side {
+interface RunSource extends WorkSource {
   readonly copies: Readonly<Partial<Record<string, Copy>>>;
   readonly positions: Readonly<Partial<Record<string, LastViewedPosition>>>;
 }
@@ -23,8 +23,8 @@ interface RunSide extends Side {
 export interface RestoreRequest {
   readonly home: string;
   readonly records: readonly unknown[];
-  readonly theirs: RunSide;
-  readonly ours: RunSide;
+  readonly theirs: RunSource;
+  readonly ours: RunSource;
   readonly corrections: Corrections;
   /** Brings each run back under its own ID, even if another run has all its work. */
   readonly isUndo: boolean;
@@ -63,7 +63,7 @@ export async function planRestore(request: RestoreRequest, stored: ReadonlyMap<s
   return { prerequisites: planner.prerequisites, matches: planner.matches, writes: [...planner.writes.values()], problems };
 }
 
-function toState({ facts: { id, begun, used, bytes }, run }: LibraryRun, side: RunSide): RunState {
+function toState({ facts: { id, begun, used, bytes }, run }: LibraryRun, side: RunSource): RunState {
   const [copy, position] = [side.copies[id], side.positions[id] ?? null];
   return { facts: { id, begun, used, bytes }, run, copy, position, work: fingerprintOf(run), origin: originOf(side, id) };
 }
@@ -93,7 +93,7 @@ class Planner {
     const { home } = this.#request;
     const from = theirs.facts.id;
     // The one run of the earliest releases has the same ID in every browser.
-    const id = siteOfRunId(from) === null ? deriveRunId(from, home, tokenOf(theirs.run)) : moveRunId(from, home);
+    const id = siteOfRunId(from) === null ? makeRunIdWithToken(from, home, tokenOf(theirs.run)) : moveRunId(from, home);
     const family = moveRunId(theirs.copy?.restoredFrom ?? id, home);
     const { main, others } = this.#findCandidates(theirs, id, family);
     const aligned = [...(main ? [main] : []), ...others].map((ours) => {
@@ -150,7 +150,7 @@ class Planner {
     const copy = {
       ...this.#copyOf(theirs),
       answers: combination.answers,
-      restored: recordRestore(theirs, ours),
+      restored: makeRestoreRecord(theirs, ours),
       restoredFrom: link.restoredFrom,
     };
     const outcome = changesWork || !sameJson(run.branches, ours.run.branches) ? 'changed' : 'unchanged';
@@ -171,7 +171,7 @@ class Planner {
   #add(theirs: SavedRunState, added: RunState, id: string, fields: Partial<Copy>, isDuplicate = false): void {
     const { run, position } = added;
     this.writes.set(id, { facts: { ...theirs.facts, id }, run, replaces: null });
-    const restored = this.#request.isUndo ? theirs.copy?.restored : recordRestore({ ...theirs, work: added.work }, null);
+    const restored = this.#request.isUndo ? theirs.copy?.restored : makeRestoreRecord({ ...theirs, work: added.work }, null);
     const copy = this.#request.isUndo && added.copy === undefined ? undefined : { ...this.#copyOf(added), restored, ...fields };
     const sessions = [theirs.run.session, run.session] as const;
     this.matches.push({ from: theirs.facts.id, id, outcome: 'added', isDuplicate, takesVersion: true, copy, sessions, position });
@@ -184,7 +184,7 @@ class Planner {
   /** The ID is derived from the content, so that a second restore finds the duplicate even if its record is missing. */
   #deriveId({ facts, run }: RunState): { readonly id: string; readonly token: string } {
     for (let token = duplicateTokenOf(run); ; token = `00${jsonChecksum(token)}`) {
-      const id = deriveRunId(facts.id, this.#request.home, token);
+      const id = makeRunIdWithToken(facts.id, this.#request.home, token);
       if (this.#isFree(id)) return { id, token };
     }
   }

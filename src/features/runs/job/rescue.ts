@@ -43,7 +43,7 @@ export const writeRestoredRuns = ({
 }: StorageRequest & { readonly writes: readonly RunWrite[] }): Promise<readonly FailedWrite[]> =>
   withStorageErrors(() => writeRuns(openBrowserRunLibrary(home), writes));
 
-/** Lists the runs that an interrupted restore has stored. */
+/** Adds the runs that an interrupted restore has stored to the list of runs. */
 export const repairRunList = ({ home }: StorageRequest): Promise<void> =>
   withStorageErrors(async () => void (await readAndRepairRuns(openBrowserRunLibrary(home))));
 

@@ -2,8 +2,8 @@
 import { jsonChecksum } from '../../../base/index.ts';
 import type { Copy } from '../../../core/documents/copy.ts';
 
-/** Where and when work was read. Backups of versions 1 and 2 name neither the browser nor the time. */
-export interface Side {
+/** The site and the browser from which work was read, and when. Backups of versions 1 and 2 name neither the browser nor the time. */
+export interface WorkSource {
   readonly site: string;
   /** A random ID of the browser's profile. */
   readonly browser?: string | undefined;
@@ -12,7 +12,8 @@ export interface Side {
 }
 
 /** Returns the `origin` of a `CopyState`. */
-export const originOf = ({ browser, site }: Side, id: string): string => (browser === undefined ? '' : jsonChecksum([browser, site, id]));
+export const originOf = ({ browser, site }: WorkSource, id: string): string =>
+  browser === undefined ? '' : jsonChecksum([browser, site, id]);
 
 export interface Match {
   /** The ID in the backup. */
@@ -28,7 +29,7 @@ export interface Match {
   readonly copy: Copy | undefined;
 }
 
-/** Returns the ID of a lecture or a lesson on `site`, for the case that another site of the origin has its usual ID. */
+/** Returns the ID that a lecture or a lesson gets on `site` if another site of the origin already uses its own ID. */
 export const idOnSite = (id: string, site: string): string => `${rootOf(id)}_${jsonChecksum(site)}`;
 
 /** Returns the part of such an ID that is the same on all sites. */

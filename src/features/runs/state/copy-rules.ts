@@ -7,7 +7,7 @@ import type { RestoreDraft } from './restore-draft.ts';
 
 interface Merging {
   readonly ours: Copy;
-  /** Already moved. */
+  /** Its IDs are already converted to this site. */
   readonly theirs: Copy;
   /** The record whose version of the document the copy has afterwards. */
   readonly current: Copy;
@@ -75,7 +75,7 @@ function mapFields(valueOf: (rule: FieldRule<unknown>, field: keyof Copy) => unk
   return Object.fromEntries(entries.filter(([, value]) => value !== undefined)) as Copy;
 }
 
-/** Whether the record says nothing that a missing one would not. */
+/** A copy that the user has made, and that has no received version, needs no record. */
 const isBlank = ({ purpose, document }: Copy): boolean => purpose === 'own' && document === undefined;
 
 export function restoreCopy(match: Match, draft: RestoreDraft): void {

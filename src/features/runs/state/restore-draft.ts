@@ -14,7 +14,7 @@ import { contentStore } from '../../../ui/state/content/content.ts';
 import type { CarryLessonWork } from '../../../ui/state/feature-registry.ts';
 import { currentSite } from '../../../ui/state/runs/tab-state.ts';
 import type { RunMatch } from '../job/plan-restore.ts';
-import { originOf, type Side } from '../model/restore-match.ts';
+import { originOf, type WorkSource } from '../model/restore-match.ts';
 import { getBrowserId } from './browser-id.ts';
 import type { SiteWork } from './site-work.ts';
 
@@ -27,7 +27,7 @@ export function findItemIn<Kind extends ContentItemKind>(items: ContentItemMap, 
 
 export class RestoreDraft {
   readonly site = currentSite();
-  readonly source: Side;
+  readonly source: WorkSource;
   /** The items to restore, under the IDs that they have on their site. */
   readonly theirs: Map<string, unknown>;
   readonly before = contentStore.items;
@@ -36,7 +36,7 @@ export class RestoreDraft {
   readonly storedIds: Map<string, string>;
   readonly carryLessonWork: CarryLessonWork | undefined;
   readonly #storedRuns: ReadonlySet<string>;
-  readonly #here: Side = { site: this.site, browser: getBrowserId() };
+  readonly #here: WorkSource = { site: this.site, browser: getBrowserId() };
 
   constructor(work: SiteWork, runs: readonly RunMatch[], storedRuns: ReadonlySet<string>, carryLessonWork: CarryLessonWork | undefined) {
     this.source = work;
@@ -62,7 +62,7 @@ export class RestoreDraft {
     return this.#storedRuns.has(id) || this.runs.some((match) => match.id === id);
   }
 
-  /** Any other session of the run `from` stays as it is, and so stays outdated. */
+  /** Converts only the session ID that the run `from` has in the backup. An outdated session ID stays unchanged. */
   sessionOf(from: string, session: string): string {
     const [theirs, ours] = this.runs.find((match) => match.from === from)?.sessions ?? [];
     return session === theirs ? ours! : session;

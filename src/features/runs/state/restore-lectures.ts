@@ -5,7 +5,7 @@ import {
   compareVersions,
   hasNewerTitle,
   isAncestor,
-  recordRestore,
+  makeRestoreRecord,
   supersedes,
   type CopyState,
   type SavedState,
@@ -47,7 +47,7 @@ export function restoreLecture(from: string, saved: Lecture, draft: RestoreDraft
   function store(id: string, result: Lecture, ours: LectureState | null, takesVersion: boolean): void {
     const isDuplicate = main !== undefined && id !== main;
     const restoredFrom = rootOf(id) === rootOf(from) ? theirs.copy?.restoredFrom : family;
-    const copy = { ...(theirs.copy ?? makeCopy(site, 'own')), restored: recordRestore(theirs, ours), restoredFrom };
+    const copy = { ...(theirs.copy ?? makeCopy(site, 'own')), restored: makeRestoreRecord(theirs, ours), restoredFrom };
     restoreCopy({ from, id, outcome: ours === null ? 'added' : 'changed', isDuplicate, takesVersion, copy }, draft);
     draft.set('lecture', id, result);
     draft.storedIds.set(from, id);

@@ -4,7 +4,7 @@ import { fingerprintOfLesson, makeCopy, type Copy } from '../../../core/document
 import {
   compareVersions,
   isAncestor,
-  recordRestore,
+  makeRestoreRecord,
   supersedes,
   type CopyState,
   type SavedState,
@@ -40,7 +40,7 @@ export function restoreLesson(from: string, lesson: Lesson, draft: RestoreDraft)
 
   function record(id: string, ours: CopyState | null, takesVersion: boolean): void {
     const restoredFrom = rootOf(id) === rootOf(from) ? theirs.copy?.restoredFrom : family;
-    const copy = { ...(theirs.copy ?? makeCopy(site, 'own')), restored: recordRestore(theirs, ours), restoredFrom };
+    const copy = { ...(theirs.copy ?? makeCopy(site, 'own')), restored: makeRestoreRecord(theirs, ours), restoredFrom };
     const isDuplicate = main !== undefined && id !== main;
     restoreCopy({ from, id, outcome: ours === null ? 'added' : 'changed', isDuplicate, takesVersion, copy }, draft);
     draft.storedIds.set(from, id);

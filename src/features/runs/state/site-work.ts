@@ -4,12 +4,12 @@ import { readItemsOfSite, syncMigratedContent } from '../../../ui/state/content/
 import { engine } from '../../../ui/state/engine/engine-client.ts';
 import { findLastPosition } from '../../../ui/state/runs/last-position.ts';
 import { currentSite } from '../../../ui/state/runs/tab-state.ts';
-import type { Side } from '../model/restore-match.ts';
+import type { WorkSource } from '../model/restore-match.ts';
 import { getBrowserId } from './browser-id.ts';
 import { listItemsOfSite } from './item-rules.ts';
 import { exportStoredRuns } from './run-storage.ts';
 
-export interface SiteWork extends Side {
+export interface SiteWork extends WorkSource {
   /** Run records in the format of runtime/storage/run-backup.ts, which validates them. */
   readonly runs: readonly unknown[];
   /** Valid content items. */

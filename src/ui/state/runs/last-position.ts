@@ -55,7 +55,7 @@ function write(run: string, position: LastViewedPosition): void {
   const { place } = position;
   // A lecture that was stored without a position must still open at its start from its link.
   if (isNew && place?.event === place?.tip && place?.step === null && sameJson(opened, { run, position })) return;
-  // Opening a run where it was left is no move.
+  // Reopening a run at its stored position does not count as a change of position.
   const movedAt = sameJson([stored?.branch, stored?.place], [position.branch, place]) ? stored?.movedAt : Date.now();
   if (writeLocalJson(storageKeyOf(run), { ...position, movedAt }) && isNew) void forgetDeletedRuns();
 }

@@ -70,7 +70,7 @@ const DraftSchema = v.object({
   /** True once the teacher has changed a field. */
   edited: v.boolean(),
 });
-/** `replaced` is the shared draft whose place this one has taken. It has the ID that a correction needs. */
+/** `replaced` is the previous draft, which was already shared. A correction of that assignment needs its document ID. */
 const DraftStateSchema = v.object({ ...DraftSchema.entries, replaced: v.nullish(DraftSchema, null) });
 
 type AssignmentDraftState = Readonly<v.InferOutput<typeof DraftStateSchema>>;
