@@ -70,17 +70,26 @@ interface WorkAndPlace extends Pick<RunViewModel, 'id' | 'notes' | 'acts'> {
   readonly digest: string;
 }
 
-function makeWorker(): EngineClient.WorkerLike {
+/** `unanswered` gets the IDs of the requests that the worker is processing. */
+function makeWorker(unanswered: Set<number>): EngineClient.WorkerLike {
   let isAlive = true;
   const host = makeHost({
     openLibrary: openBrowserRunLibrary,
-    post: (data) => worker.onmessage?.({ data } as MessageEvent),
+    post(data) {
+      if (data.type === 'reply') unanswered.delete(data.id);
+      worker.onmessage?.({ data } as MessageEvent);
+    },
     now: () => 0,
     sleep: () => new Promise((resolve) => setImmediate(resolve)),
     failed: (error) => expect.unreachable(String(error)),
   });
   const worker: EngineClient.WorkerLike = {
-    postMessage: (message) => void setImmediate(() => isAlive && host.receive(message)),
+    postMessage: (message) =>
+      void setImmediate(() => {
+        if (!isAlive) return;
+        unanswered.add((message as { readonly id: number }).id);
+        host.receive(message);
+      }),
     terminate: () => void (isAlive = false),
     onmessage: null,
     onerror: null,
@@ -124,7 +133,8 @@ export async function restartBrowser(): Promise<Browser> {
   };
   const { engine, useRunState, contentStore } = modules;
   await (await import('./features.ts')).startFeatures(mayHaveStoredRuns());
-  await modules.connectEngine(makeWorker, { title: 'First visit', scenario: 'cluster 3' });
+  const unanswered = new Set<number>();
+  await modules.connectEngine(() => makeWorker(unanswered), { title: 'First visit', scenario: 'cluster 3' });
   await engine.request('digest');
   const run = (): RunViewModel => useRunState.getState().run!;
   quit = async () => {
@@ -132,6 +142,8 @@ export async function restartBrowser(): Promise<Browser> {
     await engine.request('digest');
     modules.rememberLeftRun(run(), true);
     engine.end();
+    // Unlike a real worker, this one finishes its requests, and would open their databases in the next profile.
+    while (unanswered.size > 0) await new Promise((resolve) => setImmediate(resolve));
     await contentStore.sync();
   };
   return {
