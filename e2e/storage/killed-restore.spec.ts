@@ -1,4 +1,4 @@
-// A browser that is killed during a restore lists only whole runs, says what has happened, and gets the rest from a second restore.
+// A browser that is killed during a restore completes it at the next start. A second tab leaves a running restore alone.
 import { readFileSync } from 'node:fs';
 import { jsonChecksum } from '../../src/base/index.ts';
 import { CHROMIUM_OPTIONS } from '../playwright-config.ts';
@@ -48,14 +48,9 @@ test('SIGKILL during a restore', async ({ baseURL }) => {
     browser = await startKillableBrowser(CHROMIUM_OPTIONS.executablePath, profile);
     const lab = new LabPage(browser.page);
     await lab.open(baseURL);
-    await expect(lab.notice('Restoring the backup was interrupted')).toContainText('backup.json');
+    await expect(lab.notice('The backup was restored')).toContainText(/interrupted restore of backup\.json\. Added \d+ runs\./);
     const drawer = await lab.openDrawer('My runs');
     const runs = drawer.locator('.run', { hasText: /Run \d/ });
-    await expect(runs.first()).toBeVisible();
-    await expect(drawer).not.toContainText('Untitled run');
-
-    await dropFiles(browser.page, files);
-    await expect(lab.notice('The backup was restored')).toContainText(/Added \d+ runs\./);
     await expect(runs).toHaveCount(RUNS);
     await expect(drawer).not.toContainText(/Untitled run|Missing run|from backup/);
   } finally {
@@ -63,3 +58,36 @@ test('SIGKILL during a restore', async ({ baseURL }) => {
     await removeBrowserProfile(profile);
   }
 });
+
+for (const hasLocks of [true, false])
+  test(`a second tab during a restore, ${hasLocks ? 'with' : 'without'} locks`, async ({ context, page, baseURL }) => {
+    if (!hasLocks) await context.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'locks'));
+    const lab = new LabPage(page);
+    await lab.open(baseURL);
+    // An open connection delays the deletion of the kept file, which is the restore's last step.
+    const connection = await page.evaluateHandle(
+      () =>
+        new Promise<IDBDatabase>((resolve) => {
+          const request = indexedDB.open(`synod.restore ${location.pathname}`, 1);
+          request.onupgradeneeded = () => request.result.createObjectStore('file');
+          request.onsuccess = () => resolve(request.result);
+        }),
+    );
+    await dropFiles(page, [['backup.json', makeBackup()]]);
+    await expect(lab.notice('The backup was restored')).toBeVisible();
+
+    const second = new LabPage(await context.newPage());
+    await page.evaluate(() => {
+      const channel = new BroadcastChannel(`synod.restore ${location.pathname}`);
+      channel.onmessage = ({ data }: MessageEvent<object>) => (document.body.dataset['hasReplied'] = String('here' in data));
+    });
+    await second.open(baseURL);
+    const isWaiting = async (): Promise<boolean> =>
+      document.body.dataset['hasReplied'] === 'true' ||
+      (await (navigator.locks as LockManager | undefined)?.query())?.pending?.length === 1;
+    await expect.poll(() => page.evaluate(isWaiting)).toBe(true);
+    await connection.evaluate((db) => db.close());
+    await expect(lab.notice('Restoring the backup')).toBeHidden();
+    await expect((await second.openDrawer('My runs')).locator('.run', { hasText: /Run \d/ })).toHaveCount(RUNS);
+    await expect(second.notice('interrupted')).toBeHidden();
+  });

@@ -1,10 +1,12 @@
 // @vitest-environment happy-dom
 // @module-tag slow
 // Lets each write of a restore fail, alone or together with all later ones, as if the browser were killed.
-import { afterEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { eachByTier } from '../base/tier-testing.ts';
 import { quitBrowser, type Browser } from './browser-testing.ts';
 import { answer, backUp, crash, listAnswers, listTitles, makeProfile, openByTitle, publish, START } from './restore-testing.ts';
+
+beforeEach(() => void vi.spyOn(console, 'warn').mockImplementation(() => undefined));
 
 afterEach(async () => {
   vi.restoreAllMocks();
@@ -21,6 +23,31 @@ function failWrites(isFailing: (write: number) => boolean): () => number {
   });
   return () => (spy.mockRestore(), writes);
 }
+
+/** Lets all writes fail from the given one on, and keeps all databases. Returns a function that quits the browser, and counts the writes. */
+function killAt(write: number): () => Promise<number> {
+  const stopFailing = failWrites((each) => each >= write);
+  const deletions = vi.spyOn(IDBFactory.prototype, 'deleteDatabase').mockImplementation(() => {
+    throw new DOMException('The browser was killed.', 'UnknownError');
+  });
+  return async () => {
+    await quitBrowser();
+    deletions.mockRestore();
+    return stopFailing();
+  };
+}
+
+const hasKeptFile = async (): Promise<boolean> => (await indexedDB.databases()).some(({ name }) => name!.startsWith('synod.restore'));
+
+async function waitForReport(browser: Browser): Promise<string> {
+  const findReport = () => browser.useRunState.getState().notices.find(({ id }) => id === 'backup');
+  await vi.waitFor(() => expect(findReport() && !browser.contentStore.items.get('restoring//b/')).toBe(true), 20_000);
+  return findReport()!.title;
+}
+
+const [RESTORED, INTERRUPTED] = ['The backup was restored', 'Restoring the backup was interrupted'];
+/** The first two writes store the file's name and the file. */
+const WRITES_BEFORE_CHANGES = 2;
 
 /** The second backup has a later version of one run, later work in another, a run that contradicts the user's, and a new lecture. */
 async function makeBackups(): Promise<readonly [File, File]> {
@@ -58,10 +85,10 @@ async function expectEverything(browser: Browser): Promise<void> {
   expect(await listTitles(browser)).toEqual(TITLES);
 }
 
-/** Resolves to whether the restore has reached that write. */
-async function expectCompletion([first, second]: readonly [File, File], write: number, isKilled: boolean): Promise<boolean> {
+/** Starts a profile that has restored the first backup, and has work of its own. */
+async function startLaptop(first: File): Promise<{ profile: () => Promise<Browser>; browser: Browser; start: string }> {
   const profile = makeProfile('/b/');
-  let browser = await profile();
+  const browser = await profile();
   const { id: start } = browser.run();
   await browser.openTraceFile(first);
   for (const [title, notes] of Object.entries({ Contradicted: 'Ours', 'Week 3': 'Mine' })) {
@@ -70,30 +97,76 @@ async function expectCompletion([first, second]: readonly [File, File], write: n
   }
   await browser.openStoredRun(start, '');
   await browser.contentStore.sync();
-  const stopFailing = failWrites((each) => each === write || (isKilled && each > write));
-  await browser.openTraceFile(second);
-  const isReported = browser.notice()!.title !== 'The backup was restored';
-  if (isKilled) await quitBrowser();
-  if (stopFailing() <= write) return false;
+  return { profile, browser, start };
+}
 
-  browser = await profile();
-  if (isKilled && write > 0) await vi.waitFor(() => expect(browser.notice()?.title).toBe('Restoring the backup was interrupted'), 20_000);
+/** Resolves to whether the restore has reached that write. */
+async function expectCompletionAfterKill([first, second]: readonly [File, File], write: number): Promise<boolean> {
+  const { profile, browser: killed, start } = await startLaptop(first);
+  const kill = killAt(write);
+  await killed.openTraceFile(second);
+  if ((await kill()) <= write) return false;
+
+  const browser = await profile();
+  if (write > 0) expect(await waitForReport(browser)).toBe(write < WRITES_BEFORE_CHANGES ? INTERRUPTED : RESTORED);
   const runs = await browser.engine.request('runs');
   expect(runs.filter(({ id, title }) => title === '' || (id !== start && browser.findCopy(id) === null))).toEqual([]);
-  if (isKilled || isReported) await browser.openTraceFile(second);
+  if (write < WRITES_BEFORE_CHANGES) await browser.openTraceFile(second);
+  await expectEverything(browser);
+  expect(await hasKeptFile()).toBe(false);
+  return true;
+}
+
+async function expectCompletionAfterFailure([first, second]: readonly [File, File], write: number): Promise<boolean> {
+  const { profile, browser: failed } = await startLaptop(first);
+  const stopFailing = failWrites((each) => each === write);
+  await failed.openTraceFile(second);
+  const isReported = failed.notice()!.title !== RESTORED;
+  if (stopFailing() <= write) return false;
+  const browser = await profile();
+  if (isReported) await browser.openTraceFile(second);
   await expectEverything(browser);
   return true;
 }
 
 eachByTier(it, { slow: 1 }, [
-  ['a kill at some writes', true, 7],
-  ['a kill at each write', true, 1],
-  ['a failure of each write', false, 1],
-])('a second restore completes the first after %s', async (_, isKilled, stride) => {
-  vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+  ['at the next start after a kill at some writes', expectCompletionAfterKill, 7],
+  ['at the next start after a kill at each write', expectCompletionAfterKill, 1],
+  ['after a failure of each write', expectCompletionAfterFailure, 1],
+])('a restore completes %s', async (_, expectCompletion, stride) => {
   const backups = await makeBackups();
   let write = stride - 1;
-  while (await expectCompletion(backups, write, isKilled).catch((cause: unknown) => Promise.reject(new Error(`Write ${write}`, { cause }))))
+  while (await expectCompletion(backups, write).catch((cause: unknown) => Promise.reject(new Error(`Write ${write}`, { cause }))))
     write += stride;
   expect(write).toBeGreaterThan(14);
+});
+
+async function makeSmallBackup(): Promise<File> {
+  await (await makeProfile('/a/')()).openScenarioPaused('Only run', START);
+  return backUp();
+}
+
+it('repeats a restore only once, and then asks for the file', async () => {
+  const [backup, profile] = [await makeSmallBackup(), makeProfile('/b/')];
+  const killed = await profile();
+  const kill = killAt(WRITES_BEFORE_CHANGES);
+  await killed.openTraceFile(backup);
+  await kill();
+  // The repeated restore never gets past reading the file.
+  const reading = vi.spyOn(Blob.prototype, 'arrayBuffer').mockReturnValue(new Promise(() => undefined));
+  await profile();
+  await vi.waitFor(() => expect(reading).toHaveBeenCalled(), 20_000);
+  reading.mockRestore();
+  expect(await waitForReport(await profile())).toBe(INTERRUPTED);
+  expect(await hasKeptFile()).toBe(false);
+});
+
+it.each([0, 1])('gives up the kept file if the restore needs its space after %i more writes', async (writes) => {
+  const [backup, browser] = [await makeSmallBackup(), await makeProfile('/b/')()];
+  await browser.contentStore.sync();
+  const deletions = vi.spyOn(IDBFactory.prototype, 'deleteDatabase');
+  const isFreed = (): boolean => deletions.mock.calls.some(([name]) => name.startsWith('synod.restore'));
+  failWrites((write) => write >= WRITES_BEFORE_CHANGES + writes && !isFreed());
+  await browser.openTraceFile(backup);
+  expect([browser.notice()!.title, await listTitles(browser)]).toEqual([RESTORED, ['Only run']]);
 });

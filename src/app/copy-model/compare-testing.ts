@@ -182,8 +182,9 @@ async function compareRestore(before: Profile, student: Student, backup: Backup,
   await student.restore(backup.file);
   if (kill !== undefined) {
     await restartAfterKill(student, start, kill);
+    const isCompleted = await student.waitForRestore();
     if (before.open !== null) await student.openFromList(before.open.id!);
-    await student.restore(backup.file);
+    if (!isCompleted) await student.restore(backup.file);
   }
   const [seen, lectures] = [await student.listRuns(), student.listLectures()];
   await student.restore(backup.file);

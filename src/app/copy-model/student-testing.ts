@@ -109,6 +109,14 @@ export class Student {
     expect(title, text).toBe('The backup was restored');
   }
 
+  /** Resolves to whether the start has completed a restore. It has none to complete if the kill came before the file was stored. */
+  async waitForRestore(): Promise<boolean> {
+    const { contentStore, currentSite, useRunState } = this.page;
+    await vi.waitFor(() => expect(contentStore.items.get(`restoring/${currentSite()}`) ?? null).toBeNull(), 20_000);
+    await this.settle();
+    return useRunState.getState().notices.some(({ title }) => title === 'The backup was restored');
+  }
+
   listErrors(): unknown[] {
     return this.page.useRunState.getState().notices.filter(({ tone }) => tone === 'error');
   }

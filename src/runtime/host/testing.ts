@@ -1,6 +1,6 @@
 // Test harness for the host: a fake page with a manual clock, and stores that outlive it so that it can be killed and restarted at any
 // point.
-import { NOOP_TAB_COORDINATOR } from '../storage/tab-ownership.ts';
+import { NOOP_TAB_COORDINATOR } from '../tabs/tab-ownership.ts';
 import './second-stage.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../core/sim/config/config.ts';
 import type { RunDatabase } from '../storage/run-database.ts';

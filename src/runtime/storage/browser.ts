@@ -9,7 +9,7 @@ import { RunLibrary, makeMemoryRunList, type StoredRunEntry, type RunList } from
 import { openRunPresenceMarker } from './marker.ts';
 import { openKeyframeTable } from './keyframe-table.ts';
 import { openRunStore, type StoragePlatform } from './open-store.ts';
-import { makeRandomToken, openTabCoordinator } from './tab-ownership.ts';
+import { makeRandomToken, openTabCoordinator } from '../tabs/tab-ownership.ts';
 import { readRunWithoutDisks, type RunWithoutDisks } from './run-content.ts';
 import { ALL_BACKUP_FILES, openBackupJournal } from './backup-journal.ts';
 import { LEGACY_STORE_NAME, libraryNameOf, listDirectories, MARKER_SUFFIX } from './store-names.ts';

@@ -3,7 +3,7 @@ import { StorageFailure } from './failure.ts';
 import { RunStore } from './persistent-store.ts';
 import { makeMemoryDatabase } from './memory-database.ts';
 import { RunLibrary, makeMemoryRunList } from './library.ts';
-import { makeRandomToken, NOOP_TAB_COORDINATOR } from './tab-ownership.ts';
+import { makeRandomToken, NOOP_TAB_COORDINATOR } from '../tabs/tab-ownership.ts';
 import { KeyframeStore } from './keyframe-store.ts';
 import type { OpenedStore, OpenStoreOptions } from './open-store.ts';
 import { NO_COMMITS } from './run-database.ts';

@@ -13,7 +13,7 @@ import { openIndexedDb } from './indexeddb.ts';
 import { durableRowsByNode, replayJournalToEvent, StoreHarness, replayStoredRun } from './testing/store-harness.ts';
 import { makeMemoryKeyframeTable, makeFakePresenceMarker } from './testing/memory-fakes.ts';
 import { openRunStore, type StoragePlatform } from './open-store.ts';
-import { NOOP_TAB_COORDINATOR } from './tab-ownership.ts';
+import { NOOP_TAB_COORDINATOR } from '../tabs/tab-ownership.ts';
 import { serializeDiskRow } from './row-codec.ts';
 import { corruptRow, deleteDatabase, deleteNodeRows, putRawRecord } from './testing/tampering.ts';
 import type { Notice } from '../host/protocol.ts';

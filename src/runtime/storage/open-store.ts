@@ -23,7 +23,7 @@ import {
   type ReplayRecoveryDecision,
 } from './recover.ts';
 import { NO_COMMITS, type RunDatabase, type StorageCommitPoint, type StoredRun } from './run-database.ts';
-import { makeRandomToken, type TabCoordinator } from './tab-ownership.ts';
+import { makeRandomToken, type TabCoordinator } from '../tabs/tab-ownership.ts';
 
 /**
  * `disks` has each node's durable rows after the replay, and `engine` has executed it. `why` says why the run could not be replayed to the

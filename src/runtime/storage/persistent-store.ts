@@ -14,7 +14,7 @@ import type { RunPresenceMarker } from './marker.ts';
 import { makeMemoryDatabase } from './memory-database.ts';
 import { STORAGE_NOTICES } from './notices.ts';
 import type { KeyframeStore } from './keyframe-store.ts';
-import { type TabCoordinator, makeRandomToken } from './tab-ownership.ts';
+import { type TabCoordinator, makeRandomToken } from '../tabs/tab-ownership.ts';
 import type { BackupJournal } from './backup-journal.ts';
 import type { NewStoredRun } from './open-store.ts';
 import type { Notice } from '../host/protocol.ts';

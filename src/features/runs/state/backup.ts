@@ -11,7 +11,7 @@ import { currentSite } from '../../../ui/state/runs/tab-state.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { MAX_BACKUP_BYTES, readBackup, writeBackup, type ParsedBackup } from './backup-file.ts';
 import { describeRestore, describeWork } from './describe-work.ts';
-import { whileRestoring } from './interrupted-restore.ts';
+import { completeInterruptedRestore, discardKeptFile, whileRestoring } from './interrupted-restore.ts';
 import { restoreWork } from './restore-work.ts';
 import { collectWork } from './site-work.ts';
 
@@ -62,14 +62,23 @@ export const restoreBackup = (file: Blob, name: string): Promise<string | null> 
       showNotice({ id: 'backup', tone: 'error', title: `${name} was not restored`, text: `${read.error} Nothing was changed.` });
       return read.error;
     }
-    await whileRestoring(name, () => restore(read.value));
+    await whileRestoring(file, name, () => restore(read.value));
     return null;
   });
 
-async function restore({ site, drafts, preferences, damaged, ...rest }: ParsedBackup): Promise<void> {
+export const resumeRestore = (): Promise<void> =>
+  completeInterruptedRestore((file, name) =>
+    whileBusy('Completing the interrupted restore', async () => {
+      const read = await readBackup(file);
+      if (read.ok) await restore(read.value, `Synod has continued the interrupted restore of ${name}.`);
+      else showNotice({ id: 'backup', tone: 'error', title: `${name} was not fully restored`, text: read.error });
+    }),
+  );
+
+async function restore({ site, drafts, preferences, damaged, ...rest }: ParsedBackup, preface = ''): Promise<void> {
   const work = { ...rest, site: site ?? currentSite() };
   useUiState.setState({ ...preferences, ...pickCrossTabPreferences(readPreferences()) });
-  const restored = await restoreWork(work);
+  const restored = await restoreWork(work, { freeSpace: discardKeptFile });
   const problems = [...(damaged === 0 ? [] : [`Skipped ${pluralize(damaged, 'damaged item')}.`]), ...restored.problems];
   const backup = { site: work.site, storedIds: restored.storedIds, items: new Map(work.items) };
   if (restored.storedIds.size > 0) for (const onBackupRestored of listFeatureHooks('onBackupRestored')) await onBackupRestored(backup);
@@ -78,7 +87,8 @@ async function restore({ site, drafts, preferences, damaged, ...rest }: ParsedBa
     problems.push('A form has another draft in this browser, or the storage is full. Keep the backup file for its draft.');
   const changes = describeRestore(restored, restoredDrafts.added);
   const nothing = problems.length === 0 ? 'This browser already has everything in the backup.' : 'Nothing was added.';
-  report(problems.length === 0 ? 'The backup was restored' : 'The backup was not fully restored', changes.join(' ') || nothing, problems);
+  const summary = `${preface} ${changes.join(' ') || nothing}`.trim();
+  report(problems.length === 0 ? 'The backup was restored' : 'The backup was not fully restored', summary, problems);
 }
 
 function report(title: string, summary: string, problems: readonly string[]): void {

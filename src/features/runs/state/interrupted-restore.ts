@@ -1,11 +1,48 @@
-// Remembers that a restore is in progress, so that the next start can say if it was interrupted. The record is a content item, because a
-// browser that is killed loses its latest writes to localStorage.
+// Keeps a backup file while it is restored, so that the next start can complete an interrupted restore. A content item records the file's
+// name, because every start reads those items anyway, and because a browser that is killed loses its latest writes to localStorage.
+import { deleteDB, openDB, type IDBPDatabase } from 'idb';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
+import { openTabCoordinator } from '../../../runtime/tabs/tab-ownership.ts';
 import { contentStore } from '../../../ui/state/content/content.ts';
 import { findItem } from '../../../ui/state/content/item-access.ts';
 import { refreshPartTitles } from '../../../ui/state/lecture/follow-stored-lecture.ts';
 import { showNotice } from '../../../ui/state/page/notices.ts';
+import { waitForActions } from '../../../ui/state/playback/transitions.ts';
 import { currentSite } from '../../../ui/state/runs/tab-state.ts';
+
+const STORE = 'file';
+const KEY = 'bytes';
+const TOKEN = 'restore';
+
+const databaseName = (): string => `synod.restore ${currentSite()}`;
+const tabs = openTabCoordinator(databaseName());
+
+async function withDatabase<T>(task: (db: IDBPDatabase) => Promise<T>): Promise<T> {
+  const db = await openDB(databaseName(), 1, { upgrade: (fresh) => void fresh.createObjectStore(STORE) });
+  return task(db).finally(() => db.close());
+}
+
+/** Stores bytes, because Safari's private windows cannot store a Blob. */
+const keepFile = (file: Blob): Promise<unknown> => withDatabase(async (db) => db.put(STORE, await file.arrayBuffer(), KEY));
+
+/** Also removes the file, so that a restore that crashes the tab is repeated only once. */
+const takeFile = (): Promise<Blob | null> =>
+  withDatabase(async (db) => {
+    const { store, done } = db.transaction(STORE, 'readwrite', { durability: 'strict' });
+    const [bytes] = await Promise.all([store.get(KEY) as Promise<ArrayBuffer | undefined>, store.clear(), done]);
+    return bytes === undefined ? null : new Blob([bytes]);
+  });
+
+/** Frees the space of the kept file. Never rejects. */
+export const discardKeptFile = (): Promise<void> =>
+  Promise.resolve()
+    .then(() => deleteDB(databaseName()))
+    .catch(() => undefined);
+
+async function readRecord(): Promise<string | null> {
+  await contentStore.sync();
+  return findItem('restoring', currentSite());
+}
 
 const setRecord = (name: string | null): Promise<boolean> =>
   contentStore.editAll([[`restoring/${currentSite()}`, findItem('restoring', currentSite()), name]]);
@@ -14,28 +51,48 @@ const setRecord = (name: string | null): Promise<boolean> =>
 async function withLock(task: () => Promise<void>): Promise<void> {
   let result: Promise<void> | undefined;
   const locks = navigator.locks as LockManager | undefined;
-  await locks?.request(`synod ${currentSite()} restore`, () => (result = task())).catch(() => undefined);
+  await locks?.request(databaseName(), () => (result = task())).catch(() => undefined);
   return result ?? task();
 }
 
-export const whileRestoring = (name: string, task: () => Promise<void>): Promise<void> =>
-  withLock(async () => {
-    await setRecord(name);
-    await task().finally(() => setRecord(null));
-  });
-
-export const announceInterruptedRestore = (): Promise<void> =>
-  withLock(async () => {
-    await contentStore.sync();
-    const name = findItem('restoring', currentSite());
-    if (name === null) return;
-    await runJob('repairRunList', { home: currentSite() }).catch(() => undefined);
-    await refreshPartTitles();
-    showNotice({
-      id: 'backup',
-      tone: 'warning',
-      title: 'Restoring the backup was interrupted',
-      text: `Restore ${name} again to add the rest.`,
-    });
+/** Tells tabs without locks that the restore is still running. The record outlasts the file, so that no file is left behind. */
+async function runRestore(restore: () => Promise<void>): Promise<void> {
+  tabs.hold(TOKEN, () => Promise.resolve());
+  try {
+    await restore();
+  } finally {
+    await discardKeptFile();
     await setRecord(null);
+    tabs.release();
+  }
+}
+
+/** If the browser has no space for the file, the restore runs without keeping it. */
+export const whileRestoring = (file: Blob, name: string, restore: () => Promise<void>): Promise<void> =>
+  withLock(() =>
+    runRestore(async () => {
+      await setRecord(name);
+      await keepFile(file).catch(() => undefined);
+      await restore();
+    }),
+  );
+
+/** Repeats an interrupted restore. Without its file, asks the user to do so. */
+export async function completeInterruptedRestore(restore: (file: Blob, name: string) => Promise<void>): Promise<void> {
+  await waitForActions();
+  await withLock(async () => {
+    const findInterrupted = async (): Promise<string | null> => ((await tabs.isThere(TOKEN)) ? null : readRecord());
+    const name = await findInterrupted();
+    if (name === null) return;
+    const file = await takeFile().catch(() => null);
+    // Another tab without locks may have taken the file just now.
+    if (file === null && (await findInterrupted()) === null) return;
+    await runRestore(async () => {
+      await runJob('repairRunList', { home: currentSite() }).catch(() => undefined);
+      await refreshPartTitles();
+      if (file !== null) return restore(file, name);
+      const text = `Restore ${name} again to add the rest.`;
+      showNotice({ id: 'backup', tone: 'warning', title: 'Restoring the backup was interrupted', text });
+    });
   });
+}

@@ -35,16 +35,23 @@ export interface RestoredWork {
   readonly problems: readonly string[];
 }
 
+interface RestoreOptions {
+  /** Brings each run back under its own ID, and with its record unchanged. */
+  readonly isUndo?: boolean;
+  /** Called after a failed write, which is then tried once more. */
+  readonly freeSpace?: () => Promise<void>;
+}
+
 const NO_PLAN: RestorePlan = { prerequisites: [], matches: [], writes: [], problems: [] };
 const ITEMS_NOT_STORED = 'The browser’s storage for this site is full or blocked.';
 
 /**
- * A copy from another site arrives without its `item`, because that site may have had another course. With `isUndo`, each run returns
- * under its own ID and with its record unchanged. Never rejects, and must not be called from a task of `enqueueDocumentTask`.
+ * A copy from another site arrives without its `item`, because that site may have had another course. Never rejects, and must not be
+ * called from a task of `enqueueDocumentTask`.
  */
-export const restoreWork = (work: SiteWork, { isUndo = false } = {}): Promise<RestoredWork> =>
+export const restoreWork = (work: SiteWork, options: RestoreOptions = {}): Promise<RestoredWork> =>
   enqueueDocumentTask(() =>
-    restore(work, isUndo).catch((error: unknown) => ({
+    restore(work, options).catch((error: unknown) => ({
       storedIds: new Map(),
       runs: [],
       edits: [],
@@ -52,7 +59,12 @@ export const restoreWork = (work: SiteWork, { isUndo = false } = {}): Promise<Re
     })),
   );
 
-async function restore(work: SiteWork, isUndo: boolean): Promise<RestoredWork> {
+async function restore(work: SiteWork, { isUndo = false, freeSpace }: RestoreOptions): Promise<RestoredWork> {
+  async function storeItems(edits: readonly ItemEdit[]): Promise<boolean> {
+    if (await contentStore.editAll(edits)) return true;
+    await freeSpace?.();
+    return contentStore.sync();
+  }
   const [loadCarrier] = work.items.some(([key]) => key.startsWith('lesson/')) ? listFeatureHooks('loadLessonCarrier') : [];
   const carryLessonWork = await loadCarrier?.();
   if (!(await syncMigratedContent()) && !(await contentStore.sync())) throw new Error(ITEMS_NOT_STORED);
@@ -68,14 +80,14 @@ async function restore(work: SiteWork, isUndo: boolean): Promise<RestoredWork> {
   for (const match of plan.matches) if (!rewritten.has(match.id)) restoreCopy(match, first);
   restoreItems(first);
   const edits = first.listEdits();
-  if (!(await contentStore.editAll(edits))) throw new Error(ITEMS_NOT_STORED);
+  if (!(await storeItems(edits))) throw new Error(ITEMS_NOT_STORED);
 
-  const failures = await writeRuns(plan);
+  const failures = await writeRuns(plan, freeSpace);
   const runs = plan.matches.filter(({ id }) => !failures.some((failure) => failure.id === id));
   const second = makeDraft();
   for (const match of runs) if (rewritten.has(match.id)) restoreCopy(match, second);
   const laterEdits = second.listEdits();
-  const isStored = await contentStore.editAll(laterEdits);
+  const isStored = await storeItems(laterEdits);
   await refreshPartTitles();
   // The open run has other events now, so the results that were computed for it are outdated.
   if (shown !== useRunState.getState().run?.session) await keepDialogDuring(() => Promise.resolve(endRunScope([])));
@@ -124,18 +136,27 @@ async function meet(prerequisite: Prerequisite, corrections: Map<string, JobResu
 }
 
 /** Only the engine may write the open run, so it stops while that run gets other content or another position. */
-async function writeRuns({ matches, writes }: RestorePlan): Promise<JobResult<'writeRuns'>> {
+async function writeRuns({ matches, writes }: RestorePlan, freeSpace: RestoreOptions['freeSpace']): Promise<JobResult<'writeRuns'>> {
   const { run } = useRunState.getState();
   const isAffected =
     writes.some(({ facts }) => facts.id === run?.id) || matches.some(({ id, position }) => id === run?.id && position !== undefined);
   const stopsEngine = isAffected && run?.storage.kind === 'indexeddb' && !run.readOnly;
   if (stopsEngine) engine.leave();
-  const failAll = (error: unknown): JobResult<'writeRuns'> =>
-    writes.map(({ facts: { id } }) => ({ id, problem: describeStorageJobError(error) }));
-  const failures = writes.length === 0 ? [] : await runJob('writeRuns', { home: currentSite(), writes }).catch(failAll);
+  let failures = await tryWrites(writes);
+  if (failures.length > 0 && freeSpace !== undefined) {
+    const failed = new Set(failures.map(({ id }) => id));
+    await freeSpace();
+    failures = await tryWrites(writes.filter(({ facts }) => failed.has(facts.id)));
+  }
   for (const { id, position } of matches)
     if (position !== undefined && !failures.some((failure) => failure.id === id)) setLastPosition(id, position);
   if (stopsEngine) await engine.restart().catch(() => undefined);
   announceRunChange();
   return failures;
+}
+
+async function tryWrites(writes: RestorePlan['writes']): Promise<JobResult<'writeRuns'>> {
+  const failAll = (error: unknown): JobResult<'writeRuns'> =>
+    writes.map(({ facts: { id } }) => ({ id, problem: describeStorageJobError(error) }));
+  return writes.length === 0 ? [] : runJob('writeRuns', { home: currentSite(), writes }).catch(failAll);
 }

@@ -1,4 +1,4 @@
-// Starts the eviction of runs, the updates that wait for their runs, the notice of an interrupted restore, and the code for stored lectures.
+// Starts the eviction of runs, the updates that wait for their runs, an interrupted restore, and the code for stored lectures.
 import { contentItemsOfKind } from '../../../ui/state/content/content-items.ts';
 import { contentStore } from '../../../ui/state/content/content.ts';
 import { useRunState } from '../../../ui/state/engine/run-state.ts';
@@ -23,8 +23,7 @@ export function watchStoredRuns(): void {
   // The engine may be ready before the records are.
   void contentStore.sync().then(async () => {
     resumeUpdateIfNeeded();
-    if (useContentItems.getState().index.restoring?.[currentSite()])
-      await (await import('./interrupted-restore.ts')).announceInterruptedRestore();
+    if (useContentItems.getState().index.restoring?.[currentSite()]) await (await import('./backup.ts')).resumeRestore();
   });
   const followLectures = (): void => {
     if (contentItemsOfKind(contentStore.items, 'lecture').length === 0) return;

@@ -1,5 +1,5 @@
-// Messaging between tabs about run ownership: checks whether the owner is alive and asks it to release the run. The lock itself is a token
-// in the run's store that every write checks, so it works on any server and against pages restored from the back/forward cache.
+// Asks the tab that owns a run or a restore whether it is alive, or to release the run. A run's lock itself is a token in the run's store
+// that every write checks, so it works on any server and against pages restored from the back/forward cache.
 
 /** A message between tabs. Each field holds the token that identifies a tab as the owner of a run. */
 type TabMessage =
