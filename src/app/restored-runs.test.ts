@@ -46,6 +46,14 @@ async function toVersion2(backup: File, changeId = (id: string): string => id): 
   return new File([JSON.stringify({ format, version: 2, items: [], runs: entries })], 'old.json');
 }
 
+/** Gives the runs of a backup other IDs, as a restore by release 0.6.0 did. */
+async function renumber(backup: File): Promise<string> {
+  const text = (await backup.text()).replace(/(?<=synod %2F\S* [\dT-]+ )\w{4}/g, '0000');
+  return JSON.stringify(JSON.parse(text), (_, value: { sum?: string; data?: unknown } | null) =>
+    value?.sum === undefined ? value : { ...value, sum: jsonChecksum(value.data) },
+  );
+}
+
 describe('an empty profile', () => {
   it('continues a file with its answers and position, also at another path', async () => {
     const file = await publish(1);
@@ -206,6 +214,32 @@ describe('a run that both sides have', () => {
     expect(await restore(browser, second)).toBe('Updated 1 run.');
     await openByTitle(browser, 'Renamed');
     expect([await listTitles(browser), browser.run().acts]).toEqual([['Renamed'], acts]);
+  });
+
+  it('is still recognized after an update has given it another session', async () => {
+    let browser = await makeProfile('/a/')();
+    await openLecture(browser);
+    await browser.write('Mine');
+    const backup = await backUp();
+    browser = await makeProfile('/b/')();
+    await browser.openTraceFile(new File([await renumber(backup)], 'backup.json'));
+    await browser.openFile(await publish(2), 'update');
+    await restore(browser, backup);
+    await openByTitle(browser, 'Week 3');
+    expect(await listTitles(browser)).toEqual(['Week 3']);
+    expect(browser.run()).toMatchObject({ notes: 'Mine', bookmarks: [{ explanation: 'Revision 2' }, {}] });
+  });
+
+  it('takes a new title even if the old one looks like that of a duplicate', async () => {
+    const profiles = { home: makeProfile(), laptop: makeProfile() };
+    let browser = await profiles.home();
+    await browser.openScenarioPaused('Quick (from backup)', START);
+    const first = await backUp();
+    await browser.write('', 'Renamed');
+    const second = await backUp();
+    browser = await profiles.laptop();
+    for (const backup of [first, second]) await browser.openTraceFile(backup);
+    expect(await listTitles(browser)).toEqual(['Renamed']);
   });
 
   it.each([

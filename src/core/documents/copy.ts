@@ -64,6 +64,8 @@ export const CopySchema = v.object({
   restored: v.optional(v.object({ origin: v.string(), savedAt: v.number(), work: v.record(v.string(), v.string()) })),
   /** Set if a restore has stored the copy under another ID than this one, as it does with a duplicate. */
   restoredFrom: v.optional(v.string()),
+  /** The session that the run had before its first update. It identifies a run that a release up to 0.6.0 has restored under a new ID. */
+  firstSession: v.optional(v.string()),
   /** The trace of `document`, until it has been merged into the run. */
   update: v.optional(v.string()),
   /** Set while an update rewrites the run. If the run no longer has this `session`, the rewrite has happened, and it has this `start`. */

@@ -3,7 +3,6 @@ import { sameJson } from '../../../base/index.ts';
 import { carryAnswers } from '../../../core/documents/answers.ts';
 import type { Copy } from '../../../core/documents/copy.ts';
 import { compareVersions, hasNewerTitle, hasSameWork, isAncestor, supersedes, type CopyState } from '../../../core/documents/lineage.ts';
-import { DUPLICATE_SUFFIX } from '../../../core/documents/title-suffix.ts';
 import { fingerprintOf, listWork, type WorkFingerprint } from '../../../core/documents/work.ts';
 import type { LastViewedPosition } from '../../../runtime/host/protocol.ts';
 import { hasSameSetup, mergeRuns, onlyAddsEvents, tokenOf } from '../../../runtime/storage/merge-runs.ts';
@@ -43,8 +42,11 @@ export function isReplacedBy(ours: RunState, theirs: SavedRunState): boolean {
   return hasSameBase(ours, theirs) ? hasSameSetup(ours.run, theirs.run) && findCommonStart(ours, theirs) !== null : order === 'later';
 }
 
-/** Returns null if each has work that contradicts the other's. Both must have the same base, unless `theirs` replaces `ours`. */
-export function combineStates(ours: RunState, theirs: SavedRunState): Combination | null {
+/**
+ * Returns null if each has work that contradicts the other's. Both must have the same base, unless `theirs` replaces `ours`. If one is a
+ * duplicate of the other, `ours` keeps its title.
+ */
+export function combineStates(ours: RunState, theirs: SavedRunState, { isDuplicate = false } = {}): Combination | null {
   const merged = hasSameBase(ours, theirs) ? mergeRuns(ours.run, theirs.run, findCommonStart(ours, theirs)) : null;
   const isReplaced = isReplacedBy(ours, theirs) && (merged === null || !hasSameWork(fingerprintOf(merged), theirs.work));
   const content = isReplaced ? theirs.run : (merged ?? (isAncestor(theirs, ours) ? ours.run : null));
@@ -54,7 +56,8 @@ export function combineStates(ours: RunState, theirs: SavedRunState): Combinatio
   const hasNewWork = !hasSameWork(fingerprintOf(content), ours.work);
   const sides = isTheirsLater || (ourPosition === null && hasNewWork) ? [theirs, ours] : [ours, theirs];
   const shown = sides.find(({ run }) => content.branches.some(({ id }) => id === run.cut.branch))!;
-  const [title, session] = [chooseTitle(ours, theirs), chooseSession(ours.run, content)];
+  const { title } = (!isDuplicate && hasNewerTitle(theirs, ours, theirs.facts.used > ours.facts.used) ? theirs : ours).run;
+  const session = chooseSession(ours.run, content);
   const run = { ...content, title, session, cut: chooseCut(content, shown.run.cut.branch, [ours.run, theirs.run]) };
   const position = shown === ours ? ourPosition : theirPosition;
   const answersOf = (side: RunState): Copy['answers'] => carryAnswers(side.copy?.answers ?? {}, side.run.bookmarks, run.bookmarks);
@@ -65,11 +68,6 @@ export function combineStates(ours: RunState, theirs: SavedRunState): Combinatio
     takesVersion: compareVersions(ours.copy, theirs.copy) === 'later' || (isReplaced && !hasSameBase(ours, theirs)),
     changesWork: hasNewWork || title !== ours.run.title,
   };
-}
-
-function chooseTitle(ours: RunState, theirs: SavedRunState): string {
-  const isDuplicate = [ours, theirs].some(({ run }) => run.title.endsWith(DUPLICATE_SUFFIX));
-  return (!isDuplicate && hasNewerTitle(theirs, ours, theirs.facts.used > ours.facts.used) ? theirs : ours).run.title;
 }
 
 /** Changed events need a later session ID, which invalidates the run's keyframes and its backup journal. */

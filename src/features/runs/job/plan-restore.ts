@@ -72,6 +72,9 @@ function toState({ facts: { id, begun, used, bytes }, run }: LibraryRun, side: R
 const duplicateTokenOf = (run: RunWithoutDisks): string =>
   `00${jsonChecksum([run.session, pickAnnotations(run), run.branches.map((b) => [b.name, run.journal.get(b.id)])])}`;
 
+/** Unlike the token of the run's session, this one survives updates. */
+const firstTokenOf = ({ run, copy }: RunState): string => tokenOf({ session: copy?.firstSession ?? run.session });
+
 const isEarlier = ({ copy }: RunState): boolean => copy?.purpose === 'earlier';
 
 class Planner {
@@ -98,7 +101,9 @@ class Planner {
     const { main, others } = this.#findCandidates(theirs, id, family);
     const aligned = [...(main ? [main] : []), ...others].map((ours) => {
       const alignment = alignVersions(ours, theirs, this.#request.corrections);
-      return { ours, ...alignment, combination: alignment.theirs && combineStates(ours, alignment.theirs) };
+      // A duplicate that has been updated from its original has the original's session.
+      const isDuplicate = ours !== main || (ours.facts.id !== id && family !== id);
+      return { ours, ...alignment, combination: alignment.theirs && combineStates(ours, alignment.theirs, { isDuplicate }) };
     });
     const prerequisite = aligned.find((each) => each.prerequisite !== undefined)?.prerequisite;
     const possible = aligned.filter(({ combination }) => combination);
@@ -128,10 +133,10 @@ class Planner {
     const states = [...this.#states.values()];
     // Earlier releases restored a run under a new ID. An archived version has the session that its run had before the update.
     const main =
-      this.#states.get(id) ?? states.find((ours) => tokenOf(ours.run) === tokenOf(theirs.run) && isEarlier(ours) === isEarlier(theirs));
+      this.#states.get(id) ?? states.find((ours) => firstTokenOf(ours) === firstTokenOf(theirs) && isEarlier(ours) === isEarlier(theirs));
     const token = duplicateTokenOf(theirs.run);
-    const isRelated = ({ facts, copy, run }: RunState): boolean =>
-      [facts.id, copy?.restoredFrom].some((each) => each === family || each === id) || tokenOf(run) === token;
+    const isRelated = (ours: RunState): boolean =>
+      [ours.facts.id, ours.copy?.restoredFrom].some((each) => each === family || each === id) || firstTokenOf(ours) === token;
     return { main, others: states.filter((ours) => ours !== main && isRelated(ours)) };
   }
 

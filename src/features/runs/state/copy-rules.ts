@@ -59,6 +59,11 @@ const COPY_RULES: { readonly [Field in keyof Required<Copy>]: FieldRule<Copy[Fie
     move: (id, _match, { site }) => moveRunId(id, site),
     merge: ({ ours, theirs }) => ours.restoredFrom ?? theirs.restoredFrom,
   },
+  // A duplicate has a session of its own.
+  firstSession: {
+    move: (session, { isDuplicate }) => (isDuplicate ? undefined : session),
+    merge: ({ ours, theirs }) => ours.firstSession ?? theirs.firstSession,
+  },
   update: { move: 'unchanged', merge: 'with-version' },
   rewrite: {
     move: ({ session, start, archive }, { from }, draft) => ({

@@ -59,8 +59,10 @@ export function restoreLecture(from: string, saved: Lecture, draft: RestoreDraft
     const ours = { ...draft.ourState(id, fingerprintOf(own)), lecture: own, received: draft.find('copy', id)?.start.parts };
     // This browser's lecture keeps its own states of the parts.
     const parts = duplicates.every((run) => own.parts.includes(run.id)) ? mergeParts(ours, theirs) : null;
-    if (parts !== null)
-      return store(id, { ...own, title: chooseTitle(ours, theirs), parts }, ours, compareVersions(ours.copy, theirs.copy) === 'later');
+    if (parts === null) continue;
+    // A duplicate and its original keep their different titles.
+    const title = id === main ? chooseTitle(ours, theirs) : own.title;
+    return store(id, { ...own, title, parts }, ours, compareVersions(ours.copy, theirs.copy) === 'later');
   }
   const freeId = (id: string): string => (draft.find('lecture', id) === undefined ? id : freeId(jsonChecksum(id)));
   if (main !== undefined) store(freeId(duplicateId), { ...lecture, title: withTitleSuffix(lecture.title, DUPLICATE_SUFFIX) }, null, true);
@@ -89,9 +91,8 @@ function mergeParts(ours: LectureState, theirs: LectureState & SavedState): stri
 
 function chooseTitle(ours: LectureState, theirs: LectureState & SavedState): string {
   const isRenamed = ({ lecture, copy }: LectureState): boolean => lecture.title !== copy?.document?.title;
-  const isDuplicate = [ours, theirs].some(({ lecture }) => lecture.title.endsWith(DUPLICATE_SUFFIX));
   const isNewer = isRenamed(ours)
     ? hasNewerTitle(theirs, ours, false)
     : isRenamed(theirs) || compareVersions(ours.copy, theirs.copy) === 'later';
-  return (isNewer && !isDuplicate ? theirs : ours).lecture.title;
+  return (isNewer ? theirs : ours).lecture.title;
 }

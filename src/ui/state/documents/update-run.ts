@@ -62,6 +62,7 @@ export async function completeUpdate(id: string): Promise<CompletedUpdate | null
     if (keepsEarlier && findCopy(archive) === null) setCopy(archive, { purpose: 'earlier', start, answers: copy.answers });
     editCopy(id, (draft) => {
       draft.start = start;
+      draft.firstSession ??= before.session;
       draft.rewrite = { session: before.session, start: correction.start, archive };
       Object.assign(draft.answers, correction.answers);
     });
