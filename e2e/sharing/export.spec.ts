@@ -22,12 +22,20 @@ async function openDialog(lab: LabPage): Promise<Locator> {
   return dialog;
 }
 
-async function chooseFormat(dialog: Locator, format: string): Promise<void> {
-  const radios = dialog.getByRole('radiogroup', { name: 'What to export' });
-  const target = radios.getByRole('radio', { name: format, exact: true });
-  await radios.getByRole('radio', { checked: true }).focus();
-  while (!(await target.isChecked())) await dialog.page().keyboard.press('ArrowDown');
+/** A radio group moves its selection in a later task, and only while the key is down. Quick presses could pass the target. */
+async function chooseRadio(dialog: Locator, group: string, name: string, key = 'ArrowRight'): Promise<void> {
+  const radios = dialog.getByRole('radiogroup', { name: group });
+  const [checked, { keyboard }] = [radios.getByRole('radio', { checked: true }), dialog.page()];
+  await checked.focus();
+  while (!(await radios.getByRole('radio', { name, exact: true }).isChecked())) {
+    const before = (await checked.textContent())!;
+    await keyboard.down(key);
+    await expect(checked).not.toHaveText(before);
+    await keyboard.up(key);
+  }
 }
+
+const chooseFormat = (dialog: Locator, format: string): Promise<void> => chooseRadio(dialog, 'What to export', format, 'ArrowDown');
 
 async function chooseOtherFormat(dialog: Locator, format: string): Promise<void> {
   await chooseFormat(dialog, 'For other tools');
@@ -46,14 +54,6 @@ async function chooseSlidesContent(dialog: Locator, content: string): Promise<vo
 async function chooseFixedSpeed(dialog: Locator): Promise<void> {
   await dialog.getByText('More options').press('Enter');
   await dialog.getByRole('switch', { name: 'Fixed speed' }).press('Space');
-}
-
-/** Selects an option in a horizontal radio group with the arrow keys. */
-async function pickOption(dialog: Locator, label: string, option: string): Promise<void> {
-  const radios = dialog.getByRole('radiogroup', { name: label });
-  await radios.getByRole('radio', { checked: true }).focus();
-  const target = radios.getByRole('radio', { name: option, exact: true });
-  while (!(await target.isChecked())) await dialog.page().keyboard.press('ArrowRight');
 }
 
 async function downloadExport(dialog: Locator): Promise<{ readonly name: string; readonly bytes: Buffer }> {
@@ -84,17 +84,17 @@ test('exports the current space-time diagram as a figure in every format', { tag
   await expect(dialog.getByRole('img', { name: /space–time diagram/ }).first()).toBeVisible();
   const pdf = await downloadExport(dialog);
   expect([pdf.name, pdf.bytes.subarray(0, 5).toString('latin1')]).toEqual(['a-run-to-export-space-time.pdf', '%PDF-']);
-  await pickOption(dialog, 'File', 'SVG');
+  await chooseRadio(dialog, 'File', 'SVG');
   const text = (await downloadExport(dialog)).bytes.toString('utf8');
   for (const expected of ['>n3<', '>clients<', 'Time runs downward']) expect(text).toContain(expected);
-  await pickOption(dialog, 'File', 'TikZ');
+  await chooseRadio(dialog, 'File', 'TikZ');
   await dialog.getByRole('switch', { name: 'Hide the answers' }).click();
   const tikz = await downloadExport(dialog);
   expect(tikz.name).toBe('a-run-to-export-space-time-question.tex');
   expect(tikz.bytes.toString('utf8')).toContain('{n3};');
   expect(tikz.bytes.toString('utf8')).not.toMatch(/chosen|applied/);
   await dialog.getByRole('switch', { name: 'Hide the answers' }).click();
-  await pickOption(dialog, 'File', 'PNG');
+  await chooseRadio(dialog, 'File', 'PNG');
   const png = await downloadExport(dialog);
   expect(png.name).toBe('a-run-to-export-space-time.png');
   expect(png.bytes.subarray(1, 4).toString('latin1')).toBe('PNG');
@@ -117,8 +117,8 @@ test('exports an image of the current state as SVG and PNG', { tag: '@shared' },
     return [image.naturalWidth, image.naturalHeight];
   }, text);
   expect(drawn).toEqual([1280, 720]);
-  await pickOption(dialog, 'File', 'PNG');
-  await pickOption(dialog, 'Size', '3×');
+  await chooseRadio(dialog, 'File', 'PNG');
+  await chooseRadio(dialog, 'Size', '3×');
   const png = await downloadExport(dialog);
   expect(png.bytes.subarray(1, 4).toString('latin1')).toBe('PNG');
   expect([png.bytes.readUInt32BE(16), png.bytes.readUInt32BE(20)]).toEqual([3840, 2160]);
@@ -153,7 +153,7 @@ test('exports a captioned image per message, and rejects a range with too many',
   await lab.page.keyboard.press('Escape');
   await lab.page.evaluate(() => window.synod.runUntil('acknowledged 120'));
   await lab.page.keyboard.press('Shift+S');
-  await pickOption(dialog, 'File', 'PNG');
+  await chooseRadio(dialog, 'File', 'PNG');
   await dialog.getByRole('button', { name: 'All steps' }).focus();
   await lab.page.keyboard.press('Enter');
   await dialog.getByRole('button', { name: 'Export', exact: true }).click();
@@ -170,7 +170,7 @@ test('WebM and GIF videos have the duration shown in the dialog', { tag: '@ci' }
   const estimate = dialog.getByText(/a video of [\d.]+ seconds, \d+ frames/);
   await expect(estimate).toBeVisible();
   const seconds = async (): Promise<number> => Number(/video of ([\d.]+) seconds/.exec((await estimate.textContent())!)![1]);
-  await pickOption(dialog, 'File', 'WebM');
+  await chooseRadio(dialog, 'File', 'WebM');
   const webm = await downloadExport(dialog);
   expect(webm.bytes.subarray(0, 4).toString('hex')).toBe('1a45dfa3');
   const metadata = await page.evaluate(
@@ -187,7 +187,7 @@ test('WebM and GIF videos have the duration shown in the dialog', { tag: '@ci' }
   );
   expect(metadata).toMatchObject({ width: 1280, height: 720 });
   expect(Math.abs(metadata.seconds - (await seconds()))).toBeLessThan(0.11);
-  await pickOption(dialog, 'File', 'GIF');
+  await chooseRadio(dialog, 'File', 'GIF');
   const gif = readGif((await downloadExport(dialog)).bytes);
   expect(gif).toMatchObject({ width: 800, height: 450 });
   expect(gif.pictures).toBeGreaterThan(5);
