@@ -17,6 +17,7 @@ import { APP_BASE_PATH, DEV_PORT } from '../playwright-config.ts';
 import type {} from '../storage/storage-contract.ts';
 import { pollIgnoringErrors, SeleniumPage } from './selenium-page.ts';
 import { recordRunWithCode } from '../support/run-with-code.ts';
+import { makeBackup } from '../support/sample-backup.ts';
 
 const test = base.extend<{ visit: SeleniumPage }, { other: SeleniumBrowser }>({
   other: [
@@ -150,6 +151,20 @@ test('the run is unchanged after a reload', async ({ visit }) => {
   await visit.expectState(lastState);
   await visit.reload();
   await visit.expectState(lastState);
+});
+
+test('a restore that a reload interrupts is completed', async ({ visit }) => {
+  await visit.open();
+  await visit.evaluate(() => {
+    // The page reloads when the restore writes its lessons. WebKit then cancels the download of the worker that writes the runs.
+    const put = Reflect.get(IDBObjectStore.prototype, 'put');
+    IDBObjectStore.prototype.put = function (this: IDBObjectStore, ...args) {
+      if ((args[0] as { key?: string }).key?.startsWith('lesson/') === true) location.reload();
+      return put.apply(this, args);
+    };
+  });
+  await dropFiles(visit, [['backup.json', makeBackup()]]);
+  await pollIgnoringErrors(() => visit.text('header')).toMatch(/The backup was restored\s*Synod has continued the interrupted restore/);
 });
 
 test('a run with rule code opens from a link with the same digest as in Node, and survives a reload', async ({ visit }) => {

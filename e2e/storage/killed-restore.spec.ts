@@ -1,38 +1,10 @@
 // A browser that is killed during a restore completes it at the next start. A second tab leaves a running restore alone.
-import { readFileSync } from 'node:fs';
-import { jsonChecksum } from '../../src/base/index.ts';
 import { CHROMIUM_OPTIONS } from '../playwright-config.ts';
 import { dropFiles } from '../support/drop-files.ts';
 import { LabPage } from '../support/lab.ts';
 import { expect, test } from '../support/new-user.ts';
 import { makeBrowserProfile, removeBrowserProfile, startKillableBrowser } from '../support/real-browser.ts';
-
-const RUNS = 20;
-
-interface RunRecord {
-  readonly head: object;
-  readonly about: object;
-}
-
-/** Returns a backup of version 2 with numbered runs, three lessons, and a lecture of three parts. */
-function makeBackup(): string {
-  const released = readFileSync('src/features/runs/state/testdata/backup-0.6.0.json', 'utf8');
-  const template = (JSON.parse(released) as { runs: { data: RunRecord }[] }).runs[0]!.data;
-  const runs = Array.from({ length: RUNS }, (_, i) => {
-    const token = String(i + 1).padStart(16, '0');
-    const [head, about] = [
-      { ...template.head, session: `00000001-${token}` },
-      { ...template.about, title: `Run ${i}`, notes: `Notes ${i}` },
-    ];
-    return { ...template, id: `synod %2F 2026-01-01T000000000 ${token}`, head, about };
-  });
-  const items = [
-    ...[1, 2, 3].map((i) => [`lesson/own-${i}`, { name: `l${i}`, text: `# Lesson ${i}\n\n## One\n\nText.\n`, imported: true }]),
-    ['lecture/1', { site: '/', title: 'Big lecture', parts: runs.slice(1, 4).map(({ id }) => id), created: 1 }],
-  ];
-  const withSums = (entries: readonly unknown[]): unknown[] => entries.map((data) => ({ sum: jsonChecksum(data), data }));
-  return JSON.stringify({ format: 'synod-backup', version: 2, preferences: {}, items: withSums(items), runs: withSums(runs) });
-}
+import { BACKUP_RUNS, makeBackup } from '../support/sample-backup.ts';
 
 test('SIGKILL during a restore', async ({ baseURL }) => {
   const [profile, files] = [await makeBrowserProfile(), [['backup.json', makeBackup()]] as const];
@@ -51,7 +23,7 @@ test('SIGKILL during a restore', async ({ baseURL }) => {
     await expect(lab.notice('The backup was restored')).toContainText(/interrupted restore of backup\.json\. Added \d+ runs\./);
     const drawer = await lab.openDrawer('My runs');
     const runs = drawer.locator('.run', { hasText: /Run \d/ });
-    await expect(runs).toHaveCount(RUNS);
+    await expect(runs).toHaveCount(BACKUP_RUNS);
     await expect(drawer).not.toContainText(/Untitled run|Missing run|from backup/);
   } finally {
     await browser.kill();
@@ -88,6 +60,18 @@ for (const hasLocks of [true, false])
     await expect.poll(() => page.evaluate(isWaiting)).toBe(true);
     await connection.evaluate((db) => db.close());
     await expect(lab.notice('Restoring the backup')).toBeHidden();
-    await expect((await second.openDrawer('My runs')).locator('.run', { hasText: /Run \d/ })).toHaveCount(RUNS);
-    await expect(second.notice('interrupted')).toBeHidden();
+    await expect((await second.openDrawer('My runs')).locator('.run', { hasText: /Run \d/ })).toHaveCount(BACKUP_RUNS);
+    await expect(second.notice('The backup was')).toBeHidden();
   });
+
+test('two tabs without locks restore the same backup at once, and double nothing', async ({ context, page, baseURL }) => {
+  await context.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'locks'));
+  const labs = [new LabPage(page), new LabPage(await context.newPage())] as const;
+  for (const lab of labs) await lab.open(baseURL);
+  await Promise.all(labs.map((lab) => dropFiles(lab.page, [['backup.json', makeBackup()]])));
+  for (const lab of labs) await expect(lab.notice('The backup was restored')).toBeVisible();
+  await page.reload();
+  const drawer = await labs[0].openDrawer('My runs');
+  await expect(drawer.locator('.run', { hasText: /Run \d/ })).toHaveCount(BACKUP_RUNS);
+  await expect(drawer).not.toContainText(/Untitled run|Missing run|from backup/);
+});

@@ -14,11 +14,11 @@ afterEach(async () => {
 });
 
 /** Returns a function that ends the failures, and counts the writes until then. */
-function failWrites(isFailing: (write: number) => boolean): () => number {
+function failWrites(isFailing: (write: number) => boolean, errorName = 'QuotaExceededError'): () => number {
   let writes = 0;
   const transaction = Reflect.get(IDBDatabase.prototype, 'transaction');
   const spy = vi.spyOn(IDBDatabase.prototype, 'transaction').mockImplementation(function (this: IDBDatabase, ...args) {
-    if (args[1] === 'readwrite' && isFailing(writes++)) throw new DOMException('The disk is full.', 'QuotaExceededError');
+    if (args[1] === 'readwrite' && isFailing(writes++)) throw new DOMException('The write has failed.', errorName);
     return transaction.apply(this, args);
   });
   return () => (spy.mockRestore(), writes);
@@ -45,7 +45,7 @@ async function waitForReport(browser: Browser): Promise<string> {
   return findReport()!.title;
 }
 
-const [RESTORED, INTERRUPTED] = ['The backup was restored', 'Restoring the backup was interrupted'];
+const [RESTORED, INCOMPLETE] = ['The backup was restored', 'The backup was not fully restored'];
 /** The first two writes store the file's name and the file. */
 const WRITES_BEFORE_CHANGES = 2;
 
@@ -108,7 +108,7 @@ async function expectCompletionAfterKill([first, second]: readonly [File, File],
   if ((await kill()) <= write) return false;
 
   const browser = await profile();
-  if (write > 0) expect(await waitForReport(browser)).toBe(write < WRITES_BEFORE_CHANGES ? INTERRUPTED : RESTORED);
+  if (write > 0) expect(await waitForReport(browser)).toBe(write < WRITES_BEFORE_CHANGES ? INCOMPLETE : RESTORED);
   const runs = await browser.engine.request('runs');
   expect(runs.filter(({ id, title }) => title === '' || (id !== start && browser.findCopy(id) === null))).toEqual([]);
   if (write < WRITES_BEFORE_CHANGES) await browser.openTraceFile(second);
@@ -124,7 +124,7 @@ async function expectCompletionAfterFailure([first, second]: readonly [File, Fil
   const isReported = failed.notice()!.title !== RESTORED;
   if (stopFailing() <= write) return false;
   const browser = await profile();
-  if (isReported) await browser.openTraceFile(second);
+  if (isReported && (await waitForReport(browser)) === INCOMPLETE) await browser.openTraceFile(second);
   await expectEverything(browser);
   return true;
 }
@@ -157,7 +157,7 @@ it('repeats a restore only once, and then asks for the file', async () => {
   await profile();
   await vi.waitFor(() => expect(reading).toHaveBeenCalled(), 20_000);
   reading.mockRestore();
-  expect(await waitForReport(await profile())).toBe(INTERRUPTED);
+  expect(await waitForReport(await profile())).toBe(INCOMPLETE);
   expect(await hasKeptFile()).toBe(false);
 });
 
@@ -169,4 +169,15 @@ it.each([0, 1])('gives up the kept file if the restore needs its space after %i 
   failWrites((write) => write >= WRITES_BEFORE_CHANGES + writes && !isFreed());
   await browser.openTraceFile(backup);
   expect([browser.notice()!.title, await listTitles(browser)]).toEqual([RESTORED, ['Only run']]);
+});
+
+it.each([0, 1])('keeps the file if a closing page aborts the restore after %i more writes', async (writes) => {
+  const [backup, profile] = [await makeSmallBackup(), makeProfile('/b/')];
+  const closing = await profile();
+  await closing.contentStore.sync();
+  const stopFailing = failWrites((write) => write >= WRITES_BEFORE_CHANGES + writes, 'AbortError');
+  await closing.openTraceFile(backup);
+  stopFailing();
+  const browser = await profile();
+  expect([await waitForReport(browser), await listTitles(browser)]).toEqual([RESTORED, ['Only run']]);
 });

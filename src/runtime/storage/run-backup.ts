@@ -54,6 +54,7 @@ export interface RunWrite extends LibraryRun {
 export interface FailedWrite {
   readonly id: string;
   readonly problem: string;
+  readonly isDiskFull: boolean;
 }
 
 /** Exports all runs, or only the run with the given ID. */
@@ -107,7 +108,11 @@ export async function writeRuns(library: RunLibrary, writes: readonly RunWrite[]
   }
   return writes
     .filter(({ facts }) => failures.has(facts.id))
-    .map(({ facts: { id }, run }) => ({ id, problem: `“${formatRunTitle(run.title)}”: ${describeError(failures.get(id))}` }));
+    .map(({ facts: { id }, run }) => ({
+      id,
+      problem: `“${formatRunTitle(run.title)}”: ${describeError(failures.get(id))}`,
+      isDiskFull: toStorageFailure(failures.get(id)).reason === 'quota',
+    }));
 }
 
 const describeError = (error: unknown): string => errorMessageOf(error instanceof DOMException ? toStorageFailure(error) : error);

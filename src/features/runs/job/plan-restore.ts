@@ -72,7 +72,7 @@ function toState({ facts: { id, begun, used, bytes }, run }: LibraryRun, side: R
 const duplicateTokenOf = (run: RunWithoutDisks): string =>
   `00${jsonChecksum([run.session, pickAnnotations(run), run.branches.map((b) => [b.name, run.journal.get(b.id)])])}`;
 
-/** Unlike the token of the run's session, this one survives updates. */
+/** An update gives a run a new session token. The token from before its first update still identifies the run. */
 const firstTokenOf = ({ run, copy }: RunState): string => tokenOf({ session: copy?.firstSession ?? run.session });
 
 const isEarlier = ({ copy }: RunState): boolean => copy?.purpose === 'earlier';

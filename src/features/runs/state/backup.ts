@@ -70,12 +70,14 @@ export const resumeRestore = (): Promise<void> =>
   completeInterruptedRestore((file, name) =>
     whileBusy('Completing the interrupted restore', async () => {
       const read = await readBackup(file);
-      if (read.ok) await restore(read.value, `Synod has continued the interrupted restore of ${name}.`);
-      else showNotice({ id: 'backup', tone: 'error', title: `${name} was not fully restored`, text: read.error });
+      if (read.ok) return restore(read.value, `Synod has continued the interrupted restore of ${name}.`);
+      showNotice({ id: 'backup', tone: 'error', title: `${name} was not fully restored`, text: read.error });
+      return false;
     }),
   );
 
-async function restore({ site, drafts, preferences, damaged, ...rest }: ParsedBackup, preface = ''): Promise<void> {
+/** Resolves to false if another attempt may add more. */
+async function restore({ site, drafts, preferences, damaged, ...rest }: ParsedBackup, preface = ''): Promise<boolean> {
   const work = { ...rest, site: site ?? currentSite() };
   useUiState.setState({ ...preferences, ...pickCrossTabPreferences(readPreferences()) });
   const restored = await restoreWork(work, { freeSpace: discardKeptFile });
@@ -89,6 +91,7 @@ async function restore({ site, drafts, preferences, damaged, ...rest }: ParsedBa
   const nothing = problems.length === 0 ? 'This browser already has everything in the backup.' : 'Nothing was added.';
   const summary = `${preface} ${changes.join(' ') || nothing}`.trim();
   report(problems.length === 0 ? 'The backup was restored' : 'The backup was not fully restored', summary, problems);
+  return restored.isComplete;
 }
 
 function report(title: string, summary: string, problems: readonly string[]): void {

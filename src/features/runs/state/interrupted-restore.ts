@@ -55,30 +55,34 @@ async function withLock(task: () => Promise<void>): Promise<void> {
   return result ?? task();
 }
 
-/** Tells tabs without locks that the restore is still running. The record outlasts the file, so that no file is left behind. */
-async function runRestore(restore: () => Promise<void>): Promise<void> {
+/**
+ * Answers other tabs that ask whether a restore is running. If `restore` resolves to false, the next start repeats it: a page that is being
+ * closed or reloaded sees that only as failed steps.
+ */
+async function runRestore(restore: () => Promise<boolean>): Promise<void> {
   tabs.hold(TOKEN, () => Promise.resolve());
   try {
-    await restore();
-  } finally {
+    if (!(await restore())) return;
+    // In the other order, a kill between the two would leave a file that no start deletes.
     await discardKeptFile();
     await setRecord(null);
+  } finally {
     tabs.release();
   }
 }
 
 /** If the browser has no space for the file, the restore runs without keeping it. */
-export const whileRestoring = (file: Blob, name: string, restore: () => Promise<void>): Promise<void> =>
+export const whileRestoring = (file: Blob, name: string, restore: () => Promise<boolean>): Promise<void> =>
   withLock(() =>
     runRestore(async () => {
       await setRecord(name);
       await keepFile(file).catch(() => undefined);
-      await restore();
+      return restore();
     }),
   );
 
 /** Repeats an interrupted restore. Without its file, asks the user to do so. */
-export async function completeInterruptedRestore(restore: (file: Blob, name: string) => Promise<void>): Promise<void> {
+export async function completeInterruptedRestore(restore: (file: Blob, name: string) => Promise<boolean>): Promise<void> {
   await waitForActions();
   await withLock(async () => {
     const findInterrupted = async (): Promise<string | null> => ((await tabs.isThere(TOKEN)) ? null : readRecord());
@@ -92,7 +96,8 @@ export async function completeInterruptedRestore(restore: (file: Blob, name: str
       await refreshPartTitles();
       if (file !== null) return restore(file, name);
       const text = `Restore ${name} again to add the rest.`;
-      showNotice({ id: 'backup', tone: 'warning', title: 'Restoring the backup was interrupted', text });
+      showNotice({ id: 'backup', tone: 'warning', title: 'The backup was not fully restored', text });
+      return true;
     });
   });
 }

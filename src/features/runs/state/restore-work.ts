@@ -33,12 +33,14 @@ export interface RestoredWork {
   readonly edits: readonly ItemEdit[];
   /** Messages for the user about what is still missing. */
   readonly problems: readonly string[];
+  /** False if a step has failed, so that another attempt may add more. A damaged record is no such failure. */
+  readonly isComplete: boolean;
 }
 
 interface RestoreOptions {
   /** Brings each run back under its own ID, and with its record unchanged. */
   readonly isUndo?: boolean;
-  /** Called after a failed write, which is then tried once more. */
+  /** Called if the disk is full. The failed writes are then tried once more. */
   readonly freeSpace?: () => Promise<void>;
 }
 
@@ -56,13 +58,15 @@ export const restoreWork = (work: SiteWork, options: RestoreOptions = {}): Promi
       runs: [],
       edits: [],
       problems: [describeStorageJobError(error)],
+      isComplete: false,
     })),
   );
 
 async function restore(work: SiteWork, { isUndo = false, freeSpace }: RestoreOptions): Promise<RestoredWork> {
   async function storeItems(edits: readonly ItemEdit[]): Promise<boolean> {
     if (await contentStore.editAll(edits)) return true;
-    await freeSpace?.();
+    if (!contentStore.isDiskFull || freeSpace === undefined) return false;
+    await freeSpace();
     return contentStore.sync();
   }
   const [loadCarrier] = work.items.some(([key]) => key.startsWith('lesson/')) ? listFeatureHooks('loadLessonCarrier') : [];
@@ -97,6 +101,7 @@ async function restore(work: SiteWork, { isUndo = false, freeSpace }: RestoreOpt
     runs,
     edits: [...edits, ...laterEdits],
     problems: [...new Set([...plan.problems, ...failures.map(({ problem }) => problem), ...(isStored ? [] : [ITEMS_NOT_STORED])])],
+    isComplete: isStored && failures.length === 0 && plan.prerequisites.length === 0,
   };
 }
 
@@ -143,7 +148,7 @@ async function writeRuns({ matches, writes }: RestorePlan, freeSpace: RestoreOpt
   const stopsEngine = isAffected && run?.storage.kind === 'indexeddb' && !run.readOnly;
   if (stopsEngine) engine.leave();
   let failures = await tryWrites(writes);
-  if (failures.length > 0 && freeSpace !== undefined) {
+  if (failures.some(({ isDiskFull }) => isDiskFull) && freeSpace !== undefined) {
     const failed = new Set(failures.map(({ id }) => id));
     await freeSpace();
     failures = await tryWrites(writes.filter(({ facts }) => failed.has(facts.id)));
@@ -157,6 +162,6 @@ async function writeRuns({ matches, writes }: RestorePlan, freeSpace: RestoreOpt
 
 async function tryWrites(writes: RestorePlan['writes']): Promise<JobResult<'writeRuns'>> {
   const failAll = (error: unknown): JobResult<'writeRuns'> =>
-    writes.map(({ facts: { id } }) => ({ id, problem: describeStorageJobError(error) }));
+    writes.map(({ facts: { id } }) => ({ id, problem: describeStorageJobError(error), isDiskFull: false }));
   return writes.length === 0 ? [] : runJob('writeRuns', { home: currentSite(), writes }).catch(failAll);
 }

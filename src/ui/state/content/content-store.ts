@@ -94,6 +94,8 @@ export class ContentStore {
   items: ContentItemMap = new Map();
   /** False until the database has been read. Until then, a missing item may exist. */
   isLoaded = false;
+  /** Whether the latest sync has failed for lack of space. */
+  isDiskFull = false;
   private stored: ContentItemMap = new Map();
   private revision = 0;
   /** Changes that may not be in IndexedDB yet, indexed by their write-ahead log key. */
@@ -180,6 +182,7 @@ export class ContentStore {
       () => null,
       (thrown: unknown) => (thrown instanceof Error ? thrown : new Error(String(thrown))),
     );
+    this.isDiskFull = error?.name === 'QuotaExceededError';
     this.publish();
     this.listener.synced(error);
     return error === null;

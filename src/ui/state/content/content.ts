@@ -83,6 +83,6 @@ function reportEdit(key: string, value: unknown): void {
 
 function reportSync(error: Error | null): void {
   if ((useContentFailure.getState().failure === null) === (error === null)) return;
-  const why = `The browser’s storage for this site ${error?.name === 'QuotaExceededError' ? 'is full' : 'is blocked or does not respond'}.`;
+  const why = `The browser’s storage for this site ${contentStore.isDiskFull ? 'is full' : 'is blocked or does not respond'}.`;
   useContentFailure.setState({ failure: error && { why, retry: () => contentStore.sync() } });
 }
