@@ -178,10 +178,11 @@ async function compareEffect(before: Profile, student: Student, effect: Effect, 
 
 /** If the model allows several results, the page is checked against the rules alone, and then returns to its state before the restore. */
 async function compareRestore(before: Profile, student: Student, backup: Backup, kill?: Kill): Promise<Profile> {
-  const [start, after] = [student.log.length, structuredClone(before)];
+  // A kill may also lose earlier writes from the log.
+  const [earlierWrites, after] = [[...student.log], structuredClone(before)];
   await student.restore(backup.file);
   if (kill !== undefined) {
-    await restartAfterKill(student, start, kill);
+    await restartAfterKill(student, earlierWrites.length, kill);
     const isCompleted = await student.waitForRestore();
     if (before.open !== null) await student.openFromList(before.open.id!);
     if (!isCompleted) await student.restore(backup.file);
@@ -197,7 +198,7 @@ async function compareRestore(before: Profile, student: Student, backup: Backup,
     return after;
   }
   expectRulesOfRestore(before, backup.profile, seen);
-  await student.restart(student.log.slice(0, start));
+  await student.restart(earlierWrites);
   await expectEqual(before, student);
   return before;
 }
